@@ -14,8 +14,11 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -46,9 +49,11 @@ final class Allowances {
     }
 
     boolean isFor(Diagnostic diagnostic) {
-      return rules.contains(diagnostic.code()) && diagnostic.at().map(label -> label.span())
-          .filter(span -> span.file() == directive.span().file() && from <= span.line() && span.line() <= to)
-          .isPresent();
+      return rules.contains(diagnostic.code()) && diagnostic.at().filter(label -> covers(label.span())).isPresent();
+    }
+
+    boolean covers(Span span) {
+      return span.file() == directive.span().file() && from <= span.line() && span.line() <= to;
     }
   }
 
@@ -71,8 +76,18 @@ final class Allowances {
     return allowances;
   }
 
-  /** @param active the rules that were looked by: only their allowances can be of no use */
-  List<Finding> filter(List<Finding> found, Set<Code> active) {
+  /** A quick test of whether a file may allow the rule somewhere. */
+  static boolean mention(SourceFile file, Code rule) {
+    return Directive.of(file).stream().map(Directive::rest)
+        .anyMatch(text -> text.contains(rule.word()) || text.toUpperCase(Locale.ROOT).contains(rule.id()));
+  }
+
+  boolean allows(Code rule, Span span) {
+    return all.stream().anyMatch(one -> one.rules.contains(rule) && one.covers(span) && !isOver(one));
+  }
+
+  /** @param neededAnyway whether an exception to a rule, covering these places, is needed although it matches no finding */
+  List<Finding> filter(List<Finding> found, BiPredicate<Code, Predicate<Span>> neededAnyway) {
     var left = new ArrayList<>(mistakes);
     for (var finding : found) {
       var allowance = all.stream().filter(one -> one.isFor(finding.diagnostic())).findFirst();
@@ -87,12 +102,13 @@ final class Allowances {
     all.stream().filter(this::isOver).forEach(one -> left.add(new Finding(Diagnostic.warning(Code.ALLOWANCE_OVER,
         "This exception has expired", one.directive.span(), "it ended with " + one.until)
         .help("Fix the problem, or agree on a later day."))));
-    all.stream().filter(one -> !isOver(one)).forEach(one -> unused(one, active).ifPresent(left::add));
+    all.stream().filter(one -> !isOver(one)).forEach(one -> unused(one, neededAnyway).ifPresent(left::add));
     return left;
   }
 
-  private Optional<Finding> unused(Allowance one, Set<Code> active) {
-    var unused = one.rules.stream().filter(active::contains).filter(rule -> !one.used.contains(rule)).toList();
+  private Optional<Finding> unused(Allowance one, BiPredicate<Code, Predicate<Span>> neededAnyway) {
+    var unused = one.rules.stream().filter(rule -> !one.used.contains(rule) && !neededAnyway.test(rule, one::covers))
+        .toList();
     if (unused.isEmpty()) {
       return Optional.empty();
     }

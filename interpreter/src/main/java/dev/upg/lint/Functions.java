@@ -13,6 +13,7 @@ import dev.upg.lint.flow.Bodies;
 import dev.upg.lint.flow.Disruption;
 import dev.upg.lint.flow.FunctionFacts;
 import dev.upg.lint.flow.Gate;
+import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Health;
 import dev.upg.lint.flow.HealthPaths;
 import dev.upg.lint.flow.Looking;
@@ -131,29 +132,19 @@ public final class Functions implements FunctionFacts {
     var looking = new Looking(this, module, lets);
     var looked = new Paths<>(looking).follow(statements, false);
 
-    var undoing = new Undoing(this, module);
+    var undoing = new Undoing(this, module, (change, key) -> true);
     var undone = new Paths<>(undoing).follow(statements, new TreeMap<>());
     var open = new HashMap<String, Expression>();
     undone.normal().ifPresent(open::putAll);
     undone.returned().ifPresent(open::putAll);
 
     var marked = marks(function);
-    boolean within = marked.has("disrupts") || disrupts(function);
+    boolean within = marked.has("disrupts") || new Hazard.TakesDown().inBody(function, this, any -> true);
     boolean disrupts = marked.has("disrupts") || clean.map(known -> known.down() != null).orElse(false);
     return new Summary(disrupts, within, gate(marked, dirty), firstGate(dirtyPaths, dirty, within),
         statements.isEmpty() ? false : looked.normal().orElse(true) && looked.returned().orElse(true),
         marked.has("disrupts") && statements.isEmpty() || !looking.unlooked().isEmpty(),
         body instanceof Declaration.Scope ? new TreeSet<>() : new TreeSet<>(open.keySet()), undoing.closed());
-  }
-
-  private boolean disrupts(CheckedFunction function) {
-    return Bodies.statements(function.declaration()).stream()
-        .anyMatch(statement -> Children.any(statement, node -> switch (node) {
-          case Expression.Call call -> function.module().resolution(call).function()
-              .map(called -> summary(called).disruptsWithin()).orElse(false);
-          case Expression.RemoteCommand command -> command.changes() && takesDown(command).isPresent();
-          default -> false;
-        }));
   }
 
   private static Gate gate(Marks marked, Optional<Health> dirty) {
@@ -168,7 +159,8 @@ public final class Functions implements FunctionFacts {
 
   /** What takes something down in it meets nothing that was down before. */
   private static Gate firstGate(HealthPaths paths, Optional<Health> dirty, boolean within) {
-    if (!within || dirty.isEmpty() || !paths.clashes().isEmpty()) {
+    // A body that only its mark calls disruptive has no clashes, but that doesn't make it a gate.
+    if (!within || dirty.isEmpty() || dirty.get().earlier() != null || !paths.clashes().isEmpty()) {
       return Gate.NONE;
     }
     return paths.nodeClashes().isEmpty() ? Gate.CLUSTER : Gate.NODE;

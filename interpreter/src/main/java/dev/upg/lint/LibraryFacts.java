@@ -7,6 +7,9 @@ import dev.upg.lint.flow.FunctionFacts;
 import dev.upg.lint.flow.Gate;
 import dev.upg.lint.flow.Summary;
 
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -16,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the functions of the library do, as far as rules ask, written down so that their bodies needn't be followed for each playbook.
@@ -79,7 +84,16 @@ public final class LibraryFacts {
   }
 
   private static Set<String> names(String list) {
-    return list == null ? Set.of() : Set.of(list.split(","));
+    return list == null
+        ? Set.of()
+        : Stream.of(list.split(",")).map(name -> URLDecoder.decode(name, StandardCharsets.UTF_8))
+            .collect(Collectors.toSet());
+  }
+
+  /** The names are encoded because those that stand for commands contain spaces. */
+  private static String list(Set<String> names) {
+    return names.stream().sorted().map(name -> URLEncoder.encode(name, StandardCharsets.UTF_8))
+        .collect(Collectors.joining(","));
   }
 
   /** What is written down of a function; empty when nothing is, or not of this text. */
@@ -119,8 +133,8 @@ public final class LibraryFacts {
     return word("disrupts", summary.disrupts()) + word("disrupts-within", summary.disruptsWithin())
         + word("looks", summary.looks()) + word("disrupts-unlooked", summary.disruptsUnlooked())
         + value("gate", word(summary.gate())) + value("first-gate", word(summary.firstGate()))
-        + value("opens", String.join(",", new TreeSet<>(summary.opens())))
-        + value("closes", String.join(",", new TreeSet<>(summary.closes())));
+        + value("opens", list(summary.opens()))
+        + value("closes", list(summary.closes()));
   }
 
   private static String word(String word, boolean is) {

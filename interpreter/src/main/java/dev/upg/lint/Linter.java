@@ -43,12 +43,14 @@ public final class Linter {
   /** What was found and isn't allowed, by place. */
   public List<Finding> lint(Subject subject, Settings settings) {
     var found = new ArrayList<>(subject.found());
-    var place = new Place(subject.module(), subject.program(), functions(), subject.fleet(), found);
-    new Walk(listeners.computeIfAbsent(settings, this::listeners), place).file();
     var byCode = rules.stream().collect(Collectors.toMap(Rule::code, rule -> rule));
+    var functions = functions();
+    var causes = new AllowedCauses(functions, byCode.keySet(), today);
+    var place = new Place(subject.module(), subject.program(), functions, causes, subject.fleet(), found);
+    new Walk(listeners.computeIfAbsent(settings, this::listeners), place).file();
     var weighed = found.stream().filter(finding -> settings.has(byCode.get(finding.diagnostic().code())))
         .map(finding -> finding.with(settings.severity(byCode.get(finding.diagnostic().code())))).toList();
-    return allowed(subject, settings, weighed).stream().distinct().sorted(byPlace()).toList();
+    return allowed(subject, settings, causes, weighed).stream().distinct().sorted(byPlace()).toList();
   }
 
   private Listeners listeners(Settings settings) {
@@ -57,13 +59,14 @@ public final class Linter {
     return all;
   }
 
-  private List<Finding> allowed(Subject subject, Settings settings, List<Finding> found) {
+  private List<Finding> allowed(Subject subject, Settings settings, AllowedCauses causes, List<Finding> found) {
     var result = new ArrayList<>(found);
     var active = rules.stream().filter(settings::has).map(Rule::code).collect(Collectors.toSet());
     var known = rules.stream().map(Rule::code).collect(Collectors.toSet());
     files(subject).forEach(file -> {
       var allowances = Allowances.of(file, subject.module().unit(), known, today);
-      var kept = allowances.filter(result, active);
+      var kept = allowances.filter(result,
+          (rule, covered) -> !active.contains(rule) || causes.reachesCallers(rule, covered, subject.module()));
       result.clear();
       result.addAll(kept);
     });

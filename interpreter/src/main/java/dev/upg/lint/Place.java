@@ -4,11 +4,13 @@ import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.check.Resolution;
+import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.lint.flow.Bodies;
+import dev.upg.lint.flow.Hazard;
 
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -22,17 +24,19 @@ public final class Place {
   private final CheckedModule module;
   private final Optional<CheckedProgram> program;
   private final Functions functions;
+  private final AllowedCauses causes;
   private final Fleet fleet;
   private final List<Finding> findings;
   private final List<Node> around = new ArrayList<>();
   private final Map<Node, Map<String, Expression>> lets = new IdentityHashMap<>();
   private Declaration declaration;
 
-  Place(CheckedModule module, Optional<CheckedProgram> program, Functions functions, Fleet fleet,
+  Place(CheckedModule module, Optional<CheckedProgram> program, Functions functions, AllowedCauses causes, Fleet fleet,
       List<Finding> findings) {
     this.module = module;
     this.program = program;
     this.functions = functions;
+    this.causes = causes;
     this.fleet = fleet;
     this.findings = findings;
   }
@@ -95,6 +99,15 @@ public final class Place {
 
   public Resolution resolution(Expression.Call call) {
     return module.resolution(call);
+  }
+
+  /** The calls and commands that count for a rule: all but the calls of functions that allow it at the hazard's cause. */
+  public Predicate<Expression> counts(Code rule, Hazard hazard) {
+    return change -> !causes.allows(rule, hazard, change, module);
+  }
+
+  public boolean isAllowedInScope(Code rule, CheckedFunction scope) {
+    return causes.allowsInScope(rule, scope);
   }
 
   public void report(Diagnostic diagnostic) {

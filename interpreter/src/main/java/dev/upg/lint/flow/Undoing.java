@@ -10,16 +10,20 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 
 /** What was set and isn't undone yet: by {@code @undo}, or by a command whose opposite has a well-known word. */
 public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
   private final FunctionFacts functions;
   private final CheckedModule module;
+  private final BiPredicate<Expression, String> counts;
   private final Set<String> closed = new LinkedHashSet<>();
 
-  public Undoing(FunctionFacts functions, CheckedModule module) {
+  /** @param counts whether it matters that a change sets what this key stands for */
+  public Undoing(FunctionFacts functions, CheckedModule module, BiPredicate<Expression, String> counts) {
     this.functions = functions;
     this.module = module;
+    this.counts = counts;
   }
 
   /** All that is undone anywhere. */
@@ -44,7 +48,7 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
         open.remove(key);
         closed.add(key);
       });
-      opens(change).forEach(key -> open.putIfAbsent(key, change));
+      opens(change).stream().filter(key -> counts.test(change, key)).forEach(key -> open.putIfAbsent(key, change));
     }
     return open;
   }
@@ -61,13 +65,15 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
 
   private Set<String> opens(Expression effect) {
     return switch (effect) {
-      case Expression.Call call -> module.resolution(call).function().map(this::opensOf).orElse(Set.of());
+      case Expression.Call call ->
+        module.resolution(call).function().map(called -> opensOf(called, functions)).orElse(Set.of());
       case Expression.RemoteCommand command -> Opposites.opens(functions.text(command));
       case Expression ignored -> Set.of();
     };
   }
 
-  private Set<String> opensOf(CheckedFunction function) {
+  /** The keys of what a call of the function leaves set. */
+  public static Set<String> opensOf(CheckedFunction function, FunctionFacts functions) {
     Optional<String> undo = functions.marks(function).get("undo").map(mark -> mark.rest());
     return undo.isPresent()
         ? Set.of(function.module().name() + "." + undo.get())

@@ -11,6 +11,7 @@ import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Draining;
+import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Health;
 import dev.upg.lint.flow.HealthPaths;
 import dev.upg.lint.flow.Paths;
@@ -27,7 +28,7 @@ final class BackWhileDown extends Rule {
   }
 
   private void with(Statement.With with, Place at) {
-    var paths = new HealthPaths(at.functions(), at.module(), at.lets(), any -> true);
+    var paths = new HealthPaths(at.functions(), at.module(), at.lets(), at.counts(code(), new Hazard.LeavesDown()));
     new Paths<>(paths).follow(with.body().statements(), Health.WHOLE).failed().map(Health::down)
         .ifPresent(down -> with.scopes().forEach(scope -> scope(scope, down, at)));
   }
@@ -38,6 +39,7 @@ final class BackWhileDown extends Rule {
       at.called(call).filter(called -> called.module() == at.module() || !at.functions().isOfLibrary(called))
           .filter(called -> called.declaration() instanceof Declaration.Scope declared
               && !declared.staysOnFailure() && !looks(declared) && new Draining(at.functions()).isDoneBy(called))
+          .filter(called -> !at.isAllowedInScope(code(), called))
           .ifPresent(called -> at.report(
               finding("A drained server may go back into service while it is down", call.span(),
                   "also left when the block fails")

@@ -25,7 +25,8 @@ final class BatchTooLarge extends Rule {
   }
 
   private void loop(Foreach loop, Place at) {
-    if (loop.batch().isEmpty() || !(loop.items() instanceof Expression.NameUse use) || !Loops.disrupts(loop, at)) {
+    if (loop.batch().isEmpty() || !(loop.items() instanceof Expression.NameUse use)
+        || !Loops.disrupts(code(), loop, at)) {
       return;
     }
     var group = at.program().map(program -> program.groups().get(use.name()));

@@ -25,7 +25,8 @@ final class GoesOnAfterFailure extends Rule {
     loop.stopAfter().ifPresent(limit -> {
       var constants = new Constants(at, at.lets());
       var number = constants.number(limit);
-      if (number.filter(count -> Math.min(count, largest(loop, constants)) > 1).isPresent() && Loops.disrupts(loop, at)
+      if (number.filter(count -> Math.min(count, largest(loop, constants)) > 1).isPresent()
+          && Loops.disrupts(code(), loop, at)
           && !isGuarded(loop, at)) {
         at.report(finding("More servers go down after one didn't come back", limit.span(),
             "up to " + Math.min(number.get(), largest(loop, constants)) + " may be down at the end")

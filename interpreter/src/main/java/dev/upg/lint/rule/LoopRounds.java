@@ -1,5 +1,6 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
@@ -9,6 +10,7 @@ import dev.upg.language.type.Types;
 import dev.upg.lint.Place;
 import dev.upg.lint.flow.Gate;
 import dev.upg.lint.flow.Gates;
+import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Health;
 import dev.upg.lint.flow.HealthPaths;
 import dev.upg.lint.flow.Paths;
@@ -25,13 +27,14 @@ final class LoopRounds {
    * Empty when the loop isn't over nodes, or over something that has one; and in a {@code guard} that says how healthy the cluster must
    * be, since that is asked before each change.
    */
-  static Optional<HealthPaths> of(Foreach loop, Place at) {
+  static Optional<HealthPaths> of(Code rule, Foreach loop, Place at) {
     var item = at.module().typeOf(loop.variable().span());
     if (item.filter(LoopRounds::hasNode).isEmpty() || isGuarded(at)) {
       return Optional.empty();
     }
     var lets = at.lets();
-    var paths = new HealthPaths(at.functions(), at.module(), lets, concerns(loop.variable().text(), lets, at));
+    var paths = new HealthPaths(at.functions(), at.module(), lets,
+        concerns(loop.variable().text(), lets, at).and(at.counts(rule, new Hazard.LeavesDown())));
     var body = loop.body().statements();
     var first = new Paths<>(paths).follow(body, Health.WHOLE).normal();
     first.ifPresent(left -> new Paths<>(paths).follow(body, left.nextRound()));

@@ -10,6 +10,7 @@ import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Bodies;
+import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Opposites;
 import dev.upg.lint.flow.Paths;
 import dev.upg.lint.flow.Undoing;
@@ -30,7 +31,8 @@ final class MissedUndo extends Rule {
   }
 
   private void check(Node body, Place at) {
-    var undoing = new Undoing(at.functions(), at.module());
+    var undoing = new Undoing(at.functions(), at.module(),
+        (change, key) -> at.counts(code(), new Hazard.LeavesSet(key)).test(change));
     var ends = new Paths<>(undoing).follow(Bodies.statements(body), Map.of());
     var open = new HashMap<String, Expression>();
     ends.normal().ifPresent(open::putAll);

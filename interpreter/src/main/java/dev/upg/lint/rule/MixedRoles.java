@@ -33,7 +33,7 @@ final class MixedRoles extends Rule {
         groups.add(use.name());
       }
     });
-    if (groups.size() > 1 && Loops.disrupts(loop, at)) {
+    if (groups.size() > 1 && Loops.disrupts(code(), loop, at)) {
       at.report(finding("One loop takes down servers of several roles", loop.items().span(),
           String.join(" and ", groups.stream().map(name -> "`" + name + "`").toList()) + ", in no order of roles")
           .help("Write a loop for each group, in the order of the database's documentation."));

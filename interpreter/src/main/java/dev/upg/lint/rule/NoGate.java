@@ -20,7 +20,7 @@ final class NoGate extends Rule {
   }
 
   private void loop(Foreach loop, Place at) {
-    var rounds = LoopRounds.of(loop, at);
+    var rounds = LoopRounds.of(code(), loop, at);
     rounds.ifPresent(paths -> paths.clashes().values().stream().distinct().forEach(down -> at.report(
         finding("The next node goes down before this one is healthy", down.span(),
             "the next node can start before this one is healthy")

@@ -7,6 +7,7 @@ import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Bodies;
+import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Looking;
 import dev.upg.lint.flow.Paths;
 
@@ -24,10 +25,11 @@ final class NoPrecondition extends Rule {
   private void playbook(SourceUnit.Playbook playbook, Place at) {
     var looking = new Looking(at.functions(), at.module(), Bodies.lets(playbook));
     new Paths<>(looking).follow(playbook.statements(), false);
-    looking.unlooked().stream().findFirst().ifPresent(down -> at.report(
-        finding("Server restarted without a health check first", down.span(),
-            "is the cluster healthy now?")
-            .help(
-                "Begin with `require … else \"nothing was changed\"`: if one is already down, this takes down a second.")));
+    looking.unlooked().stream().filter(at.counts(code(), new Hazard.SkipsPrecondition())).findFirst()
+        .ifPresent(down -> at.report(
+            finding("Server restarted without a health check first", down.span(),
+                "is the cluster healthy now?")
+                .help(
+                    "Begin with `require … else \"nothing was changed\"`: if one is already down, this takes down a second.")));
   }
 }

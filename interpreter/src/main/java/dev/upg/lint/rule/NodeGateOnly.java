@@ -22,7 +22,7 @@ final class NodeGateOnly extends Rule {
   }
 
   private void loop(Foreach loop, Place at) {
-    LoopRounds.of(loop, at).filter(paths -> paths.clashes().isEmpty() && !paths.nodeClashes().isEmpty())
+    LoopRounds.of(code(), loop, at).filter(paths -> paths.clashes().isEmpty() && !paths.nodeClashes().isEmpty())
         .ifPresent(paths -> clusterGate(at).ifPresent(wider -> paths.nodeClashes().values().stream().distinct()
             .forEach(down -> at.report(
                 finding("Only the node is checked before the next one goes down, not the cluster", down.span(),

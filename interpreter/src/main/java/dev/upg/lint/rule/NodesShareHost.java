@@ -21,7 +21,7 @@ final class NodesShareHost extends Rule {
 
   private void loop(Foreach loop, Place at) {
     if (loop.batch().isEmpty() || loop.spreadBy().isPresent()
-        || !(loop.items() instanceof Expression.NameUse use) || !Loops.disrupts(loop, at)) {
+        || !(loop.items() instanceof Expression.NameUse use) || !Loops.disrupts(code(), loop, at)) {
       return;
     }
     at.fleet().hostsOf(use.name()).ifPresent(hosts -> {
