@@ -17,9 +17,10 @@ import java.util.regex.Pattern;
  * @param stdinFile a file of this machine that it reads instead, byte for byte; never together with {@code stdin}
  * @param timeout its process group is ended after this time of the machine's clock
  * @param job makes it a job of this id (letters, digits, {@code -}): it outlives its connection and is never run twice
+ * @param repl lets its process stay open for the next command that differs only in {@code stdin}; never for a job
  */
 public record Command(String text, Optional<String> user, Optional<String> directory, Map<String, String> environment,
-    Optional<String> stdin, Optional<Path> stdinFile, Duration timeout, Optional<String> job) {
+    Optional<String> stdin, Optional<Path> stdinFile, Duration timeout, Optional<String> job, Optional<Repl> repl) {
   private static final Pattern JOB = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]{0,99}");
 
   public Command {
@@ -27,6 +28,11 @@ public record Command(String text, Optional<String> user, Optional<String> direc
     if (job.isPresent() && !JOB.matcher(job.get()).matches()) {
       throw new IllegalArgumentException("`" + job.get() + "` can't be the id of a job");
     }
+  }
+
+  public Command(String text, Optional<String> user, Optional<String> directory, Map<String, String> environment,
+      Optional<String> stdin, Optional<Path> stdinFile, Duration timeout, Optional<String> job) {
+    this(text, user, directory, environment, stdin, stdinFile, timeout, job, Optional.empty());
   }
 
   public static Command of(String text, Duration timeout) {
@@ -39,10 +45,10 @@ public record Command(String text, Optional<String> user, Optional<String> direc
   }
 
   public Command withText(String other) {
-    return new Command(other, user, directory, environment, stdin, stdinFile, timeout, job);
+    return new Command(other, user, directory, environment, stdin, stdinFile, timeout, job, repl);
   }
 
   public Command withTimeout(Duration other) {
-    return new Command(text, user, directory, environment, stdin, stdinFile, other, job);
+    return new Command(text, user, directory, environment, stdin, stdinFile, other, job, repl);
   }
 }

@@ -122,7 +122,7 @@ public final class LocalHost implements Host {
     @Override
     public void send(InputStream input) throws IOException {
       try (var stdin = process.getOutputStream()) {
-        input.transferTo(stdin);
+        StartedCommand.copy(input, stdin);
       }
     }
 

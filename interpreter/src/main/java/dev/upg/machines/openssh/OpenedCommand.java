@@ -13,7 +13,7 @@ record OpenedCommand(Channel channel) implements StartedCommand {
   @Override
   public void send(InputStream input) throws IOException {
     try (var stdin = channel.output()) {
-      input.transferTo(stdin);
+      StartedCommand.copy(input, stdin);
     }
   }
 

@@ -7,6 +7,7 @@ import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.OutputListener;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +17,13 @@ import java.util.concurrent.Executor;
 public final class CommandRunner {
   private final CommandSupervisor supervisor;
   private final Jobs jobs;
+  private final Repls repls;
 
   private CommandRunner(CommandSupervisor supervisor) {
     this.supervisor = supervisor;
     this.jobs = new Jobs(supervisor);
+    this.repls = new Repls(supervisor.machine().name(),
+        (command, stdin, output) -> run(command, Optional.of(stdin), output));
   }
 
   /**
@@ -50,9 +54,20 @@ public final class CommandRunner {
     if (command.job().isPresent()) {
       return jobs.execute(command, command.job().get(), listener);
     }
+    if (command.repl().isEmpty()) {
+      return run(command, SentFile.open(supervisor.machine().name(), command.stdinFile()), listener);
+    }
+    long start = System.nanoTime();
+    var result = repls.execute(command, listener);
+    return result.isPresent()
+        ? result.get()
+        : run(command.withTimeout(command.timeout().minusNanos(System.nanoTime() - start)), Optional.empty(), listener);
+  }
+
+  private CommandResult run(Command command, Optional<? extends InputStream> file, OutputListener listener)
+      throws HostFailure, InterruptedException {
     var name = supervisor.machine().name();
     var launch = Launch.of(name, command, supervisor.profile());
-    var file = SentFile.open(name, command.stdinFile());
     var task = new CommandSupervisor.Task(launch, command.user(), file, command.timeout(), command.timeout(),
         Optional.empty());
     return supervisor.supervise(task, listener).result(name, command.user());

@@ -34,7 +34,8 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
    * @param left what is left of it now
    * @param job asks for the end of a command that goes on without its connection; then its first shell is the keeper
    */
-  record Task(Launch launch, Optional<String> user, Optional<SentFile> file, Duration timeout, Duration left,
+  record Task(Launch launch, Optional<String> user, Optional<? extends InputStream> file, Duration timeout,
+      Duration left,
       Optional<JobEnd> job) {}
 
   /** How a job has ended, as its machine wrote it down; empty when it hasn't, or can't be asked. */
@@ -72,8 +73,8 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
         throw lost(task, e);
       }
       output.throwListenerFailure();
-      if (task.file.isPresent()) {
-        task.file.get().throwFailure(machine.name());
+      if (task.file.orElse(null) instanceof SentFile sent) {
+        sent.throwFailure(machine.name());
       }
       var took = Duration.ofNanos(System.nanoTime() - start);
       ahead.fill();
@@ -117,7 +118,7 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
   }
 
   /** A command may want its output read before it reads its input, or never read that; so this thread doesn't wait for it. */
-  private void send(StartedCommand started, byte[] input, Optional<SentFile> file) {
+  private void send(StartedCommand started, byte[] input, Optional<? extends InputStream> file) {
     if (input.length == 0 && file.isEmpty()) {
       sendNow(started, InputStream.nullInputStream());
     } else {

@@ -2,6 +2,7 @@ package dev.upg.machines.shell;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -13,6 +14,15 @@ public interface StartedCommand extends AutoCloseable {
    * @throws IOException when the command reads no more, or the way to it broke
    */
   void send(InputStream input) throws IOException;
+
+  /** Flushes each piece, since the next one may depend on the command's response. */
+  static void copy(InputStream input, OutputStream stdin) throws IOException {
+    var piece = new byte[32 * 1024];
+    for (int length; (length = input.read(piece)) >= 0;) {
+      stdin.write(piece, 0, length);
+      stdin.flush();
+    }
+  }
 
   InputStream stdout();
 

@@ -23,6 +23,14 @@ abstract class FarHostContract {
     }
   }
 
+  @Nested
+  class OpenPrograms extends ReplContract {
+    @Override
+    Host host() {
+      return FarHostContract.this.host();
+    }
+  }
+
   /** Both are held apart, too. */
   @Thorough
   @Nested

@@ -21,6 +21,14 @@ final class LocalHostTest {
   }
 
   @Nested
+  class OpenPrograms extends ReplContract {
+    @Override
+    Host host() {
+      return host;
+    }
+  }
+
+  @Nested
   class CommandsAsJobs extends HostContract {
     @Override
     Host host() {
