@@ -1,5 +1,6 @@
 package dev.upg.tests.dolphindb;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.practice.FreePorts;
@@ -10,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -83,6 +86,38 @@ class ProcessesTest {
         say "${server.processes(host[0], "datanode", "node")}"
         say "${server.processes(host[0], "datanode").size()}"
         """));
+  }
+
+  @Test
+  void theShellThatStartedANodeIsNotANode() throws IOException {
+    var shell = new ProcessBuilder("sh", "-c", "../dolphindb -mode agent -localSite 127.0.0.1:1:agent1 ; :")
+        .directory(home.resolve("clusterDemo").toFile()).start();
+    nodes.add(shell);
+    assertEquals('u', shell.getInputStream().read());
+    var agent = shell.children().findFirst().orElseThrow();
+    try {
+      assertEquals(List.of("[" + agent.pid() + "]"), said("say \"${server.processes(host[0], \"agent\")}\""));
+    } finally {
+      agent.destroyForcibly();
+    }
+  }
+
+  @Test
+  void aRollBackStopsAComputeNodeThatHoldsItsPort() throws IOException {
+    try (var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = listener.getLocalPort();
+      start("computenode", "compute1");
+      nodes.getLast().onExit().thenRun(() -> assertDoesNotThrow(listener::close));
+      assertEquals(List.of(),
+          said(
+              """
+                  let hosted = dolphindb.Host(node: host[0], controllers: [], agents: [])
+                  let part = upgrade.Part(host: hosted, workers: [site(%d, "compute1")], folders: [], needed: [], before: none, tasks: [])
+                  upgrade.stop_agent_first(part, 20s)
+                  """
+                  .formatted(port)));
+      assertEquals(List.of("compute1"), Files.readAllLines(home.resolve("clusterDemo/ended")));
+    }
   }
 
   @Test

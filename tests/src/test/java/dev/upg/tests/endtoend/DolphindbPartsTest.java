@@ -83,6 +83,10 @@ class DolphindbPartsTest {
     var after = upgrade.now();
     assertTrue(after.healthy());
     assertEquals(List.of(), after.missing());
+    for (var host : List.of("host-1", "host-2")) {
+      var descriptor = upgrade.home(host).resolve("dolphindb/server/plugins/mysql/PluginMySQL.txt");
+      assertEquals("mysql,libPluginMySQL.so,2.00.8", Files.readString(descriptor).strip());
+    }
     for (var node : after.nodes()) {
       assertEquals("2.00.8.12", node.version(), node::toString);
       assertEquals(2, node.starts(), node::toString);

@@ -104,6 +104,24 @@ class OpenmldbModelTest {
     assertTrue(model.isWhole());
   }
 
+  /** The order and the durations were seen on a real 0.8.5. */
+  @Test
+  void aReturningReplicaIsTakenOfflineBeforeItIsRecovered() {
+    model.ended("tablet-2");
+    cluster.pass(15);
+    cluster.start("tablet-2");
+    cluster.pass(3).settle();
+    var order = List.of(OpType.OFFLINE_REPLICA, OpType.RECOVER_TABLE, OpType.READD_NO_SEND);
+    assertEquals(order, types().stream().filter(order::contains).toList());
+    assertEquals(11_000, millis(OpType.READD_NO_SEND), 1_000);
+    assertTrue(millis(OpType.CHANGE_LEADER) < 1_000);
+  }
+
+  private long millis(OpType type) {
+    var op = model.ops().stream().filter(one -> one.type() == type).toList().getLast();
+    return Duration.between(op.start().orElseThrow(), op.end().orElseThrow()).toMillis();
+  }
+
   @Test
   void anOldNodeInZookeeperHindersAStart() {
     model.ended("tablet-2");

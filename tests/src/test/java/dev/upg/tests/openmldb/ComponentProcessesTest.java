@@ -1,0 +1,69 @@
+package dev.upg.tests.openmldb;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.upg.tests.library.OnThisMachine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real processes under a shell, as {@code ssh} and {@code mon} leave them: the shell has the component's command line, too. */
+class ComponentProcessesTest {
+  private static final OnThisMachine MACHINE = new OnThisMachine("""
+      playbook "Processes"
+      use openmldb
+      use openmldb_server as server
+      inventory { group host { nodes 1..; home: path } }
+      say "${%s}"
+      """);
+  private static final String TABLET = "./bin/openmldb --flagfile=./conf/tablet.flags";
+
+  @TempDir
+  private Path home;
+  private Process shell;
+
+  @AfterEach
+  void stop() {
+    shell.descendants().forEach(ProcessHandle::destroyForcibly);
+    shell.destroyForcibly();
+  }
+
+  /** Returns the process ID of the component, which uses a megabyte more memory than its shell. */
+  private long start(String program, String command) throws IOException {
+    var file = home.resolve(program);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, "#!/bin/sh\ndata=$(printf %01000000d 0)\necho up\nread -r line\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    shell = new ProcessBuilder("sh", "-c", command + " ; :").directory(home.toFile()).start();
+    assertEquals('u', shell.getInputStream().read());
+    return shell.children().findFirst().orElseThrow().pid();
+  }
+
+  @Test
+  void theShellThatStartedATabletIsNotATablet() throws IOException {
+    long tablet = start("bin/openmldb", TABLET);
+    assertEquals(List.of("[" + tablet + "]"), MACHINE.said(home, "server.processes(host[0], \"tablet\")"));
+  }
+
+  @Test
+  void theShellThatStartedATaskmanagerIsNotATaskmanager() throws IOException {
+    long manager = start("taskmanager/bin/taskmanager.sh", "cd taskmanager/bin && sh ./taskmanager.sh");
+    assertEquals(List.of("[" + manager + "]"), MACHINE.said(home, "server.processes(host[0], \"taskmanager\")"));
+  }
+
+  @Test
+  void freeMemoryCountsTheTabletAndNotItsShell() throws IOException {
+    long tablet = start("bin/openmldb", TABLET);
+    Files.writeString(home.resolve("bin/tablet.pid.child"), shell.pid() + "\n");
+    Files.writeString(Files.createDirectory(home.resolve("conf")).resolve("tablet.flags"), "--max_memory_mb=32\n");
+    long free = Long.parseLong(MACHINE.said(home, "openmldb.free_memory(host[0])").getFirst());
+    var status = Files.readString(Path.of("/proc/" + tablet + "/status"));
+    long used = Long.parseLong(status.replaceFirst("(?s).*VmRSS:\\s*(\\d+).*", "$1"));
+    assertEquals(32 * 1024 - used, free / 1024.0, 256);
+  }
+}
