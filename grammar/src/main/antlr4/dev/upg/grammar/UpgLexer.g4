@@ -78,6 +78,7 @@ SKIP_OVER: 'skip';
 ASK: 'ask';
 ACCEPT: 'accept';
 FROM: 'from';
+TYPE: 'type';
 
 NAME: LETTER (LETTER | MARK)*;
 
@@ -105,6 +106,7 @@ SEMICOLON: ';';
 COLON: ':';
 RANGE: '..';
 DOT: '.';
+OPTIONAL_DOT: '?.';
 ARROW: '->';
 OR_ELSE: '??';
 QUESTION: '?';

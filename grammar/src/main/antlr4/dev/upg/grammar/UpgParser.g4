@@ -24,6 +24,7 @@ item
 declaration
   : PARAM name=identifier COLON type (ASSIGN defaultValue=expression)?         # paramDeclaration
   | RECORD name=identifier fields                                              # recordDeclaration
+  | TYPE name=identifier ASSIGN type                                           # aliasDeclaration
   | NATIVE kind=(FUN | PROBE | ACTION) name=identifier typeVariables? parameters (ARROW result=type)? onResume? # nativeDeclaration
   | kind=(FUN | PROBE | ACTION) name=identifier typeVariables? parameters (ARROW result=type)? body=block # functionDeclaration
   | SCOPE name=identifier parameters body=scopeBody                            # scopeDeclaration
@@ -80,6 +81,7 @@ block: LBRACE statement? (separator statement?)* RBRACE;
 
 statement
   : LET name=identifier ASSIGN value=expression                                # letStatement
+  | ENV map                                                                    # envStatement
   | FOREACH variable=identifier IN items=expression foreachClause* block       # foreachStatement
   | WAIT UNTIL condition=expression waitClause* (ELSE otherwise=block)?        # waitStatement
   | REQUIRE condition=expression (ELSE message=expression)?                    # requireStatement
@@ -159,7 +161,7 @@ signed
 postfix: primary suffix*;
 
 suffix
-  : DOT name=word                                                              # memberSuffix
+  : (DOT | OPTIONAL_DOT) name=word                                             # memberSuffix
   | LPAREN (argument (COMMA argument)* COMMA?)? RPAREN                         # callSuffix
   | LBRACKET index=expression RBRACKET                                         # indexSuffix
   ;
@@ -178,9 +180,11 @@ primary
   | identifier                                                                 # namePrimary
   | LPAREN expression RPAREN                                                   # parenthesesPrimary
   | LBRACKET (expression (COMMA expression)* COMMA?)? RBRACKET                 # listPrimary
-  | LBRACE (mapEntry (COMMA mapEntry)* COMMA?)? RBRACE                         # mapPrimary
+  | map                                                                        # mapPrimary
   | kind=(REMOTE | PROBE) target=postfix remoteClause* command=template        # remotePrimary
   ;
+
+map: LBRACE (mapEntry (COMMA mapEntry)* COMMA?)? RBRACE;
 
 mapEntry
   : key=word COLON value=expression                                            # wordEntry
@@ -212,7 +216,7 @@ templatePart
 identifier
   : NAME | NATIVE | GROUP | NODE | NODES | ENTER | LEAVE | UNTIL | TIMES | EVERY | TIMEOUT | REPEATING | WHERE | ORDER | BY
   | BATCH | SPREAD | STOP | AFTER | FAILURES | FAILURE | AS | ENV | STDIN | ON | RESUME | RERUN | SKIP_OVER | ASK | ACCEPT
-  | FROM
+  | FROM | TYPE
   ;
 
 // After `.` and before `:` every word is a name.

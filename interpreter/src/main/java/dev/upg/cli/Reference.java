@@ -14,8 +14,11 @@ final class Reference {
   private static final Map<String, String> SECTIONS = Map.ofEntries(
       Map.entry("## The head of a file", "playbook module use param inventory group"),
       Map.entry("## Declarations", "fun action scope enter leave record"),
-      Map.entry("## Commands", "remote probe as env stdin timeout accept"),
+      Map.entry("## Commands", "remote probe as stdin timeout accept"),
       Map.entry("### let", "let"),
+      Map.entry("### env", "env"),
+      Map.entry("### Type aliases", "type"),
+      Map.entry("### Optional values", "none ?. ??"),
       Map.entry("### foreach", "foreach where order batch spread stop"),
       Map.entry("### wait until", "wait until every times repeating"),
       Map.entry("### ensure", "ensure"),

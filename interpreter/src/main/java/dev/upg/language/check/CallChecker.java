@@ -63,6 +63,10 @@ final class CallChecker {
           .related(variable.get().declared(), "declared here"));
       return arguments(call, context);
     }
+    if (context.module().aliases().containsKey(use.name())) {
+      context.report(NameErrors.aliasAsValue(use.span()));
+      return arguments(call, context);
+    }
     var known = new TreeSet<>(context.module().functions().keySet());
     known.addAll(context.modules().builtIn("core").functions().keySet());
     var elsewhere = context.module().uses().entrySet().stream()
@@ -78,9 +82,15 @@ final class CallChecker {
   private static Type member(Expression.Call call, Expression.Member member, boolean scopeWanted, Context context) {
     var module = module(member.target(), context);
     if (module.isPresent()) {
+      if (member.optional()) {
+        context.report(Diagnostic.error(Code.BAD_OPERANDS, "`?.` can't be used on a module", member.target().span(),
+            "a module is never `none`").help("Use `.` instead."));
+      }
       var function = module.get().function(member.name().text());
       if (function.isEmpty()) {
-        context.report(unknownFunction(member.name(), module.get(), module.get().visibleNames(), context));
+        context.report(module.get().aliases().containsKey(member.name().text())
+            ? NameErrors.aliasAsValue(member.span())
+            : unknownFunction(member.name(), module.get(), module.get().visibleNames(), context));
         return arguments(call, context);
       }
       return callFunction(call, function.get(), Optional.empty(), scopeWanted, context);
@@ -89,7 +99,8 @@ final class CallChecker {
         && context.variables().find(use.name()).isEmpty()) {
       return arguments(call, context);
     }
-    var receiver = ExpressionChecker.type(member.target(), context);
+    var target = ExpressionChecker.type(member.target(), context);
+    var receiver = OptionalChaining.receiver(member, target, context);
     if (receiver == Simple.NEVER) {
       context.report(neverThere(member.target()));
     }
@@ -102,8 +113,11 @@ final class CallChecker {
       context.report(noMethod(member, receiver, owner, context));
       return arguments(call, context);
     }
-    return callFunction(call, function.get(), Optional.of(new Receiver(member.target(), receiver)), scopeWanted,
+    var result = callFunction(call, function.get(), Optional.of(new Receiver(member.target(), receiver)), scopeWanted,
         context);
+    return OptionalChaining.mayCall(member, function.get(), context)
+        ? OptionalChaining.result(member, target, result)
+        : Simple.UNKNOWN;
   }
 
   /** The module whose functions are the methods of a type. */
@@ -168,7 +182,7 @@ final class CallChecker {
       boolean scopeWanted, Context context) {
     var signature = function.signature();
     if (function.isPrivate() && function.module() != context.module()) {
-      context.report(NameErrors.isPrivate(function, nameSpan(call.callee())));
+      context.report(NameErrors.isPrivate(function.module(), signature.name(), nameSpan(call.callee())));
     }
     boolean isScope = signature.kind() == Signature.Kind.SCOPE;
     if (isScope && !scopeWanted) {
@@ -220,7 +234,7 @@ final class CallChecker {
     if (receiver instanceof Type.OptionalOf) {
       return Diagnostic.error(Code.MAY_BE_NONE, "This may be `none`, which has no `" + name.text() + "`",
           member.target().span(), "this is " + TypeErrors.a(receiver))
-          .help(TypeErrors.askFirst(member.target()));
+          .help(OptionalChaining.help(member));
     }
     if (owner.isPresent() && receiver instanceof Type.RecordOf) {
       return unknownFunction(name, owner.get(), owner.get().visibleNames(), context);

@@ -25,6 +25,7 @@ public final class CheckedModule {
   private final SourceUnit unit;
   private final Map<String, CheckedModule> uses = new LinkedHashMap<>();
   private final Map<String, CheckedFunction> functions = new LinkedHashMap<>();
+  private final Map<String, Type> aliases = new LinkedHashMap<>();
   private final Set<String> missing = new HashSet<>();
   private final Map<Expression.Call, Resolution> calls = new IdentityHashMap<>();
   private final Map<Span, Type> nameTypes = new HashMap<>();
@@ -66,6 +67,11 @@ public final class CheckedModule {
   /** Functions, scopes and records, in the order declared. */
   public Map<String, CheckedFunction> functions() {
     return functions;
+  }
+
+  /** The types that {@code type} declarations name. */
+  Map<String, Type> aliases() {
+    return aliases;
   }
 
   public Optional<CheckedFunction> function(String wanted) {

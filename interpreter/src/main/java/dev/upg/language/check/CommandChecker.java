@@ -2,8 +2,11 @@ package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TemplatePart;
+import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
@@ -30,6 +33,20 @@ final class CommandChecker {
         .ifPresent(accept -> codes(accept, context.condition("what `accept` takes", accept.span())));
     template(command.command(), context);
     return Simple.COMMAND_RESULT;
+  }
+
+  /** Each command evaluates the values again, so they must be pure. */
+  static void env(Statement.Env env, Context context) {
+    environment(env.variables(),
+        context.with(new Allowed(Effect.PURE, "an `env` statement", env.span(), Allowed.Reason.ENV)));
+    Children.walk(env, node -> {
+      if (node instanceof Expression.NameUse use && context.variables().find(use.name())
+          .filter(found -> found.type() instanceof Type.FunctionOf).isPresent()) {
+        context
+            .report(Diagnostic.error(Code.LOOK_IN_PURE, "An `env` statement can't use a lambda parameter", use.span(),
+                "this may probe the cluster").help(EffectErrors.ENV_HELP));
+      }
+    });
   }
 
   private static void user(Expression user, Context context) {

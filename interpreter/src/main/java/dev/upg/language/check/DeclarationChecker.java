@@ -56,16 +56,14 @@ final class DeclarationChecker {
     distinctNames();
     for (var declaration : unit.declarations()) {
       if (declaration instanceof Declaration.RecordDeclaration record) {
-        if (TypeResolver.isBuiltIn(record.name().text())) {
-          diagnostics.add(Diagnostic.error(Code.ALREADY_DECLARED,
-              "`" + record.name().text() + "` is a type of the language", record.name().span(),
-              "a record can't have this name").help(
-                  "Choose another name, such as `"
-                      + TypeErrors.sentence(record.name().text()) + "`."));
-        }
+        notBuiltIn(record.name());
         records.put(record.name().text(), new Type.RecordOf(record.name().text()));
+      } else if (declaration instanceof Declaration.Alias alias) {
+        notBuiltIn(alias.name());
+        types.aliases().declare(alias);
       }
     }
+    types.aliases().resolveAll();
     for (var declaration : unit.declarations()) {
       if (declaration instanceof Declaration.Function function && function.isNative() && !modules.isLibrary()) {
         diagnostics.add(Diagnostic.error(Code.MISPLACED, "Only the library has `native` functions",
@@ -84,6 +82,13 @@ final class DeclarationChecker {
           diagnostics.add(twice(declaration.name(), first.declaration().name()));
         }
       });
+    }
+  }
+
+  private void notBuiltIn(Name name) {
+    if (TypeResolver.isBuiltIn(name.text())) {
+      diagnostics.add(Diagnostic.error(Code.ALREADY_DECLARED, "`" + name.text() + "` is a built-in type", name.span(),
+          "this name is reserved").help("Choose another name, such as `" + TypeErrors.sentence(name.text()) + "`."));
     }
   }
 
@@ -132,6 +137,7 @@ final class DeclarationChecker {
         type.fields(parameters(record.fields(), types::resolve));
         yield Optional.of(new Signature(module.name(), record.name().text(), Kind.RECORD, type.fields(), type));
       }
+      case Declaration.Alias ignored -> Optional.empty();
       case Declaration.Param ignored -> Optional.empty();
       case Declaration.Group ignored -> Optional.empty();
     };
@@ -154,18 +160,27 @@ final class DeclarationChecker {
 
   /** Checks the bodies. {@code globals} is what every function of the file sees: a playbook's parameters and groups. */
   void bodies(Variables globals) {
+    moduleEnvironments();
     new ArrayList<>(module.functions().values()).forEach(function -> whole(function, globals));
     Recursion.check(module, diagnostics);
   }
 
   /** Checks each body when somebody asks what is in it. What is found in it then is a mistake of whoever vouched for the file. */
   void bodiesLater() {
+    moduleEnvironments();
     module.later(new LaterBodies(module.functions().values(), function -> {
       whole(function, Variables.none());
       if (diagnostics.hasErrors()) {
         throw new IllegalStateException(function.qualifiedName() + ": " + diagnostics.sorted());
       }
     }), modules);
+  }
+
+  private void moduleEnvironments() {
+    if (unit instanceof SourceUnit.Module file) {
+      file.environments().forEach(env -> CommandChecker.env(env, new Context(module, modules, types, diagnostics,
+          Variables.none(), Allowed.anything(env.span()), Optional.empty())));
+    }
   }
 
   private void whole(CheckedFunction function, Variables globals) {
@@ -210,6 +225,8 @@ final class DeclarationChecker {
       case Declaration.Scope scope -> scope(scope, context);
       case Declaration.RecordDeclaration ignored -> {
       }
+      case Declaration.Alias ignored -> {
+      }
       case Declaration.Param ignored -> {
       }
       case Declaration.Group ignored -> {
@@ -223,7 +240,7 @@ final class DeclarationChecker {
     for (var statement : scope.before()) {
       if (!isLook(statement)) {
         diagnostics.add(Diagnostic.error(Code.BAD_SCOPE, "Before `enter` a scope only looks", statement.span(),
-            "expected `let` or `require`").help("Move it into `enter { … }`."));
+            "expected `let`, `require` or `env`").help("Move it into `enter { … }`."));
       }
       // What must be moved anyway isn't told again for what it does.
       StatementChecker.statements(List.of(statement), isLook(statement) ? before : context);
@@ -235,7 +252,8 @@ final class DeclarationChecker {
   }
 
   private static boolean isLook(Statement statement) {
-    return statement instanceof Statement.Let || statement instanceof Statement.Require;
+    return statement instanceof Statement.Let || statement instanceof Statement.Require
+        || statement instanceof Statement.Env;
   }
 
   /**
@@ -246,7 +264,8 @@ final class DeclarationChecker {
     var names = new ArrayList<Name>();
     var functions = new HashSet<String>();
     for (var declaration : unit.declarations()) {
-      if (declaration instanceof Declaration.Param || functions.add(declaration.name().text())) {
+      if (declaration instanceof Declaration.Param || declaration instanceof Declaration.Alias
+          || functions.add(declaration.name().text())) {
         names.add(declaration.name());
       }
     }

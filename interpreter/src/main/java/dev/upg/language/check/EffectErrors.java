@@ -10,6 +10,7 @@ import java.util.List;
 /** The words for something that looks or changes where it may not. */
 final class EffectErrors {
   static final String WAIT = "the condition of `wait until`";
+  static final String ENV_HELP = "Get the value with `let` first, then use its name in an `env` inside a block.";
 
   private EffectErrors() {}
 
@@ -29,6 +30,7 @@ final class EffectErrors {
           : "Make the change a statement of its own, before this one.");
       case LAMBDA -> error.help("Make the change in a `foreach`, or in the function itself.");
       case SCOPE -> error.help("Move the change into `enter { … }`.");
+      case ENV -> error.help(ENV_HELP);
       case DEFAULT -> error.help("Leave the default out, and give the value where it is needed.");
       case FUNCTION, ANYTHING -> error.help(allowed.effect() == Effect.PROBE
           ? "Declare it as an `action`, or leave the change to its caller."
@@ -50,7 +52,7 @@ final class EffectErrors {
           .related(allowed.because(), "may be called in a condition there");
       case SCOPE -> Diagnostic.error(Code.CHANGE_IN_PROBE, title(use, allowed), span, label)
           .related(allowed.because(), "before `enter` it only looks");
-      case DEFAULT -> Diagnostic.error(changes(use) ? Code.CHANGE_IN_PURE : Code.LOOK_IN_PURE, title(use, allowed),
+      case DEFAULT, ENV -> Diagnostic.error(changes(use) ? Code.CHANGE_IN_PURE : Code.LOOK_IN_PURE, title(use, allowed),
           span, label);
       case FUNCTION, ANYTHING -> allowed.effect() == Effect.PROBE
           ? Diagnostic.error(Code.CHANGE_IN_PROBE, title(use, allowed), span, label)

@@ -24,7 +24,7 @@ final class ExitCodes {
   }
 
   private static void check(Expression side, Context context) {
-    if (side instanceof Expression.Member(var span, var target, var name) && name.text().equals("code")
+    if (side instanceof Expression.Member(var span, var target, var name, var optional) && name.text().equals("code")
         && (isAlwaysZero(target) || isName(target, context))) {
       context.report(Diagnostic.warning(Code.CODE_ALWAYS_ZERO, "Without `accept`, `.code` is always 0", name.span(),
           "with any other code the command has failed before")

@@ -32,7 +32,9 @@ final class MemberChecker {
           "modules have functions only: call it with `(…)`"));
       return Simple.UNKNOWN;
     }
-    var type = field(member, ExpressionChecker.type(member.target(), context), context);
+    var target = ExpressionChecker.type(member.target(), context);
+    var type = OptionalChaining.result(member, target,
+        field(member, OptionalChaining.receiver(member, target, context), context));
     return type instanceof Type.OptionalOf
         ? Narrowing.path(member).flatMap(context.variables()::narrowed).orElse(type)
         : type;

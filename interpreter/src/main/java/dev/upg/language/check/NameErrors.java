@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.source.Span;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
@@ -66,8 +67,16 @@ final class NameErrors {
     return Optional.ofNullable(OTHER_METHODS.get(name)).map(own -> "upg writes it `" + own + "`.");
   }
 
-  static Diagnostic isPrivate(CheckedFunction function, Span at) {
-    var name = function.declaration().name();
+  static Diagnostic aliasAsValue(Span name) {
+    return Diagnostic
+        .error(Code.NOT_A_VALUE, "`" + name.text() + "` is a type, not a value", name, "declared with `type`")
+        .help(
+            "Use it after `:` or `->`. Nodes come from the `inventory` block, and only a `record` has a constructor.");
+  }
+
+  static Diagnostic isPrivate(CheckedModule module, String member, Span at) {
+    var name = module.unit().declarations().stream().map(Declaration::name).filter(one -> one.text().equals(member))
+        .findFirst().orElseThrow();
     return Diagnostic
         .error(Code.UNKNOWN_FUNCTION, "`" + name.text() + "` is known only in its own file", at,
             "its name begins with `_`")
@@ -75,6 +84,9 @@ final class NameErrors {
   }
 
   static Diagnostic unknown(Expression.NameUse use, Context context) {
+    if (context.module().aliases().containsKey(use.name())) {
+      return aliasAsValue(use.span());
+    }
     var title = "`" + use.name() + "` is not defined";
     var value = OTHER_VALUES.get(use.name());
     if (value != null) {

@@ -54,16 +54,26 @@ final class Narrowing {
     var asked = binary.right() instanceof Expression.NoneLiteral
         ? Optional.of(binary.left())
         : binary.left() instanceof Expression.NoneLiteral ? Optional.of(binary.right()) : Optional.<Expression>empty();
-    return asked.flatMap(value -> path(value).flatMap(path -> type(value, context)
-        .filter(Type.OptionalOf.class::isInstance)
-        .map(type -> new Facts(Map.of(path, ((Type.OptionalOf) type).item()), Map.of())))).orElse(Facts.NONE);
+    return asked.map(value -> new Facts(present(value, context), Map.of())).orElse(Facts.NONE);
+  }
+
+  /** What follows if a value is not {@code none}: if {@code a?.b} isn't, neither is {@code a}. */
+  private static Map<String, Type> present(Expression value, Context context) {
+    Map<String, Type> own = type(value, context).orElse(null) instanceof Type.OptionalOf(var item)
+        ? Map.of(path(value).orElseThrow(), item)
+        : Map.of();
+    var access = value instanceof Expression.Call call ? call.callee() : value;
+    return access instanceof Expression.Member member && member.optional()
+        ? either(own, present(member.target(), context))
+        : own;
   }
 
   /** {@code server.zone}: a name, or a field of one; what is computed anew each time has none. */
   static Optional<String> path(Expression expression) {
     return switch (expression) {
       case Expression.NameUse(var span, var name) -> Optional.of(name);
-      case Expression.Member(var span, var target, var name) -> path(target).map(path -> path + "." + name.text());
+      case Expression.Member(var span, var target, var name, var optional) ->
+        path(target).map(path -> path + "." + name.text());
       case Expression ignored -> Optional.empty();
     };
   }
@@ -71,9 +81,11 @@ final class Narrowing {
   private static Optional<Type> type(Expression expression, Context context) {
     return switch (expression) {
       case Expression.NameUse(var span, var name) -> context.variables().find(name).map(Variables.Variable::type);
-      case Expression.Member(var span, var target, var name) -> path(expression)
+      case Expression.Member(var span, var target, var name, var optional) -> path(expression)
           .flatMap(context.variables()::narrowed)
-          .or(() -> type(target, context).map(MemberChecker::fields).map(fields -> fields.get(name.text())));
+          .or(() -> type(target, context)
+              .map(type -> optional && type instanceof Type.OptionalOf(var item) ? item : type)
+              .map(MemberChecker::fields).map(fields -> fields.get(name.text())));
       case Expression ignored -> Optional.empty();
     };
   }

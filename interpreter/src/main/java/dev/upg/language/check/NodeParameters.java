@@ -26,7 +26,7 @@ final class NodeParameters {
     var missing = variable + ": " + type(variable, context);
     var parameter = parameter(node, context);
     if (parameter.isPresent()) {
-      return "Write `" + with(parameter.get(), List.of(missing)) + "`.";
+      return fix(parameter.get(), List.of(missing));
     }
     return context.result().isPresent() || context.allowed().reason() == Allowed.Reason.FUNCTION
         ? "Say so in the type of the parameter: `node { " + missing + " }`."
@@ -41,7 +41,7 @@ final class NodeParameters {
         : parameter(node, context).map(parameter -> Diagnostic
             .error(Code.MISSING_VARIABLE, "This parameter may lack a variable: " + purpose, node.span(),
                 "expected " + TypeErrors.a(wanted) + ", found " + TypeErrors.a(actual))
-            .help("Write `" + with(parameter, missing) + "`."));
+            .help(fix(parameter, missing)));
   }
 
   private static Optional<Parameter> parameter(Expression node, Context context) {
@@ -50,6 +50,13 @@ final class NodeParameters {
             .map(CheckedFunction::parametersOf).flatMap(Collection::stream)
             .filter(parameter -> parameter.name().span().equals(variable.declared())).findFirst())
         : Optional.empty();
+  }
+
+  private static String fix(Parameter parameter, List<String> missing) {
+    var written = parameter.type().span().text();
+    return NODE.matcher(written).find()
+        ? "Write `" + with(parameter, missing) + "`."
+        : "Add `" + String.join("; ", missing) + "` to the type `" + written.replaceAll("^list<|[>?]", "") + "`.";
   }
 
   /** The parameter as it would have to be declared. */

@@ -37,6 +37,7 @@ final class StatementChecker {
   private static void check(Statement statement, Context context) {
     switch (statement) {
       case Statement.Let let -> let(let, context);
+      case Statement.Env env -> CommandChecker.env(env, context);
       case Statement.Evaluate evaluate -> evaluate(evaluate, context);
       case Foreach loop -> LoopChecker.check(loop, context);
       case WaitUntil wait -> WaitChecker.check(wait, context);

@@ -254,7 +254,7 @@ final class TypeErrors {
     var name = member.name().text();
     if (target instanceof Type.OptionalOf) {
       return Diagnostic.error(Code.MAY_BE_NONE, "This may be `none`, which has no `" + name + "`",
-          member.target().span(), "this is " + a(target)).help(askFirst(member.target()));
+          member.target().span(), "this is " + a(target)).help(OptionalChaining.help(member));
     }
     if (target == Simple.JSON) {
       return Diagnostic.error(Code.JSON_NOT_NARROWED, "A `json` value has no fields of its own", member.name().span(),

@@ -31,6 +31,7 @@ final class TypeResolver {
   private final Map<String, Type.RecordOf> records;
   private final CheckedModule module;
   private final Diagnostics diagnostics;
+  private final Aliases aliases;
 
   /**
    * @param records of this file
@@ -40,6 +41,11 @@ final class TypeResolver {
     this.records = records;
     this.module = module;
     this.diagnostics = diagnostics;
+    this.aliases = new Aliases(module, written -> ofParameter(written, List.of()), diagnostics);
+  }
+
+  Aliases aliases() {
+    return aliases;
   }
 
   static boolean isBuiltIn(String name) {
@@ -96,11 +102,13 @@ final class TypeResolver {
               ofParameter(named.arguments().get(1), typeVariables))
           : Simple.UNKNOWN;
       default -> {
-        var simple = Optional.ofNullable(SIMPLE.get(name)).or(() -> Optional.ofNullable(records.get(name)));
+        var simple = Optional.ofNullable(SIMPLE.get(name)).or(() -> Optional.ofNullable(records.get(name)))
+            .or(() -> aliases.find(named.name()));
         if (simple.isEmpty()) {
           var known = new TreeSet<>(SIMPLE.keySet());
           known.addAll(List.of("list", "map"));
           known.addAll(records.keySet());
+          known.addAll(aliases.names());
           diagnostics.add(Diagnostic.error(Code.UNKNOWN_TYPE, "There is no type `" + name + "`", named.name().span(),
               FOREIGN.containsKey(name)
                   ? "upg calls it `" + FOREIGN.get(name) + "`"
@@ -121,17 +129,21 @@ final class TypeResolver {
       }
       return Simple.UNKNOWN;
     }
-    var ofUsed = used.functions().values().stream().map(CheckedFunction::signature)
-        .filter(signature -> signature.kind() == Signature.Kind.RECORD).toList();
-    var found = ofUsed.stream().filter(record -> record.name().equals(named.name().text())).findFirst();
-    if (found.isEmpty()) {
-      diagnostics.add(Diagnostic.error(Code.UNKNOWN_TYPE,
-          "There is no record `" + named.name().text() + "` in `" + prefix.text() + "`", named.name().span(),
-          Spelling.label(named.name().text(), ofUsed.stream().map(Signature::name).toList(), "not a record")));
+    var name = named.name();
+    var types = new LinkedHashMap<>(used.aliases());
+    used.functions().values().stream().map(CheckedFunction::signature)
+        .filter(signature -> signature.kind() == Signature.Kind.RECORD)
+        .forEach(record -> types.put(record.name(), record.result()));
+    if (!types.containsKey(name.text())) {
+      diagnostics
+          .add(Diagnostic.error(Code.UNKNOWN_TYPE, "Module `" + prefix.text() + "` has no type `" + name.text() + "`",
+              name.span(), Spelling.label(name.text(), types.keySet(), "not a type")));
+    } else if (name.text().startsWith("_")) {
+      diagnostics.add(NameErrors.isPrivate(used, name.text(), name.span()));
+    } else if (used.aliases().containsKey(name.text())) {
+      arguments(named, 0, prefix.text() + "." + name.text());
     }
-    used.function(named.name().text()).filter(CheckedFunction::isPrivate)
-        .ifPresent(record -> diagnostics.add(NameErrors.isPrivate(record, named.name().span())));
-    return found.map(Signature::result).orElse(Simple.UNKNOWN);
+    return types.getOrDefault(name.text(), Simple.UNKNOWN);
   }
 
   private boolean arguments(TypeName.Named named, int wanted, String example) {

@@ -35,6 +35,7 @@ final class Shaper {
       return block(syntax);
     }
     return switch (syntax.rule()) {
+      case "map" -> list(syntax, true);
       case "parameters" -> list(syntax, false);
       case "operation", "disjunction", "conjunction", "comparison", "sum", "product" -> operators(syntax);
       case "type" -> syntax.parts().get(1).is("|") ? operators(syntax) : flow(syntax);
@@ -107,7 +108,7 @@ final class Shaper {
     boolean isCalled = !syntax.parts().getFirst().isWord();
     run.add(part);
     for (var suffix : syntax.parts().subList(1, syntax.parts().size())) {
-      if (suffix.parts().getFirst().is(".")) {
+      if (suffix.parts().getFirst().is(".") || suffix.parts().getFirst().is("?.")) {
         part = new Run(Kind.FLOW).addTight(piece(suffix.parts().get(0))).addTight(piece(suffix.parts().get(1)));
         run.add(part, false, isCalled);
       } else {
@@ -122,9 +123,6 @@ final class Shaper {
     var first = syntax.parts().getFirst();
     if (first.is("[")) {
       return list(syntax, false);
-    }
-    if (first.is("{")) {
-      return list(syntax, true);
     }
     if (first.is("(")) {
       return flow(syntax);

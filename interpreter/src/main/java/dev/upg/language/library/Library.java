@@ -113,10 +113,14 @@ public final class Library implements ModuleSource {
     var declarations = module.unit().declarations().stream()
         .filter(declaration -> !declaration.name().text().startsWith("_")).toList();
     return new ModuleSignature(module.name(), module.unit().doc(),
-        declarations.stream().filter(Declaration.RecordDeclaration.class::isInstance)
+        declarations.stream().filter(Library::isType)
             .map(record -> new FunctionSignature(record.name().text(), record.span().text(), record.doc())).toList(),
-        declarations.stream().filter(declaration -> !(declaration instanceof Declaration.RecordDeclaration))
+        declarations.stream().filter(declaration -> !isType(declaration))
             .map(function -> new FunctionSignature(function.name().text(), header(function), function.doc())).toList());
+  }
+
+  private static boolean isType(Declaration declaration) {
+    return declaration instanceof Declaration.RecordDeclaration || declaration instanceof Declaration.Alias;
   }
 
   /** A scope up to the brace behind its parameters: their types may have braces too. */
@@ -151,6 +155,7 @@ public final class Library implements ModuleSource {
           .map(body -> text.substring(0, body.span().start() - declaration.span().start())).orElse(text).strip();
       case Declaration.Scope scope -> beforeBody(text) + endings(scope);
       case Declaration.RecordDeclaration ignored -> text;
+      case Declaration.Alias ignored -> text;
       case Declaration.Param ignored -> text;
       case Declaration.Group ignored -> text;
     };

@@ -40,6 +40,7 @@ final class Parts {
     }
     return new SourceUnit.Module(first.span(), first.name(),
         parts.stream().flatMap(part -> part.uses().stream()).toList(),
+        parts.stream().flatMap(part -> part.environments().stream()).toList(),
         parts.stream().flatMap(part -> part.declarations().stream()).toList(), first.doc());
   }
 }

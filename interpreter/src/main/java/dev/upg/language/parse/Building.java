@@ -19,6 +19,8 @@ import org.antlr.v4.runtime.Token;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What the builders of the families share: the places, the findings, and one another. */
 final class Building {
@@ -32,6 +34,7 @@ final class Building {
   private final PrimaryBuilder primaries;
   private final ExpressionBuilder expressions;
   private final StatementBuilder statements;
+  private List<Expression.MapLiteral> environments = List.of();
 
   /** @param isOutline whether the bodies of functions are left out of what is read */
   Building(Spans spans, Problems problems, DocComments docs, boolean isOutline) {
@@ -88,12 +91,31 @@ final class Building {
   }
 
   Block block(BlockContext context) {
-    return new Block(spans.of(context), statements(context.statement()));
+    return nested(() -> new Block(spans.of(context), statements(context.statement())));
+  }
+
+  /** The variables of the {@code env} statements in scope, outermost first. */
+  List<Expression.MapLiteral> environments() {
+    return environments;
+  }
+
+  /** Passes these variables to every command that is built from now until the end of the current block. */
+  void inherit(Expression.MapLiteral variables) {
+    environments = Stream.concat(environments.stream(), Stream.of(variables)).toList();
+  }
+
+  /** Builds a block, whose {@code env} statements end with it. */
+  <T> T nested(Supplier<T> block) {
+    var outer = environments;
+    var built = block.get();
+    environments = outer;
+    return built;
   }
 
   Block body(BlockContext context) {
     var span = spans.of(context);
-    return isOutline ? Block.unread(span, () -> Parser.statements(span)) : block(context);
+    var inherited = environments;
+    return isOutline ? Block.unread(span, () -> Parser.statements(span, inherited)) : block(context);
   }
 
   Literals literals() {

@@ -37,6 +37,11 @@ final class DeclarationBuilder extends Family<Declaration> {
   }
 
   @Override
+  public Declaration visitAliasDeclaration(AliasDeclarationContext context) {
+    return new Declaration.Alias(span(context), name(context.name), building.type(context.type()), doc(context));
+  }
+
+  @Override
   public Declaration visitNativeDeclaration(NativeDeclarationContext context) {
     return new Declaration.Function(span(context), kind(context.kind), name(context.name),
         typeVariables(context.typeVariables()), parameters(context.parameters()),
@@ -68,6 +73,10 @@ final class DeclarationBuilder extends Family<Declaration> {
 
   @Override
   public Declaration visitScopeDeclaration(ScopeDeclarationContext context) {
+    return building.nested(() -> scope(context));
+  }
+
+  private Declaration scope(ScopeDeclarationContext context) {
     var members = context.body.scopeMember();
     var enter = members.stream().filter(EnterMemberContext.class::isInstance).findFirst();
     var leave = members.stream().filter(LeaveMemberContext.class::isInstance).findFirst();

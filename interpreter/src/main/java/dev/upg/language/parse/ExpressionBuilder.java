@@ -153,7 +153,7 @@ final class ExpressionBuilder extends Family<Expression> {
 
     @Override
     public Expression visitMemberSuffix(MemberSuffixContext context) {
-      return new Expression.Member(whole, target, name(context.name));
+      return new Expression.Member(whole, target, name(context.name), context.OPTIONAL_DOT() != null);
     }
 
     @Override

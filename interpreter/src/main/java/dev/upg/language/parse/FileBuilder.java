@@ -23,6 +23,7 @@ final class FileBuilder {
   private final List<Declaration> declarations = new ArrayList<>();
   private final List<Declaration.Group> groups = new ArrayList<>();
   private final List<Statement> statements = new ArrayList<>();
+  private final List<Statement.Env> environments = new ArrayList<>();
   private ItemContext header;
   private InventoryItemContext inventory;
   /** The first item that a `use` can't follow any more. */
@@ -42,6 +43,13 @@ final class FileBuilder {
       noHeader(file, items);
       return Optional.empty();
     }
+    // A top-level `env` also applies to the functions declared above it, so it is built first.
+    for (var item : items) {
+      if (item instanceof StatementItemContext line && isEnv(line)) {
+        environments.add((Statement.Env) building.statement(line.statement()));
+      }
+    }
+    statements.addAll(environments);
     for (var item : items) {
       add(item);
     }
@@ -50,7 +58,7 @@ final class FileBuilder {
       case PlaybookItemContext playbook -> Optional.of(new SourceUnit.Playbook(whole,
           Optional.of(building.template(playbook.title)), uses, groups, declarations, statements, doc()));
       case ModuleItemContext module ->
-        Optional.of(new SourceUnit.Module(whole, name(module.name), uses, declarations, doc()));
+        Optional.of(new SourceUnit.Module(whole, name(module.name), uses, environments, declarations, doc()));
       default -> throw new IllegalStateException("not a header: " + header.getClass());
     };
   }
@@ -66,6 +74,7 @@ final class FileBuilder {
       case UseItemContext use -> addUse(use);
       case InventoryItemContext block -> addInventory(block);
       case DeclarationItemContext declaration -> addDeclaration(declaration);
+      case StatementItemContext env when isEnv(env) -> addEnv(env);
       case StatementItemContext statement -> addStatement(statement);
       default -> throw new IllegalStateException("nothing builds " + item.getClass());
     };
@@ -147,6 +156,23 @@ final class FileBuilder {
       } else {
         beforeStatements(item, "param");
       }
+    }
+    return true;
+  }
+
+  private static boolean isEnv(StatementItemContext item) {
+    return item.statement() instanceof EnvStatementContext env && env.exception == null;
+  }
+
+  private boolean addEnv(StatementItemContext item) {
+    var first = environments.getFirst().span();
+    var help = "A top-level `env` applies to the whole file. To limit it to some commands, put it in a block with them, such as a `step`.";
+    if (first.start() != span(item).start()) {
+      building.report(misplaced("A file can have only one top-level `env`", item, "duplicate")
+          .related(first, "first used here").help(help));
+    } else if (firstStatement != null) {
+      building.report(misplaced("A top-level `env` must come before the statements", item, "move this up")
+          .related(first(firstStatement), "first statement").help(help));
     }
     return true;
   }

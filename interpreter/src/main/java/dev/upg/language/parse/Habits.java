@@ -17,6 +17,7 @@ import org.antlr.v4.runtime.Token;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What people write who come from other languages, or slip on the keyboard: forms that the grammar refuses. */
@@ -30,6 +31,7 @@ final class Habits {
   private static final Set<Integer> COUNTED = Set.of(UpgParser.PLUS, UpgParser.MINUS, UpgParser.STAR, UpgParser.SLASH);
   private static final Set<String> TYPES = Set.of("bool", "int", "float", "string", "duration", "size", "percent",
       "version", "path", "secret", "json", "list", "map");
+  private static final Pattern BARE_ENV = Pattern.compile("\\s*env\\s+\\w");
   /** Shorter words are near to too many others. */
   private static final int SHORTEST_SLIP = 3;
 
@@ -63,7 +65,8 @@ final class Habits {
   }
 
   Optional<Diagnostic> of(Wrong wrong) {
-    return firstWord(wrong).or(() -> ofTools.of(wrong)).or(() -> nextWord(wrong))
+    return alias(wrong).or(() -> env(wrong)).or(() -> firstWord(wrong)).or(() -> ofTools.of(wrong))
+        .or(() -> nextWord(wrong))
         .or(() -> callWithoutParentheses(wrong))
         .or(() -> textWithoutQuotes(wrong)).or(() -> clauseOfNothing(wrong)).or(() -> operatorInClause(wrong))
         .or(() -> switch (wrong.token.getType()) {
@@ -81,6 +84,46 @@ final class Habits {
             untyped(wrong);
           default -> Optional.empty();
         });
+  }
+
+  /** A {@code type} declaration inside a block, or one written like a record. */
+  private Optional<Diagnostic> alias(Wrong wrong) {
+    if (wrong.isBehind(Set.of(UpgParser.TYPE)) && wrong.context.start == wrong.previous
+        && wrong.context instanceof EvaluateStatementContext && wrong.token.getType() == UpgParser.NAME) {
+      return Optional
+          .of(Diagnostic.error(Code.MISPLACED, "A `type` can't be declared inside a block", spans.of(wrong.previous),
+              "not allowed here").help("Move it to the top level of the file."));
+    }
+    if (wrong.token.getType() == UpgParser.LBRACE && wrong.isBehind(Set.of(UpgParser.NODE))
+        && inside(wrong, UpgParser.AliasDeclarationContext.class)) {
+      return Optional.of(
+          Forms.helped(wrong.context, Diagnostic.error(Code.MISSING_CLAUSE, "A node variable needs a name and a type",
+              spans.of(wrong.token), "expected `name: type` after this")));
+    }
+    return around(wrong, UpgParser.AliasDeclarationContext.class)
+        .filter(alias -> wrong.token.getType() == UpgParser.LBRACE
+            && (wrong.expects(UpgParser.ASSIGN) || wrong.isBehind(Set.of(UpgParser.ASSIGN))))
+        .map(alias -> spans.of(alias.name).text())
+        .map(name -> Diagnostic.error(Code.UNEXPECTED, "Unexpected `{` in `type`", spans.of(wrong.token),
+            wrong.expects(UpgParser.ASSIGN) ? "expected `=`" : "expected a type")
+            .help("Write `type " + name + " = node { … }` for a node with these variables, or `record " + name
+                + " { … }` for a record."));
+  }
+
+  /** {@code env NAME=value}, or {@code env { … }} followed by a block. */
+  private Optional<Diagnostic> env(Wrong wrong) {
+    if (wrong.context instanceof UpgParser.EnvStatementContext && wrong.token.getType() == UpgParser.LBRACE) {
+      return Optional.of(Diagnostic.error(Code.UNEXPECTED, "`env` doesn't take a block", spans.of(wrong.token),
+          "expected the end of the line")
+          .help("Put `env { … }` inside a block. It applies to the commands that follow it there."));
+    }
+    var word = wrong.isBehind(Set.of(UpgParser.ENV)) && wrong.context.start == wrong.previous
+        ? wrong.previous
+        : wrong.token;
+    return word.getType() == UpgParser.ENV && BARE_ENV.matcher(spans.file().lineText(word.getLine())).lookingAt()
+        ? Optional.of(Diagnostic.error(Code.UNEXPECTED, "`env` needs its variables in braces", spans.of(word),
+            "expected `{` after this").help("Write `env { NAME: \"value\" }`."))
+        : Optional.empty();
   }
 
   /** {@code while x}, {@code forech node in}, {@code restart node}. */

@@ -141,7 +141,7 @@ class Lexer {
       case '*' -> STAR;
       case ':' -> takeIf('=') ? FOREIGN_OPERATOR : COLON;
       case '.' -> takeIf('.') ? RANGE : DOT;
-      case '?' -> takeIf('?') ? OR_ELSE : QUESTION;
+      case '?' -> takeIf('?') ? OR_ELSE : takeIf('.') ? OPTIONAL_DOT : QUESTION;
       case '|' -> takeIf('|') ? FOREIGN_OPERATOR : PIPE;
       case '&' -> takeIf('&') ? FOREIGN_OPERATOR : BAD_CHARACTER;
       case '<' -> takeIf('=') ? LESS_OR_EQUAL : takeIf('>') ? FOREIGN_OPERATOR : LESS;

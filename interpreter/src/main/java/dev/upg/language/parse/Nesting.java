@@ -21,7 +21,7 @@ final class Nesting {
   static final int BRACKET = 2;
 
   private static final Set<Integer> DEEPER = Set.of(PLUS, MINUS, STAR, SLASH, OR_ELSE, OR, AND, NOT, EQUAL, NOT_EQUAL,
-      LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, IN, MATCHES, ARROW, DOT, IF, ELSE, REMOTE, PROBE);
+      LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, IN, MATCHES, ARROW, DOT, OPTIONAL_DOT, IF, ELSE, REMOTE, PROBE);
 
   private Nesting() {}
 

@@ -20,24 +20,37 @@ final class Newlines {
   private static final Set<Integer> BINARY = Set.of(OR_ELSE, OR, AND, EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL,
       GREATER_OR_EQUAL, IN, MATCHES, PLUS, MINUS, STAR, SLASH, ARROW, PIPE, ASSIGN, COLON, COMMA, SEMICOLON);
   /** After these something has to follow. {@code >} isn't among them: it ends a type. */
-  private static final Set<Integer> OPEN_WORDS = Set.of(NOT, THEN, ELSE, DOT, LBRACE, LPAREN, LBRACKET);
+  private static final Set<Integer> OPEN_WORDS = Set.of(NOT, THEN, ELSE, DOT, OPTIONAL_DOT, LBRACE, LPAREN, LBRACKET);
   /** No statement begins with these. */
-  private static final Set<Integer> GOING_ON = Set.of(GREATER, DOT, RPAREN, RBRACKET, RBRACE, LBRACE, STRING_START,
+  private static final Set<Integer> GOING_ON = Set.of(GREATER, DOT, OPTIONAL_DOT, RPAREN, RBRACKET, RBRACE, LBRACE,
+      STRING_START,
       RAW_START, QUESTION);
   private static final Set<Integer> LOOSE_CLAUSES = Set.of(AS, ENV, STDIN, ACCEPT);
-  private static final Set<Integer> NOT_AFTER_CLAUSE = Set.of(COLON, DOT, ASSIGN);
+  private static final Set<Integer> NOT_AFTER_CLAUSE = Set.of(COLON, DOT, OPTIONAL_DOT, ASSIGN);
+  /** What can follow the {@code env { … }} clause of a command. */
+  private static final Set<Integer> REST_OF_COMMAND = Set.of(STRING_START, RAW_START, AS, IN, STDIN, TIMEOUT, ACCEPT,
+      ON, DOT, LBRACKET);
 
   private final List<Token> tokens;
   private final Following following;
   /** For each token the last one before it that isn't a comment or space; -1 when there is none. */
   private final int[] previous;
+  /** For each opening bracket, the one that closes it. */
+  private final int[] closing;
 
   private Newlines(List<Token> tokens) {
     this.tokens = tokens;
     this.following = new Following(tokens);
     this.previous = new int[tokens.size()];
+    this.closing = new int[tokens.size()];
+    var open = new ArrayDeque<Integer>();
     int last = -1;
     for (int i = 0; i < previous.length; i++) {
+      if (OPENING.contains(type(i))) {
+        open.push(i);
+      } else if (CLOSING.contains(type(i)) && !open.isEmpty()) {
+        closing[open.pop()] = i;
+      }
       previous[i] = last;
       last = tokens.get(i).getChannel() == Token.DEFAULT_CHANNEL ? i : last;
     }
@@ -79,7 +92,7 @@ final class Newlines {
   private boolean staysOpen(int index) {
     int type = tokens.get(index).getType();
     int before = previous[index];
-    boolean isName = before >= 0 && tokens.get(before).getType() == DOT;
+    boolean isName = before >= 0 && (type(before) == DOT || type(before) == OPTIONAL_DOT);
     return type == NEWLINE || type == LBRACE || type == SEMICOLON
         || !isName && (BINARY.contains(type) || OPEN_WORDS.contains(type));
   }
@@ -108,11 +121,21 @@ final class Newlines {
     if (Words.CLAUSES.contains(type)) {
       return !NOT_AFTER_CLAUSE.contains(then);
     }
+    if (type == ENV && then == LBRACE) {
+      return isEnvClause(following.after(index));
+    }
     if (LOOSE_CLAUSES.contains(type)) {
       return then != LPAREN && !NOT_AFTER_CLAUSE.contains(then);
     }
     return type == NOT && then == IN || (type == ORDER || type == SPREAD) && then == BY || type == STOP && then == AFTER
         || type == ON && (then == RESUME || then == FAILURE) || type == INT && then == TIMES;
+  }
+
+  /** An {@code env} clause is followed by the rest of its command; an {@code env} statement ends at its closing brace. */
+  private boolean isEnvClause(int brace) {
+    int close = closing[brace];
+    int next = following.after(close);
+    return close > brace && REST_OF_COMMAND.contains(type(next)) && (previous[next] == close || goesOn(next));
   }
 
   private int type(int index) {

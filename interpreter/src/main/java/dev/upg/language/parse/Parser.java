@@ -9,6 +9,7 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 import org.antlr.v4.runtime.ANTLRErrorStrategy;
@@ -80,15 +81,17 @@ public final class Parser {
   }
 
   /** The statements of one block of a file. */
-  static List<Statement> statements(Span block) {
+  static List<Statement> statements(Span block, List<Expression.MapLiteral> inherited) {
     var parser = new Parser(block.file(), new StringLexer(block.file().text(), block.start(), block.end(), List.of()));
     var diagnostics = new Diagnostics();
-    return parser.told(parser.tree(UpgParser::block).map(parser::statements), diagnostics)
+    return parser.told(parser.tree(UpgParser::block).map(context -> parser.statements(context, inherited)), diagnostics)
         .orElseThrow(() -> new IllegalStateException(block + ": " + diagnostics.sorted()));
   }
 
-  private List<Statement> statements(BlockContext context) {
-    return building(false).statements(context.statement());
+  private List<Statement> statements(BlockContext context, List<Expression.MapLiteral> inherited) {
+    var building = building(false);
+    inherited.forEach(building::inherit);
+    return building.statements(context.statement());
   }
 
   private record Whole(FileContext context, SourceUnit unit) {}

@@ -80,6 +80,10 @@ final class PrimaryBuilder extends Family<Expression> {
 
   @Override
   public Expression visitMapPrimary(MapPrimaryContext context) {
+    return map(context.map());
+  }
+
+  Expression.MapLiteral map(UpgParser.MapContext context) {
     return new Expression.MapLiteral(span(context), context.mapEntry().stream().map(entries::visit).toList());
   }
 
@@ -98,7 +102,7 @@ final class PrimaryBuilder extends Family<Expression> {
         clause(clauses, UpgParser.AS), clause(clauses, UpgParser.IN),
         clause(clauses, UpgParser.ENV), clause(clauses, UpgParser.STDIN), clause(clauses, UpgParser.TIMEOUT),
         clause(clauses, UpgParser.ACCEPT),
-        onResume.map(building::onResume), building.template(context.command));
+        onResume.map(building::onResume), building.template(context.command), building.environments());
   }
 
   private Map<Integer, ValueClauseContext> clauses(List<RemoteClauseContext> contexts) {

@@ -148,6 +148,7 @@ final class Recovery implements ANTLRErrorStrategy {
     switch (parser.getContext()) {
       case ScopeDeclarationContext scope -> parser.scopeBody();
       case RecordDeclarationContext record -> parser.consume();
+      case UpgParser.AliasDeclarationContext alias -> parser.consume();
       case NativeDeclarationContext function -> parser.consume();
       case ParserRuleContext other when beginsBlock(parser) -> parser.block();
       default -> parser.consume();

@@ -26,6 +26,13 @@ final class StatementBuilder extends Family<Statement> {
   }
 
   @Override
+  public Statement visitEnvStatement(EnvStatementContext context) {
+    var variables = building.primaries().map(context.map());
+    building.inherit(variables);
+    return new Statement.Env(span(context), variables);
+  }
+
+  @Override
   public Statement visitForeachStatement(ForeachStatementContext context) {
     var clauses = context.foreachClause();
     var where = once(clauses, WhereClauseContext.class).map(clause -> building.expression(clause.condition));

@@ -5,7 +5,7 @@ import dev.upg.grammar.UpgParser.CallSuffixContext;
 import dev.upg.grammar.UpgParser.EvaluateStatementContext;
 import dev.upg.grammar.UpgParser.GroupContext;
 import dev.upg.grammar.UpgParser.GuardElseClauseContext;
-import dev.upg.grammar.UpgParser.MapPrimaryContext;
+import dev.upg.grammar.UpgParser.MapContext;
 import dev.upg.grammar.UpgParser.RemotePrimaryContext;
 import dev.upg.grammar.UpgParser.RequireStatementContext;
 import dev.upg.grammar.UpgParser.WithStatementContext;
@@ -186,7 +186,7 @@ final class SyntaxErrors {
 
   /** {@code require C else { fail "why" }}. */
   private Optional<Diagnostic> blockForText(ParserRuleContext context, Token wrong) {
-    return around(context, MapPrimaryContext.class).filter(map -> map.stop == null && map.mapEntry().size() < 2)
+    return around(context, MapContext.class).filter(map -> map.stop == null && map.mapEntry().size() < 2)
         .flatMap(map -> withReason(context)
             .map(word -> Diagnostic
                 .error(Code.UNEXPECTED, "`" + word + "` takes a string after `else`", spans.of(map.start),
@@ -199,7 +199,7 @@ final class SyntaxErrors {
   private Optional<Diagnostic> blockOfLambda(Parser parser, ParserRuleContext context, Token wrong, Token previous) {
     boolean hasStatement = Words.BEGINNING.contains(wrong.getType())
         || previous != null && Words.BEGINNING.contains(previous.getType());
-    return around(context, MapPrimaryContext.class).map(map -> previous(parser, map.start))
+    return around(context, MapContext.class).map(map -> previous(parser, map.start))
         .filter(before -> hasStatement && before != null && before.getType() == UpgParser.ARROW)
         .map(arrow -> Diagnostic
             .error(Code.UNEXPECTED, "A lambda is a single expression, not a block", spans.of(arrow, wrong),
@@ -215,7 +215,7 @@ final class SyntaxErrors {
 
   private Optional<Diagnostic> missingComma(ParserRuleContext context, Token wrong, Set<Integer> expected, Span place) {
     boolean inBrackets = expected.contains(UpgParser.RPAREN) || expected.contains(UpgParser.RBRACKET)
-        || around(context, MapPrimaryContext.class).isPresent();
+        || around(context, MapContext.class).isPresent();
     if (!expected.contains(UpgParser.COMMA) || !inBrackets || context instanceof WithStatementContext
         || isEnd(wrong) && wrong.getType() != UpgParser.NEWLINE || !expected.contains(UpgParser.PLUS)) {
       return Optional.empty();

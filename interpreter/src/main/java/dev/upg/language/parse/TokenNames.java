@@ -17,11 +17,13 @@ final class TokenNames {
       UpgParser.REPEATING, UpgParser.WHERE, UpgParser.ORDER, UpgParser.BY, UpgParser.BATCH, UpgParser.SPREAD,
       UpgParser.STOP, UpgParser.AFTER, UpgParser.FAILURES, UpgParser.FAILURE, UpgParser.AS, UpgParser.ENV,
       UpgParser.STDIN, UpgParser.ON,
-      UpgParser.RESUME, UpgParser.RERUN, UpgParser.SKIP_OVER, UpgParser.ASK, UpgParser.ACCEPT, UpgParser.FROM);
+      UpgParser.RESUME, UpgParser.RERUN, UpgParser.SKIP_OVER, UpgParser.ASK, UpgParser.ACCEPT, UpgParser.FROM,
+      UpgParser.TYPE);
   private static final Set<Integer> OPERATORS = Set.of(UpgParser.OR_ELSE, UpgParser.OR, UpgParser.AND, UpgParser.EQUAL,
       UpgParser.NOT_EQUAL, UpgParser.LESS, UpgParser.LESS_OR_EQUAL, UpgParser.GREATER, UpgParser.GREATER_OR_EQUAL,
       UpgParser.MATCHES, UpgParser.PLUS, UpgParser.MINUS, UpgParser.STAR, UpgParser.SLASH);
-  private static final Set<Integer> SUFFIXES = Set.of(UpgParser.DOT, UpgParser.LPAREN, UpgParser.LBRACKET);
+  private static final Set<Integer> SUFFIXES = Set.of(UpgParser.DOT, UpgParser.OPTIONAL_DOT, UpgParser.LPAREN,
+      UpgParser.LBRACKET);
   /** They may follow a type, but are hardly ever what is missing. */
   private static final Set<Integer> TYPE_SUFFIXES = Set.of(UpgParser.DOT, UpgParser.LESS, UpgParser.QUESTION,
       UpgParser.PIPE);

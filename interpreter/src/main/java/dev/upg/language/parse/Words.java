@@ -25,7 +25,7 @@ final class Words {
   /** A line that begins with these belongs to the header of a block before it. */
   static final Set<Integer> IN_HEADERS = Set.of(EVERY, TIMEOUT, TIMES, REPEATING, WHERE, BATCH, ORDER, SPREAD, STOP,
       ARROW, AND, OR,
-      DOT);
+      DOT, OPTIONAL_DOT);
 
   private Words() {}
 }

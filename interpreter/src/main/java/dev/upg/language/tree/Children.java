@@ -55,7 +55,10 @@ public final class Children {
         all(playbook.declarations(), each);
         all(playbook.statements(), each);
       }
-      case SourceUnit.Module module -> all(module.declarations(), each);
+      case SourceUnit.Module module -> {
+        all(module.environments(), each);
+        all(module.declarations(), each);
+      }
       case Declaration declaration -> declaration(declaration, each);
       case Statement statement -> statement(statement, each);
       case Expression expression -> expression(expression, each);
@@ -93,6 +96,7 @@ public final class Children {
         each.accept(param.type());
         param.defaultValue().ifPresent(each);
       }
+      case Declaration.Alias alias -> each.accept(alias.type());
       case Declaration.RecordDeclaration record -> all(record.fields(), each);
       case Declaration.Function function -> {
         all(function.parameters(), each);
@@ -113,6 +117,7 @@ public final class Children {
   private static void statement(Statement statement, Consumer<Node> each) {
     switch (statement) {
       case Statement.Let let -> each.accept(let.value());
+      case Statement.Env env -> each.accept(env.variables());
       case Statement.Evaluate evaluate -> each.accept(evaluate.expression());
       case Statement.Require require -> {
         each.accept(require.condition());

@@ -16,6 +16,9 @@ public sealed interface Declaration extends Node {
       implements
         Declaration {}
 
+  /** {@code type Name = type}: another name for a type, not a new type. */
+  record Alias(Span span, Name name, TypeName type, String doc) implements Declaration {}
+
   /** {@code record Name { field: type; … }}. */
   record RecordDeclaration(Span span, Name name, List<Parameter> fields, String doc) implements Declaration {
     public RecordDeclaration {

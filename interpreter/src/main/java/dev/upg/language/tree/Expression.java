@@ -47,13 +47,22 @@ public sealed interface Expression extends Node {
 
   record NameUse(Span span, String name) implements Expression {}
 
-  /** {@code target.name}: a field, a variable of a node, or something of a module. */
-  record Member(Span span, Expression target, Name name) implements Expression {}
+  /**
+   * {@code target.name}: a field, a variable of a node, or a member of a module.
+   *
+   * @param optional written {@code target?.name}: the result is {@code none} if the target is
+   */
+  record Member(Span span, Expression target, Name name, boolean optional) implements Expression {}
 
   /** {@code f(a, b: c)}, {@code x.f(a)}, {@code module.f(a)}, {@code Record(field: value)}; the callee is a NameUse or a Member. */
   record Call(Span span, Expression callee, List<Argument> arguments) implements Expression {
     public Call {
       arguments = List.copyOf(arguments);
+    }
+
+    /** Whether this is {@code x?.f(a)}, which is skipped if {@code x} is {@code none}. */
+    public boolean isOptional() {
+      return callee instanceof Member member && member.optional();
     }
   }
 
@@ -91,11 +100,16 @@ public sealed interface Expression extends Node {
    *
    * @param changes true for {@code remote}, false for {@code probe}
    * @param onResume only a {@code remote} has it
+   * @param inherited the variables of the {@code env} statements in scope, outermost first; they are children of those statements
    */
   record RemoteCommand(Span span, boolean changes, Expression node, Optional<Expression> user,
       Optional<Expression> directory, Optional<Expression> environment, Optional<Expression> stdin,
       Optional<Expression> timeout, Optional<Expression> accept, Optional<OnResume> onResume,
-      Template command) implements Expression {}
+      Template command, List<MapLiteral> inherited) implements Expression {
+    public RemoteCommand {
+      inherited = List.copyOf(inherited);
+    }
+  }
 
   enum UnaryOperator {
     NOT("not"), NEGATE("-");

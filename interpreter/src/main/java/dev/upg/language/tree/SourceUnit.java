@@ -31,10 +31,12 @@ public sealed interface SourceUnit extends Node {
   }
 
   /** A file that declares functions for others: {@code module name}. */
-  record Module(Span span, Name name, List<Use> uses, List<Declaration> declarations, String doc)
+  record Module(Span span, Name name, List<Use> uses, List<Statement.Env> environments, List<Declaration> declarations,
+      String doc)
       implements
         SourceUnit {
     public Module {
+      environments = List.copyOf(environments);
       uses = List.copyOf(uses);
       declarations = List.copyOf(declarations);
     }

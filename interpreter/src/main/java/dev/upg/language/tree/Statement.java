@@ -6,12 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /** What is done. */
-public sealed interface Statement extends Node permits Statement.Let, Statement.Evaluate, Statement.Require,
+public sealed interface Statement extends Node
+    permits Statement.Let, Statement.Env, Statement.Evaluate, Statement.Require,
     Statement.Ensure, Statement.Guard, Statement.With, Statement.Step, Statement.Try, Statement.If, Statement.Fail,
     Statement.Confirm,
     Statement.Pause, Statement.Say, Statement.Return, Foreach, WaitUntil {
   /** {@code let x = e}. */
   record Let(Span span, Name name, Expression value) implements Statement {}
+
+  /** {@code env { NAME: value }}. Running it does nothing: each command in its scope inherits the variables and evaluates them. */
+  record Env(Span span, Expression.MapLiteral variables) implements Statement {}
 
   /** A call or a remote command on a line of its own. */
   record Evaluate(Span span, Expression expression) implements Statement {}

@@ -59,6 +59,7 @@ public final class Paths<S> {
   private Ends<S> follow(Statement statement, S start) {
     return switch (statement) {
       case Statement.Let let -> step(let, start);
+      case Statement.Env env -> step(env, start);
       case Statement.Evaluate evaluate -> step(evaluate, start);
       case Statement.Require require -> step(require, start);
       case Statement.Confirm confirm -> step(confirm, start);

@@ -60,7 +60,7 @@ final class GateTrueOnFailure extends Rule {
     });
     boolean asked = asksCode[0] || found[0] != null && lets.entrySet().stream()
         .anyMatch(let -> let.getValue() == found[0] && Children.any(at.body(),
-            node -> node instanceof Expression.Member(var span, Expression.NameUse(var s, var name), var field)
+            node -> node instanceof Expression.Member(var span, Expression.NameUse(var s, var name), var field, var optional)
                 && name.equals(let.getKey())
                 && field.text().equals("code")));
     return asked ? Optional.empty() : Optional.ofNullable(found[0]);
@@ -89,7 +89,7 @@ final class GateTrueOnFailure extends Rule {
           default -> Optional.empty();
         };
       case Expression.Binary(var span, var operator, var left, Expression.IntLiteral(var s, var number)) when left instanceof Expression.Call call
-          && call.callee() instanceof Expression.Member(var t, var target, var name)
+          && call.callee() instanceof Expression.Member(var t, var target, var name, var optional)
           && (name.text().equals("size") || name.text().equals("count")) && isOutput(target) ->
         switch (operator) {
           case EQUAL -> Optional.of(number == 0);
@@ -97,7 +97,8 @@ final class GateTrueOnFailure extends Rule {
           case LESS_OR_EQUAL -> Optional.of(number >= 0);
           default -> Optional.empty();
         };
-      case Expression.Call call when call.callee() instanceof Expression.Member(var span, var target, var name)
+      case Expression.Call call when call
+          .callee() instanceof Expression.Member(var span, var target, var name, var optional)
           && isOutput(target) ->
         switch (name.text()) {
           case "is_empty", "all" -> Optional.of(true);

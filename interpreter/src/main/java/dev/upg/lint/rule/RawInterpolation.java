@@ -1,19 +1,14 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.diagnostic.Code;
-import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
-import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.TemplatePart;
-import dev.upg.language.tree.TypeName;
 import dev.upg.language.type.Type;
 import dev.upg.lint.Constants;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-
-import java.util.List;
 
 /** A value that the shell reads as text of the command. */
 final class RawInterpolation extends Rule {
@@ -46,15 +41,10 @@ final class RawInterpolation extends Rule {
   }
 
   private static boolean isOneOf(Expression.NameUse use, Place at) {
-    var parameters = at.declaration().map(declaration -> switch (declaration) {
-      case Declaration.Function function -> function.parameters();
-      case Declaration.Scope scope -> scope.parameters();
-      default -> List.<Parameter>of();
-    }).orElse(List.of());
-    return parameters.stream().anyMatch(parameter -> parameter.name().text().equals(use.name())
-        && (parameter.type() instanceof TypeName.Literals
-            || parameter.type() instanceof TypeName.Named(var span, var module, var name, var arguments)
-                && name.text().equals("int")))
+    return at.declaration().flatMap(declaration -> at.module().function(declaration.name().text())).stream()
+        .flatMap(function -> function.signature().parameters().stream())
+        .anyMatch(parameter -> parameter.name().equals(use.name())
+            && (parameter.type() instanceof Type.Literals || parameter.type() == Type.Simple.INT))
         || at.program().map(program -> program.declaredParameters().get(use.name()))
             .filter(parameter -> parameter.type() instanceof Type.Literals || parameter.type() == Type.Simple.INT)
             .isPresent();

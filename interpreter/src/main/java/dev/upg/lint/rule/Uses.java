@@ -63,6 +63,7 @@ final class Uses {
   static String kind(Declaration declaration) {
     return switch (declaration) {
       case Declaration.Param ignored -> "parameter";
+      case Declaration.Alias ignored -> "type";
       case Declaration.RecordDeclaration ignored -> "record";
       case Declaration.Function function -> function.kind().word();
       case Declaration.Scope ignored -> "scope";

@@ -31,10 +31,13 @@ public final class Calls {
     var resolution = frame.module().resolution(call);
     if (resolution.function().isEmpty()) {
       var function = (Value.Function) Evaluator.evaluate(call.callee(), frame);
-      return function.apply(arguments(resolution, frame).values());
+      return function.apply(arguments(call, resolution, frame).values());
     }
     var function = resolution.function().get();
-    var arguments = arguments(resolution, frame);
+    var arguments = arguments(call, resolution, frame);
+    if (isSkipped(call, arguments.values())) {
+      return Value.NONE;
+    }
     try {
       return call(function, arguments, call, frame);
     } catch (Failure failure) {
@@ -52,10 +55,15 @@ public final class Calls {
    */
   private record Arguments(List<Value> values, List<Optional<String>> since) {}
 
-  private static Arguments arguments(Resolution resolution, Frame frame) {
+  /** If {@code x} is {@code none}, {@code x?.f(a)} evaluates neither {@code a} nor the call. */
+  private static boolean isSkipped(Expression.Call call, List<Value> arguments) {
+    return call.isOptional() && !arguments.isEmpty() && arguments.getFirst() instanceof Value.None;
+  }
+
+  private static Arguments arguments(Expression.Call call, Resolution resolution, Frame frame) {
     var values = new ArrayList<Value>();
     var since = new ArrayList<Optional<String>>();
-    for (int i = 0; i < resolution.arguments().size(); i++) {
+    for (int i = 0; i < resolution.arguments().size() && !isSkipped(call, values); i++) {
       var given = resolution.arguments().get(i);
       if (given.isPresent()) {
         var traced = frame.context().interpreter().traced(() -> Evaluator.evaluate(given.get(), frame));
@@ -206,6 +214,6 @@ public final class Calls {
   public static Frame insideScope(Expression.Call call, Frame frame) {
     var resolution = frame.module().resolution(call);
     var function = resolution.function().orElseThrow();
-    return frame.called(function.module(), environment(function, arguments(resolution, frame), frame));
+    return frame.called(function.module(), environment(function, arguments(call, resolution, frame), frame));
   }
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Evaluates and quotes {@code remote} and {@code probe} commands; {@link Effects} takes them from there. */
 final class Commands {
@@ -39,7 +40,7 @@ final class Commands {
     return new RemoteRequest(node, text(command.command(), frame),
         command.user().map(user -> Evaluator.text(user, frame)),
         command.directory().map(directory -> Evaluator.text(directory, frame)),
-        command.environment().map(environment -> environment(environment, frame)).orElse(Map.of()),
+        environment(command, frame),
         command.stdin().map(stdin -> textOrSecret(Evaluator.evaluate(stdin, frame))), Optional.empty(),
         command.timeout().map(timeout -> timeout(timeout, frame)).orElse(Limits.COMMAND),
         command.accept().map(accept -> codes(Evaluator.evaluate(accept, frame), accept.span())).orElse(Set.of(0)));
@@ -80,10 +81,12 @@ final class Commands {
   }
 
   /** The secrets in them are known since the run began: what is put together around one may be seen. */
-  private static Map<String, String> environment(Expression expression, Frame frame) {
+  private static Map<String, String> environment(Expression.RemoteCommand command, Frame frame) {
     var variables = new LinkedHashMap<String, String>();
-    ((Value.Entries) Evaluator.evaluate(expression, frame)).values()
-        .forEach((name, value) -> variables.put(name.show(), textOrSecret(value)));
+    for (var expression : Stream.concat(command.inherited().stream(), command.environment().stream()).toList()) {
+      ((Value.Entries) Evaluator.evaluate(expression, frame)).values()
+          .forEach((name, value) -> variables.put(name.show(), textOrSecret(value)));
+    }
     return variables;
   }
 

@@ -89,6 +89,7 @@ public final class Evaluator {
   private static Value member(Expression.Member member, Frame frame) {
     var name = member.name().text();
     return switch (evaluate(member.target(), frame)) {
+      case Value.None none when member.optional() -> none;
       case Value.NodeRef node -> switch (name) {
         case "name" -> Value.text(node.name());
         case "host" -> Value.text(node.host());

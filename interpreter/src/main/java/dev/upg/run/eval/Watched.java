@@ -131,7 +131,7 @@ final class Watched {
       }
       case Expression.Call call -> {
         needed.put(call, wanted);
-        if (call.callee() instanceof Expression.Member(var span, var target, var name)) {
+        if (call.callee() instanceof Expression.Member(var span, var target, var name, var optional)) {
           need(target, wanted != name.text().equals("is_empty"));
         }
       }
@@ -150,7 +150,7 @@ final class Watched {
         first(why(conditional.then(), wanted), why(conditional.otherwise(), wanted));
       case Expression.Call call when asked.peek().reasons.containsKey(call) ->
         asked.peek().reasons.get(call).of(wanted);
-      case Expression.Call(var span, Expression.Member(var at, var target, var name), var arguments) ->
+      case Expression.Call(var span, Expression.Member(var at, var target, var name, var optional), var arguments) ->
         switch (name.text()) {
           case "is_empty" -> why(target, !wanted);
           case "size" -> why(target, wanted);

@@ -293,6 +293,9 @@ final class Doubts {
     Children.walk(of.value(), node -> {
       if (node instanceof Expression.NameUse use) {
         of.names().origin(use.name()).ifPresent(origin -> origins(origin, places));
+      } else if (node instanceof Expression.RemoteCommand command) {
+        command.inherited()
+            .forEach(env -> origins(new Environment.Origin(Place.nowhere(), env, of.names(), of.module()), places));
       }
     });
   }

@@ -175,6 +175,7 @@ final class Executor implements Interpreter {
       case Statement.Say say -> true;
       case Statement.Confirm confirm -> true;
       case Statement.Let let -> false;
+      case Statement.Env env -> false;
       case Statement.Evaluate evaluate -> false;
       case Statement.Require require -> false;
       case Statement.If branch -> false;
@@ -206,6 +207,7 @@ final class Executor implements Interpreter {
             .environment(), frame.module()));
         yield Optional.empty();
       }
+      case Statement.Env env -> Optional.empty();
       case Statement.Evaluate evaluate -> {
         Evaluator.evaluate(evaluate.expression(), frame);
         yield Optional.empty();

@@ -121,6 +121,7 @@ final class Planner implements Interpreter {
         frame.environment().set(let.name().text(), traced.value(), traced.since());
         yield Optional.empty();
       }
+      case Statement.Env env -> Optional.empty();
       case Statement.Evaluate evaluate -> {
         Evaluator.evaluate(evaluate.expression(), frame);
         yield Optional.empty();

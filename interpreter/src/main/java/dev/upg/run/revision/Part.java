@@ -66,6 +66,8 @@ record Part(String path, Node node, String says, String within, String around, S
         }
         case Statement.Let let -> {
         }
+        case Statement.Env env -> {
+        }
         case Statement.Evaluate evaluate -> {
         }
         case Statement.Require require -> {

@@ -34,9 +34,10 @@ final class Expressions {
       case Expression.Template template -> new Evaluated(template.constant().<AbstractValue>map(text -> AbstractValue
           .of(Value.text(text))).orElseGet(() -> Texts.unknown(template.span())), template(template, place));
       case Expression.NameUse(var span, var name) -> Evaluated.at(place.names().get(name));
-      case Expression.Member(var span, var target, var name) -> {
+      case Expression.Member(var span, var target, var name, var optional) -> {
         var from = evaluate(target, place);
-        yield new Evaluated(member(from.value(), name.text()), from.time());
+        var value = member(from.value(), name.text());
+        yield new Evaluated(optional && includesNone(from.value()) ? orNone(value) : value, from.time());
       }
       case Expression.Call call -> call(call, place);
       case Expression.Index index -> index(index, place);
@@ -114,9 +115,37 @@ final class Expressions {
     return possible.values().stream().filter(value -> !(value instanceof Value.None)).toList();
   }
 
+  private static boolean includesNone(AbstractValue value) {
+    return value instanceof AbstractValue.Known(var possible) && possible.containsValue(Value.NONE);
+  }
+
+  private static AbstractValue orNone(AbstractValue value) {
+    return AbstractValue.either(value, AbstractValue.of(Value.NONE));
+  }
+
   private Evaluated call(Expression.Call call, Place place) {
+    var arguments = arguments(place.module().resolution(call), place);
+    return call.isOptional() ? optionalCall(call, arguments, place) : call(call, arguments, place);
+  }
+
+  private Evaluated optionalCall(Expression.Call call, List<Evaluated> arguments, Place place) {
+    var receiver = arguments.getFirst();
+    var given = new ArrayList<>(arguments);
+    boolean mayBeNone = receiver.value() instanceof AbstractValue.Named
+        || receiver.value() instanceof AbstractValue.Unknown;
+    if (receiver.value() instanceof AbstractValue.Known(var possible)) {
+      if (present(possible).isEmpty()) {
+        return receiver;
+      }
+      mayBeNone = includesNone(receiver.value());
+      given.set(0, new Evaluated(AbstractValue.oneOf(present(possible)), receiver.time()));
+    }
+    var called = call(call, given, place);
+    return mayBeNone ? new Evaluated(orNone(called.value()), called.time()) : called;
+  }
+
+  private Evaluated call(Expression.Call call, List<Evaluated> arguments, Place place) {
     var resolution = place.module().resolution(call);
-    var arguments = arguments(resolution, place);
     var called = resolution.function()
         .map(function -> analysis.calls().call(function, values(arguments), call, place.around()))
         .orElseGet(() -> {

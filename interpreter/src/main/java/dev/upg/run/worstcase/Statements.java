@@ -47,6 +47,7 @@ final class Statements {
         place.names().put(let.name().text(), value.value());
         yield value.time();
       }
+      case Statement.Env env -> TimeBound.ZERO;
       case Statement.Evaluate evaluate -> expressions.time(evaluate.expression(), place);
       case Foreach loop -> loop(loop, place);
       case WaitUntil wait -> wait(wait, place);

@@ -85,6 +85,7 @@ public final class WorstCase {
           .nativeCall(function, arguments, function.declaration().span(), Place.Around.NOTHING).time();
       case Declaration.Function declared -> alone.statements().run(declared.body().orElseThrow().statements(), inside);
       case Declaration.Scope scope -> alone.statements().scope(scope, inside);
+      case Declaration.Alias ignored -> TimeBound.ZERO;
       case Declaration.RecordDeclaration ignored -> TimeBound.ZERO;
       case Declaration.Param ignored -> TimeBound.ZERO;
       case Declaration.Group ignored -> TimeBound.ZERO;

@@ -58,6 +58,12 @@ final class OutlineTest {
     assertEquals("return 2", two.body().orElseThrow().statements().getFirst().span().text());
   }
 
+  @Test
+  void bodiesInheritTheEnvOfTheirFile() {
+    assertSame(
+        "module m\naction a(n: node) { remote n \"a\" }\nenv { A: \"1\" }\naction b(n: node) { remote n \"b\" }\n");
+  }
+
   private static void assertSame(String text) {
     var diagnostics = new Diagnostics();
     var whole = Parser.parse(new SourceFile("m.upg", text), diagnostics).orElseThrow();

@@ -66,7 +66,9 @@ final class SpanTest {
   }
 
   private static List<Node> parts(Record whole) {
-    return Stream.of(whole.getClass().getRecordComponents()).flatMap(component -> {
+    // Inherited variables are written in an `env` statement, outside the command.
+    var own = Stream.of(whole.getClass().getRecordComponents()).filter(one -> !one.getName().equals("inherited"));
+    return own.flatMap(component -> {
       try {
         return nodes(component.getAccessor().invoke(whole));
       } catch (ReflectiveOperationException e) {

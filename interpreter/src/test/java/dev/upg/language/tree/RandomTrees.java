@@ -42,7 +42,7 @@ public final class RandomTrees {
   }
 
   private SourceUnit module() {
-    return new SourceUnit.Module(NOWHERE, name(), some(2, this::use),
+    return new SourceUnit.Module(NOWHERE, name(), some(2, this::use), List.of(),
         Stream.generate(this::declaration).filter(one -> !(one instanceof Declaration.Param)).limit(3).toList(), "");
   }
 
@@ -184,7 +184,7 @@ public final class RandomTrees {
   private Expression done() {
     Expression callee = new Expression.NameUse(NOWHERE, one(NAMES));
     for (int i = random.nextInt(3); i > 0; i--) {
-      callee = new Expression.Member(NOWHERE, callee, word());
+      callee = new Expression.Member(NOWHERE, callee, word(), random.nextBoolean());
     }
     return random.nextBoolean() ? command(2) : new Expression.Call(NOWHERE, callee, some(3, () -> argument(2)));
   }
@@ -201,10 +201,11 @@ public final class RandomTrees {
           : new Expression.NoneLiteral(NOWHERE);
       case 6 -> constant();
       case 7, 8 -> new Expression.NameUse(NOWHERE, name().text());
-      case 9 -> new Expression.Member(NOWHERE, expression(depth - 1), word());
+      case 9 -> new Expression.Member(NOWHERE, expression(depth - 1), word(), random.nextBoolean());
       case 10 -> new Expression.Call(NOWHERE, random.nextBoolean()
           ? new Expression.NameUse(NOWHERE, name().text())
-          : new Expression.Member(NOWHERE, expression(depth - 1), word()), some(3, () -> argument(depth - 1)));
+          : new Expression.Member(NOWHERE, expression(depth - 1), word(), random.nextBoolean()),
+          some(3, () -> argument(depth - 1)));
       case 11 -> new Expression.Index(NOWHERE, expression(depth - 1), expression(depth - 1));
       case 12 -> new Expression.Unary(NOWHERE, one(List.of(UnaryOperator.values())), expression(depth - 1));
       case 13, 14 -> new Expression.Binary(NOWHERE, one(List.of(BinaryOperator.values())), expression(depth - 1),
@@ -230,7 +231,7 @@ public final class RandomTrees {
     return new Expression.RemoteCommand(NOWHERE, changes, expression(depth), maybe(() -> expression(depth)),
         maybe(() -> expression(depth)), maybe(() -> expression(depth)), maybe(() -> expression(depth)),
         maybe(() -> expression(depth)), maybe(() -> expression(depth)),
-        changes ? maybe(() -> one(List.of(OnResume.values()))) : Optional.empty(), template(depth));
+        changes ? maybe(() -> one(List.of(OnResume.values()))) : Optional.empty(), template(depth), List.of());
   }
 
   private Expression.Template constant() {

@@ -34,6 +34,7 @@ public final class SourcePrinter {
           each(playbook.statements(), "\n", SourcePrinter::statement)));
       case SourceUnit.Module module -> lines(List.of("module " + module.name().text(),
           each(module.uses(), "\n", SourcePrinter::use),
+          each(module.environments(), "\n", SourcePrinter::statement),
           each(module.declarations(), "\n", SourcePrinter::declaration)));
     };
   }
@@ -64,6 +65,7 @@ public final class SourcePrinter {
     return doc + switch (declaration) {
       case Declaration.Param param -> "param " + param.name().text() + ": " + type(param.type())
           + maybe(param.defaultValue(), value -> " = " + expression(value));
+      case Declaration.Alias alias -> "type " + alias.name().text() + " = " + type(alias.type());
       case Declaration.RecordDeclaration record ->
         "record " + record.name().text() + " { " + each(record.fields(), "; ", SourcePrinter::parameter) + " }";
       case Declaration.Function function -> function(function);
@@ -134,6 +136,7 @@ public final class SourcePrinter {
 
   private static String statement(Statement statement) {
     return switch (statement) {
+      case Statement.Env env -> "env " + expression(env.variables());
       case Statement.Let let -> "let " + let.name().text() + " = " + expression(let.value());
       case Statement.Evaluate evaluate -> at(Level.OPERATION, evaluate.expression());
       case Statement.Require require ->
@@ -223,7 +226,8 @@ public final class SourcePrinter {
       case Expression.NoneLiteral none -> "none";
       case Expression.Template template -> template(template);
       case Expression.NameUse use -> use.name();
-      case Expression.Member member -> at(Level.POSTFIX, member.target()) + "." + member.name().text();
+      case Expression.Member member ->
+        at(Level.POSTFIX, member.target()) + (member.optional() ? "?." : ".") + member.name().text();
       case Expression.Call call ->
         at(Level.POSTFIX, call.callee()) + "(" + each(call.arguments(), ", ", SourcePrinter::argument) + ")";
       case Expression.Index index -> at(Level.POSTFIX, index.target()) + "[" + expression(index.index()) + "]";

@@ -80,6 +80,8 @@ public final class TreePrinter {
         case List<?> list -> result.add(new Part(component.getName(), List.copyOf(list)));
         case String text when text.isEmpty() -> {
         }
+        case Boolean optional when node instanceof Expression.Member && !optional -> {
+        }
         case Object other -> result.add(other);
       }
     }

@@ -95,6 +95,20 @@ final class EditedPlaybookTest {
   }
 
   @Test
+  void addingAnEnvRepeatsNoCompletedCommand() {
+    failsAt("n1 two", LOOP);
+    runsThen(List.of("n1 two", "n2 one", "n2 two"), "env { API: \"3\" }\n" + LOOP);
+  }
+
+  @Test
+  void editingTheEnvOfAModuleRepeatsNoCompletedCommand() {
+    var module = "env { API: \"2\" }\ntype Server = node\naction restart(server: Server) {\n  remote server \"stop\"\n  remote server \"start\"\n}\n";
+    var playbook = "foreach node in kv { lib.restart(node) }\n";
+    failsAt("n1 start", module, playbook);
+    runsThen(List.of("n1 start", "n2 stop", "n2 start"), module.replace('2', '3'), playbook);
+  }
+
+  @Test
   void aCommandRemoved() {
     failsAt("n1 two", LOOP.replace("  remote", "  remote node \"zero\"\n  remote"));
     runsThen(List.of("n1 two", "n2 one", "n2 two"), LOOP);

@@ -22,8 +22,12 @@ record Requests(Connector hosts, EventLines lines) implements Connector {
     return new Host() {
       @Override
       public CommandResult execute(Command command, OutputListener output) throws HostFailure, InterruptedException {
+        // Values may be secrets, which no log may contain, so a test has to ask for them by name.
         lines.request(address.host(), "user " + command.user().orElse("-") + ", folder "
-            + command.directory().orElse("-") + ", env " + new TreeMap<>(command.environment()).keySet() + ", stdin "
+            + command.directory().orElse("-") + ", env "
+            + new TreeMap<>(command.environment()).entrySet().stream()
+                .map(variable -> variable.getKey().startsWith("SHOWN") ? variable : variable.getKey()).toList()
+            + ", stdin "
             + command.stdin().map(text -> text.length() + " characters").orElse("-") + ", timeout "
             + Show.duration(command.timeout()));
         return host.execute(command, output);

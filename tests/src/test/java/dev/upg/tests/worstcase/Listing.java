@@ -54,6 +54,7 @@ final class Listing {
           attempt.rescue().map(Statement.Rescue::body).stream(), attempt.always().stream()).flatMap(part -> part);
       case Statement.If branch -> Stream.concat(Stream.of(branch.then()), branch.otherwise().stream());
       case Statement.Let ignored -> Stream.empty();
+      case Statement.Env ignored -> Stream.empty();
       case Statement.Evaluate ignored -> Stream.empty();
       case Statement.Require ignored -> Stream.empty();
       case Statement.Fail ignored -> Stream.empty();
