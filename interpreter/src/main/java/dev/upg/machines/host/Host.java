@@ -46,7 +46,7 @@ public interface Host extends AutoCloseable {
    * @throws HostFailure.CannotRun when this machine doesn't pass on connections
    */
   default Way way(String host, int port) throws HostFailure, InterruptedException {
-    throw new HostFailure.CannotRun(host, "No connection to " + host + ":" + port + " can be passed on here",
+    throw new HostFailure.CannotRun(host, "This host can't forward a connection to " + host + ":" + port,
         "Connect directly instead.");
   }
 

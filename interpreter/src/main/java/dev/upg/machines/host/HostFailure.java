@@ -40,7 +40,7 @@ public abstract sealed class HostFailure extends Exception {
   public static final class Unreachable extends HostFailure {
     /** Ours, and those of glibc, macOS and musl for a name that DNS doesn't have. */
     private static final Pattern UNKNOWN_NAME = Pattern.compile(
-        "name isn't known|Name or service not known|nodename nor servname|Name does not resolve");
+        "unknown host name|Name or service not known|nodename nor servname|Name does not resolve");
 
     private final String ssh;
 
@@ -94,8 +94,8 @@ public abstract sealed class HostFailure extends Exception {
     /** @param place the entry that disagrees, as {@code file:line} */
     public ChangedHostKey(String host, String keyType, String fingerprint, String place) {
       super(host,
-          "The host key of `" + host + "` has changed: it is " + keyType + " " + fingerprint
-              + ", known is another one");
+          "The host key of `" + host + "` has changed: found " + keyType + " " + fingerprint
+              + ", which doesn't match known_hosts");
       this.place = place;
     }
 
@@ -105,7 +105,7 @@ public abstract sealed class HostFailure extends Exception {
 
     @Override
     public String remedy() {
-      return "Either the host was reinstalled or somebody is in between. When you are sure: remove the old entry ("
+      return "Either the host was reinstalled or someone is intercepting the connection. Verify the new key, then remove the old entry ("
           + place + ").";
     }
   }
@@ -119,7 +119,7 @@ public abstract sealed class HostFailure extends Exception {
 
     @Override
     public String remedy() {
-      return "Give the right user and key (`ansible_user`, `ansible_ssh_private_key_file`, or the OpenSSH configuration), or add the key to ssh-agent.";
+      return "Set the correct user and key (`ansible_user`, `ansible_ssh_private_key_file`, or the OpenSSH configuration), or add the key to ssh-agent.";
     }
   }
 
@@ -150,8 +150,8 @@ public abstract sealed class HostFailure extends Exception {
     @Override
     public String remedy() {
       return isJob
-          ? "The command continues on `" + host()
-              + "`: `upg resume` waits for its end and doesn't run it twice."
+          ? "The command keeps running on `" + host()
+              + "`: `upg resume` waits for it to finish and doesn't run it twice."
           : "The command may have run, or may still be running: check `" + host() + "` before you continue.";
     }
   }
@@ -169,7 +169,7 @@ public abstract sealed class HostFailure extends Exception {
 
     @Override
     public String remedy() {
-      return "Check on `" + host() + "` what it did before you continue.";
+      return "Check what the command did on `" + host() + "` before you continue.";
     }
   }
 
@@ -179,7 +179,7 @@ public abstract sealed class HostFailure extends Exception {
 
     /** @param signal without SIG, as {@code KILL} */
     public KilledBySignal(String host, String signal) {
-      this(host, signal, "The command was ended by signal " + signal);
+      this(host, signal, "The command was killed by signal " + signal);
     }
 
     private KilledBySignal(String host, String signal, String message) {
@@ -194,8 +194,8 @@ public abstract sealed class HostFailure extends Exception {
     @Override
     public String remedy() {
       return signal.equals("KILL")
-          ? "Somebody, or the kernel short of memory (`dmesg | grep -i oom`), killed it."
-          : "See on `" + host() + "` who sent the signal.";
+          ? "Someone killed it, or the host ran out of memory (`dmesg | grep -i oom`)."
+          : "Check what sent the signal on `" + host() + "`.";
     }
   }
 
@@ -205,9 +205,9 @@ public abstract sealed class HostFailure extends Exception {
 
     /** @param ended whether the process group is known to be gone */
     public PrintedTooMuch(String host, boolean ended) {
-      super(host, "TERM", "The command printed more than 1 GiB, the limit" + (ended
-          ? ", and was ended"
-          : "; it could not be ended"));
+      super(host, "TERM", "The command exceeded the output limit of 1 GiB" + (ended
+          ? " and was killed"
+          : " and could not be killed"));
       this.ended = ended;
     }
 
@@ -218,7 +218,7 @@ public abstract sealed class HostFailure extends Exception {
 
     @Override
     public String remedy() {
-      return "See in the log what it prints: it may repeat a question that nobody answers. Send long output to a file.";
+      return "Check its output in the log: it may be stuck repeating a prompt. Redirect long output to a file.";
     }
   }
 
@@ -229,7 +229,7 @@ public abstract sealed class HostFailure extends Exception {
 
     /** @param ended whether the process group is known to be gone */
     public TimedOut(String host, Duration timeout, boolean ended) {
-      super(host, "The command ran longer than its timeout" + (ended ? " and was ended" : "; it could not be ended"));
+      super(host, "The command timed out" + (ended ? " and was killed" : " and could not be killed"));
       this.timeout = timeout;
       this.ended = ended;
     }
@@ -245,7 +245,7 @@ public abstract sealed class HostFailure extends Exception {
 
     @Override
     public String remedy() {
-      return "See why it hangs, or give it more time with `timeout`.";
+      return "Find out why it hangs, or increase its `timeout`.";
     }
   }
 

@@ -15,7 +15,7 @@ public final class ShellQuote {
    */
   public static String word(String value) {
     if (value.indexOf('\0') >= 0) {
-      throw new IllegalArgumentException("A value with a NUL character can't be on a command line");
+      throw new IllegalArgumentException("A command line can't contain a NUL character");
     }
     return isPlain(value) ? value : "'" + value.replace("'", "'\\''") + "'";
   }

@@ -69,7 +69,7 @@ public final class LocalHost implements Host {
         e.addSuppressed(closing);
       }
       throw new HostFailure.Unreachable("localhost", "nc " + host + " " + port,
-          "This machine gets no connection to " + host + ":" + port + ": " + e.getMessage(), e);
+          "This machine can't connect to " + host + ":" + port + ": " + e.getMessage(), e);
     }
   }
 
@@ -105,8 +105,8 @@ public final class LocalHost implements Host {
       try {
         return new LocalCommand(new ProcessBuilder("/bin/sh", "-c", commandLine).start());
       } catch (IOException e) {
-        throw new HostFailure.CannotRun(name(), "No process can be started on this machine: " + e.getMessage(),
-            "Look for a limit on processes, or memory (`ulimit -a`, `free`).");
+        throw new HostFailure.CannotRun(name(), "Can't start a process on this machine: " + e.getMessage(),
+            "Check the process limit and free memory (`ulimit -a`, `free`).");
       }
     }
   }

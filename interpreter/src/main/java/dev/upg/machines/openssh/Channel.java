@@ -74,7 +74,7 @@ final class Channel {
       case Packet.EXTENDED_DATA -> extended(message);
       case Packet.EOF -> endInput(null);
       case Packet.REQUEST -> requested(message);
-      case Packet.FAILURE -> fail(new IOException("the server refuses to run commands"));
+      case Packet.FAILURE -> fail(new IOException("the server refused to run the command"));
       case Packet.CLOSE -> over();
       default -> {
         // SUCCESS: the command was started, which its output tells, too.

@@ -103,11 +103,11 @@ final class ChannelOutput extends OutputStream {
         wait();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new InterruptedIOException("interrupted while the command didn't read its input");
+        throw new InterruptedIOException("interrupted while sending input to the command");
       }
     }
     if (closed) {
-      throw new IOException("the command reads no more");
+      throw new IOException("the command closed its input");
     }
   }
 }

@@ -53,7 +53,7 @@ final class Connection implements SessionSource {
       throw new Refused(e.getMessage());
     } catch (IOException e) {
       throw new HostFailure.Unreachable(name(), destination.byHand(),
-          "The connection to `" + name() + "` broke before the command was sent: " + e.getMessage(), e);
+          "The connection to `" + name() + "` was lost before the command was sent: " + e.getMessage(), e);
     }
   }
 
@@ -69,16 +69,16 @@ final class Connection implements SessionSource {
       }
     } catch (OpenRefused e) {
       if (e.isProhibited()) {
-        throw new HostFailure.CannotRun(name(), "`" + name() + "` doesn't pass on connections: " + e.getMessage(),
-            "Allow it there (`AllowTcpForwarding` of sshd_config), or connect directly.");
+        throw new HostFailure.CannotRun(name(), "`" + name() + "` doesn't allow port forwarding: " + e.getMessage(),
+            "Enable `AllowTcpForwarding` in its sshd_config, or connect directly.");
       }
       throw new HostFailure.Unreachable(name(), destination.byHand() + " -W " + host + ":" + port,
-          "`" + name() + "` gets no connection to " + host + ":" + port
-              + ": nobody listens there, or a firewall is between",
+          "`" + name() + "` can't connect to " + host + ":" + port
+              + ": nothing is listening on that port, or a firewall blocks it",
           e);
     } catch (IOException e) {
       throw new HostFailure.Unreachable(name(), destination.byHand(),
-          "There is no way through `" + name() + "` to " + host + ":" + port + ": " + e.getMessage(), e);
+          "Can't open a tunnel through `" + name() + "` to " + host + ":" + port + ": " + e.getMessage(), e);
     }
   }
 
@@ -100,7 +100,7 @@ final class Connection implements SessionSource {
         return new OpenedCommand(channel);
       } catch (IOException e) {
         throw new HostFailure.ConnectionLost(host,
-            "The connection to `" + host + "` broke while the command was sent: " + e.getMessage(), e);
+            "The connection to `" + host + "` was lost while sending the command: " + e.getMessage(), e);
       }
     }
 

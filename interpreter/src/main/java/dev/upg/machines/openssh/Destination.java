@@ -101,8 +101,8 @@ record Destination(String name, String byHand, Optional<Path> configFile, Map<St
       var jump = JUMP.matcher(one.strip());
       if (!jump.matches()) {
         throw new HostFailure.CannotConnect(name,
-            "`ProxyJump " + text.get() + "`: `" + one + "` isn't a host to jump over",
-            "Correct it there.");
+            "`ProxyJump " + text.get() + "`: `" + one + "` isn't a valid jump host",
+            "Fix the SSH configuration.");
       }
       var host = jump.group("ip") == null ? jump.group("host") : jump.group("ip");
       boolean isItself = host.equalsIgnoreCase(name)

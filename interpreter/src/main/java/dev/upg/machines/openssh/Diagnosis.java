@@ -62,7 +62,7 @@ record Diagnosis(Destination destination, Optional<String> through, String said,
     if (revoked.isPresent()) {
       return new HostFailure.CannotConnect(name, "The host key of `" + name + "` (" + revoked.get().group(1)
           + ") is revoked by " + destination.knownHosts(),
-          "Don't connect before you know why the key was revoked; the host needs a new one.");
+          "Find out why the key was revoked before you connect. The host needs a new key.");
     }
     var refused = first(REFUSED, said);
     if (refused.isPresent()) {

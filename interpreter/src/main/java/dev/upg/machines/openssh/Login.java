@@ -91,7 +91,7 @@ final class Login {
         if (person.isPresent() && person.get().serve()) {
           end = System.nanoTime() + PERSON.toNanos();
         } else if (System.nanoTime() >= end) {
-          throw diagnosis().unreachable("it doesn't finish the key exchange");
+          throw diagnosis().unreachable("the key exchange timed out");
         }
       }
       return process.exitValue();

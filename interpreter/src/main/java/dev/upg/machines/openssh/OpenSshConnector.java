@@ -82,9 +82,9 @@ public final class OpenSshConnector implements Connector {
       }
       next = jumps.getFirst();
     }
-    throw new HostFailure.CannotConnect(name, "The way to `" + name + "` by `ProxyJump` goes over more than "
-        + LONGEST_WAY + " hosts; it seems to go in a circle",
-        "Put `ProxyJump none` into the OpenSSH configuration of the first host to jump over.");
+    throw new HostFailure.CannotConnect(name, "The `ProxyJump` chain to `" + name + "` has more than "
+        + LONGEST_WAY + " hosts; it is probably a loop",
+        "Set `ProxyJump none` for the first jump host in the OpenSSH configuration.");
   }
 
   private synchronized Path nextFile(String name) throws HostFailure {

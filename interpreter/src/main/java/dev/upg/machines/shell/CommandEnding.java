@@ -98,7 +98,7 @@ final class CommandEnding {
       var bytes = answer.get(longest, TimeUnit.SECONDS);
       return new String(bytes, StandardCharsets.UTF_8);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("No answer from the shell of `" + machine.name() + "`", e);
+      throw new IOException("No response from the shell on `" + machine.name() + "`", e);
     }
   }
 

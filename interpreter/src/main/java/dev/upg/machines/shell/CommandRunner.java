@@ -41,7 +41,7 @@ public final class CommandRunner {
       return new CommandRunner(new CommandSupervisor(machine, profile, threads, ahead));
     } catch (IOException e) {
       throw new HostFailure.ConnectionLost(machine.name(),
-          "The connection to `" + machine.name() + "` broke while looking what shell it has", e);
+          "The connection to `" + machine.name() + "` was lost while detecting its shell", e);
     }
   }
 

@@ -150,7 +150,8 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
   private HostFailure lost(Task task, ExecutionException e) {
     var cause = e.getCause() instanceof UncheckedIOException unchecked ? unchecked.getCause() : e.getCause();
     return new HostFailure.ConnectionLost(machine.name(), task.job.isPresent(),
-        "The connection to `" + machine.name() + "` broke while the command ran: " + cause.getMessage(), cause);
+        "The connection to `" + machine.name() + "` was lost while the command was running: " + cause.getMessage(),
+        cause);
   }
 
   private static long nanos(Duration timeout) {

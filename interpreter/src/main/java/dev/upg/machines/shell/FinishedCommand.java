@@ -44,7 +44,7 @@ record FinishedCommand(Ending ending, CommandOutput output, Duration took) {
     var preamble = output.preamble();
     if (user.isPresent() && !preamble.processes().isEmpty()) {
       return new HostFailure.CannotRun(machine,
-          "`sudo -n -u " + user.get() + "` is refused on `" + machine + "`: " + preamble.text(),
+          "`sudo -n -u " + user.get() + "` was denied on `" + machine + "`: " + preamble.text(),
           SudoRefusal.help(preamble.text(), user.get()));
     }
     return noShell(machine, preamble.text());

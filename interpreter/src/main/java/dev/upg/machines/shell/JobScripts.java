@@ -71,11 +71,11 @@ final class JobScripts {
       upg_e=$({ mkdir -p -m 700 "$HOME/.upg/jobs"&&mkdir -m 700 "$upg_d";} 2>&1)||\
       { [ -d "$upg_d" ]&&upg_say exists;upg_say refused "$upg_e";};fi;\
       upg_o=$PWD;{ cd "$upg_d"&&echo "$2" >user&&[ -s user ]&&true >out&&true >err&&printf %16384s "" >room;} 2>/dev/null||\
-      upg_no "nothing can be written into $upg_d";\
+      upg_no "cannot write to $upg_d";\
       upg_n=0;if [ $4 = flow ];then upg_n=$3;exec 6<&0;elif [ $3 -eq 0 ];then exec 6</dev/null;\
-      else { (umask 077;true >in)&&[ -f in ];} 2>/dev/null||upg_no "nothing can be written into $upg_d";\
+      else { (umask 077;true >in)&&[ -f in ];} 2>/dev/null||upg_no "cannot write to $upg_d";\
       exec 6<in 7<in 8>>in;rm -f in;cat >&8 2>/dev/null;upg_g=$(wc -c <&7);exec 7<&- 8>&-;\
-      [ $upg_g -eq $3 ]||upg_no "only" $upg_g "of $3 bytes of the input could be kept in $upg_d";fi;\
+      [ $upg_g -eq $3 ]||upg_no "only" $upg_g "of $3 bytes of input could be saved in $upg_d";fi;\
       exec 3<out 4<err 5>&2 2>/dev/null;\
       { trap 'kill $upg_z;exit' TERM;while kill -0 $$&&! [ -s code ];do sleep 1 >/dev/null 5>&- 6<&- & upg_z=$!;wait $upg_z;\
       { printf %16384s "" >more&&true >more||true >full;} 2>/dev/null;\

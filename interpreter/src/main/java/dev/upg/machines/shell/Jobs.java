@@ -25,7 +25,7 @@ record Jobs(CommandSupervisor supervisor) {
       case JobAnswer.Finished finished -> finished.result();
       case JobAnswer.Unknown unknown -> throw new HostFailure.EndUnknown(name(), unknown.known());
       case JobAnswer.NeverStarted never ->
-        throw cannotKeep("nobody could write down that the command begins, or somebody forbade it");
+        throw cannotKeep("its start couldn't be recorded, or it was canceled first");
     };
   }
 
@@ -91,14 +91,14 @@ record Jobs(CommandSupervisor supervisor) {
       case JobState.Running running -> throw unwatched();
       case JobState.TooMuch much -> throw end(much);
       case JobState.Never never when mayNotHaveBegun && !hasBegun(ended) -> new JobAnswer.NeverStarted();
-      case JobState.Never never -> new JobAnswer.Unknown("Its folder on the machine was removed while it ran.");
+      case JobState.Never never -> new JobAnswer.Unknown("Its job directory on the host was removed while it ran.");
       case JobState.Closed closed -> throw closed(closed);
-      case JobState.Torn torn -> new JobAnswer.Unknown("Its input broke off, and what it made of the beginning isn't to"
-          + " be used. It ended with exit status " + torn.code() + ".");
+      case JobState.Torn torn -> new JobAnswer.Unknown("Its input was cut off, so its result is incomplete."
+          + " It finished with exit status " + torn.code() + ".");
       case JobState.Lost lost -> new JobAnswer.Unknown(
-          "It was started " + lost.age().toSeconds() + " s ago, but its shell (process " + lost.keeper()
-              + ") is gone without an exit status: the machine was restarted, or somebody killed it."
-              + (partsLive(lost.keeper()) ? " Some of its processes are still there." : ""));
+          "It started " + lost.age().toSeconds() + "s ago, but its shell (process " + lost.keeper()
+              + ") is gone without an exit status: the host rebooted, or someone killed it."
+              + (partsLive(lost.keeper()) ? " Some of its processes are still running." : ""));
     };
   }
 
@@ -108,7 +108,7 @@ record Jobs(CommandSupervisor supervisor) {
   }
 
   private JobState state(String job) throws HostFailure, InterruptedException {
-    return ask(JobScripts.STATE, job).orElseThrow(() -> lost("doesn't say what became of the command", null));
+    return ask(JobScripts.STATE, job).orElseThrow(() -> lost("didn't report the command's status", null));
   }
 
   private Optional<JobState> ask(String script, String job) throws HostFailure, InterruptedException {
@@ -152,12 +152,12 @@ record Jobs(CommandSupervisor supervisor) {
       return CommandEnding.answer(supervisor.machine(), supervisor.profile(), script, supervisor.threads(),
           Machine.Purpose.WORK);
     } catch (IOException e) {
-      throw lost("didn't answer what became of the command: " + e.getMessage(), e);
+      throw lost("didn't report the command's status: " + e.getMessage(), e);
     }
   }
 
   private HostFailure unwatched() {
-    return lost("ended the shell that passed on the command's output", null);
+    return lost("killed the shell that was relaying the command's output", null);
   }
 
   private HostFailure lost(String what, IOException cause) {
@@ -166,14 +166,14 @@ record Jobs(CommandSupervisor supervisor) {
 
   private HostFailure closed(JobState.Closed closed) {
     return new HostFailure.CannotRun(name(),
-        "`" + name() + "` can't be asked for the command: no way into " + closed.folder(),
-        "Give the user of the connection his home folder back, with the right to enter `~/.upg/jobs`.");
+        "Can't check the command's status on `" + name() + "`: no access to " + closed.folder(),
+        "Make sure the SSH user has a home directory and can access `~/.upg/jobs`.");
   }
 
   private HostFailure cannotKeep(String why) {
     return new HostFailure.CannotRun(name(),
-        "`" + name() + "` has no place to keep a job, so the command wasn't started: " + why,
-        "The user of the connection needs a home folder that isn't full and can be written (`df -h ~`, `df -i ~`).");
+        "Can't create a job directory on `" + name() + "`, so the command wasn't started: " + why,
+        "The SSH user needs a writable home directory with free space (`df -h ~`, `df -i ~`).");
   }
 
   private static Duration notNegative(Duration left) {

@@ -76,8 +76,8 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead) 
     refuseUnsendable(host, command);
     if (!profile.failsPipelines() && Pipelines.mayBeIn(command.text())) {
       throw new HostFailure.CannotRun(host,
-          "`" + host + "` has no shell that can tell when the first part of a pipeline fails",
-          "Install bash there, or write the command without `|`.");
+          "`" + host + "` has no shell with `pipefail`, so a failure inside a pipeline would go unnoticed",
+          "Install bash on the host, or write the command without `|`.");
     }
   }
 
@@ -116,7 +116,7 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead) 
   private static String changeTo(String directory) {
     var word = ShellQuote.word(directory.equals("-") ? "./-" : directory);
     return "CDPATH= cd -- " + word
-        + " >/dev/null 2>&1||{ printf 'upg: %s: no such directory, or no right to enter it\\n' "
+        + " >/dev/null 2>&1||{ printf 'upg: %s: no such directory, or permission denied\\n' "
         + word + " >&2;exit 126;};";
   }
 
@@ -125,14 +125,14 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead) 
     refuseNul(host, "The directory", command.directory().orElse(""));
     var user = command.user().orElse("x");
     if (user.isEmpty() || user.startsWith("-") || user.chars().anyMatch(c -> c <= ' ')) {
-      throw new HostFailure.CannotRun(host, "`" + user.strip() + "` can't be the name of a user",
-          "Give the name of a user of `" + host + "`.");
+      throw new HostFailure.CannotRun(host, "`" + user.strip() + "` isn't a valid user name",
+          "Specify a user that exists on `" + host + "`.");
     }
     for (Map.Entry<String, String> variable : command.environment().entrySet()) {
       if (!VARIABLE_NAME.matcher(variable.getKey()).matches()) {
         throw new HostFailure.CannotRun(host,
-            "`" + variable.getKey() + "` can't be the name of an environment variable",
-            "Use letters, digits and `_`, and no digit first.");
+            "`" + variable.getKey() + "` isn't a valid environment variable name",
+            "Use letters, digits and `_`, and don't start with a digit.");
       }
       refuseNul(host, "The environment variable `" + variable.getKey() + "`", variable.getValue());
     }
@@ -140,8 +140,8 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead) 
 
   private static void refuseNul(String host, String what, String value) throws HostFailure.CannotRun {
     if (value.indexOf('\0') >= 0) {
-      throw new HostFailure.CannotRun(host, what + " holds a NUL character, which no shell can take",
-          "Pass such bytes encoded, for example in base64.");
+      throw new HostFailure.CannotRun(host, what + " contains a NUL character, which can't be passed to a shell",
+          "Encode binary data, for example with base64.");
     }
   }
 

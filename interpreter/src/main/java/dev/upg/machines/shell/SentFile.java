@@ -28,8 +28,8 @@ final class SentFile extends FilterInputStream {
     try {
       return Optional.of(new SentFile(path.get()));
     } catch (IOException e) {
-      throw new HostFailure.CannotRun(host, "`" + path.get() + "` of this machine can't be read: " + e.getMessage(),
-          "Nothing was sent. See that the file is there and that you may read it.");
+      throw new HostFailure.CannotRun(host, "Can't read local file `" + path.get() + "`: " + e.getMessage(),
+          "Nothing was sent. Check that the file exists and is readable.");
     }
   }
 
@@ -57,8 +57,8 @@ final class SentFile extends FilterInputStream {
   void throwFailure(String host) throws HostFailure.CannotRun {
     if (failure != null) {
       throw new HostFailure.CannotRun(host,
-          "`" + path + "` of this machine couldn't be read to its end: " + failure.getMessage(),
-          "What the command made of its beginning is not to be used.");
+          "Reading local file `" + path + "` failed partway: " + failure.getMessage(),
+          "The command received only part of the file. Don't use its result.");
     }
   }
 }

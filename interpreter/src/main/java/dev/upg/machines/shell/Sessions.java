@@ -90,7 +90,7 @@ public final class Sessions implements Machine, AutoCloseable {
       }
       // A shell ahead of its command isn't worth a login.
       if (purpose == Purpose.AHEAD || !connectAnother(tried) && purpose == Purpose.ENDING) {
-        throw refused("it allows no more sessions at once");
+        throw refused("session limit reached");
       }
     }
   }
@@ -132,8 +132,8 @@ public final class Sessions implements Machine, AutoCloseable {
   }
 
   private HostFailure refused(String why) {
-    return new HostFailure.CannotConnect(name, "`" + name + "` doesn't take another command on its connection: " + why,
-        "Let its SSH server allow sessions (`MaxSessions` of sshd_config), and see whether the machine is out of memory or processes.");
+    return new HostFailure.CannotConnect(name, "`" + name + "` refused to open another SSH session: " + why,
+        "Check `MaxSessions` in its sshd_config, and whether the host is out of memory or processes.");
   }
 
   private synchronized List<SessionLimit> connections() {

@@ -13,16 +13,16 @@ final class SudoRefusal {
   static String help(String said, String user) {
     var rule = "`NAME ALL=(" + user + ") NOPASSWD: ALL`";
     var helps = Map.of("must have a tty",
-        "Add `Defaults:NAME !requiretty` to sudoers there; NAME is the user of the connection.",
-        "unknown user", "Correct the name after `as`, or create the user `" + user + "` there.",
-        "not found", "Install sudo there, or connect as `" + user + "` and leave out `as`.",
+        "Add `Defaults:NAME !requiretty` to sudoers on the host, where NAME is the SSH user.",
+        "unknown user", "Fix the name after `as`, or create the user `" + user + "` on the host.",
+        "not found", "Install sudo on the host, or connect as `" + user + "` and remove `as`.",
         "is not allowed to execute",
-        "sudoers allows this user some commands only, and upg starts `sh`: add " + rule + " there.",
-        "password is expired", "Renew the password of the user of the connection there, or let it never expire.",
-        "Password expired", "Renew the password of the user of the connection there, or let it never expire.",
-        "no new privileges", "The SSH server there, or its container, forbids `sudo` (`NoNewPrivileges`): connect as `"
-            + user + "` and leave out `as`.");
+        "sudoers limits this user to specific commands, but upg runs `sh`. Add " + rule + " to sudoers.",
+        "password is expired", "Renew the SSH user's password on the host, or disable its expiry.",
+        "Password expired", "Renew the SSH user's password on the host, or disable its expiry.",
+        "no new privileges", "The SSH server or its container blocks `sudo` (`NoNewPrivileges`): connect as `"
+            + user + "` and remove `as`.");
     return helps.entrySet().stream().filter(help -> said.contains(help.getKey())).map(Map.Entry::getValue).findFirst()
-        .orElse("Let the user of the connection become `" + user + "` without a password (in sudoers: " + rule + ").");
+        .orElse("Allow the SSH user to run commands as `" + user + "` without a password (in sudoers: " + rule + ").");
   }
 }

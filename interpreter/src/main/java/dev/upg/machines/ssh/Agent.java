@@ -71,15 +71,15 @@ final class Agent {
       var in = new DataInputStream(Channels.newInputStream(channel));
       int length = in.readInt();
       if (length < 1 || length > LONGEST_MESSAGE) {
-        throw new IOException("the agent answers with a message of " + length + " bytes");
+        throw new IOException("the agent sent an invalid message of " + length + " bytes");
       }
       var answer = ByteBuffer.wrap(in.readNBytes(length));
       if (answer.remaining() < length) {
-        throw new IOException("the agent hung up");
+        throw new IOException("the agent closed the connection");
       }
       if (answer.get() != wanted) {
         throw new IOException(
-            wanted == SIGN_RESPONSE ? "the agent refuses to sign" : "the agent refuses to list its keys");
+            wanted == SIGN_RESPONSE ? "the agent refused to sign" : "the agent refused to list its keys");
       }
       return answer;
     }
@@ -88,7 +88,7 @@ final class Agent {
   private static byte[] string(ByteBuffer from) throws IOException {
     int length = from.remaining() < Integer.BYTES ? -1 : from.getInt();
     if (length < 0 || length > from.remaining()) {
-      throw new IOException("the agent's answer is cut short");
+      throw new IOException("the agent's response is truncated");
     }
     var bytes = new byte[length];
     from.get(bytes);

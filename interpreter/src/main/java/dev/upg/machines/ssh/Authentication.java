@@ -51,7 +51,7 @@ final class Authentication {
       in = byFile(files.get(i));
     }
     if (!in) {
-      throw refused("The keys offered were refused by `" + settings.name() + "`");
+      throw refused("SSH authentication failed for `" + settings.name() + "`");
     }
   }
 
@@ -59,8 +59,8 @@ final class Authentication {
     var methods = client.getUserAuth().getAllowedMethods();
     var keysOnly = methods.isEmpty() || methods.contains("publickey");
     return new HostFailure.KeyRefused(settings.name(), message,
-        "user `" + settings.user() + "`; " + (tried.isEmpty() ? "there was no key to offer" : String.join("; ", tried))
-            + (keysOnly ? "" : "; the server takes only " + String.join(", ", methods)));
+        "user `" + settings.user() + "`; " + (tried.isEmpty() ? "no keys found" : String.join("; ", tried))
+            + (keysOnly ? "" : "; the server only accepts " + String.join(", ", methods)));
   }
 
   private boolean byAgent(Path socket) throws TransportException {
@@ -69,11 +69,11 @@ final class Authentication {
     try {
       keys = agent.keys();
     } catch (IOException e) {
-      tried.add("ssh-agent at " + socket + " doesn't answer: " + e.getMessage());
+      tried.add("ssh-agent at " + socket + " is not responding: " + e.getMessage());
       return false;
     }
     for (var key : keys) {
-      var offer = new OfferedKey("agent's key " + key.comment(), key.blob(),
+      var offer = new OfferedKey("agent key " + key.comment(), key.blob(),
           (algorithm, data) -> agent.sign(key.blob(), data, algorithm));
       if ((!settings.identitiesOnly() || isIdentity(key.blob())) && offer(offer)) {
         return true;

@@ -121,7 +121,8 @@ final class ConnectionOpener {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      throw authentication.refused("`" + settings.name() + "` hung up while keys were offered: " + e.getMessage());
+      throw authentication
+          .refused("`" + settings.name() + "` closed the connection during authentication: " + e.getMessage());
     }
   }
 
@@ -129,9 +130,9 @@ final class ConnectionOpener {
     var place = "`" + settings.name() + "` (" + settings.hostName() + " port " + settings.port()
         + through.map(jump -> ", through `" + jump.name() + "`").orElse("") + ")";
     var reason = switch (cause) {
-      case UnknownHostException unknown -> "this name isn't known";
-      case SocketTimeoutException timeout -> "no answer in " + settings.connectTimeout().toSeconds() + " s";
-      case TimeoutException timeout -> "it doesn't finish the key exchange";
+      case UnknownHostException unknown -> "unknown host name";
+      case SocketTimeoutException timeout -> "timed out after " + settings.connectTimeout().toSeconds() + "s";
+      case TimeoutException timeout -> "the key exchange timed out";
       default -> cause.getMessage() == null ? cause.toString() : cause.getMessage();
     };
     return new HostFailure.Unreachable(settings.name(), settings.ssh(), "Can't connect to " + place + ": " + reason,

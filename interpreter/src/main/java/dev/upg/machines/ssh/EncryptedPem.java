@@ -28,15 +28,15 @@ final class EncryptedPem {
   static String decrypted(String text, char[] passphrase) throws IOException {
     var parts = FORM.matcher(text);
     if (!parts.matches()) {
-      throw new IllegalArgumentException("not of the form");
+      throw new IllegalArgumentException("not an encrypted PEM key");
     }
     var algorithm = parts.group(2);
     int keyBytes = switch (algorithm) {
       case "AES-128-CBC" -> 16;
       case "AES-192-CBC", "DES-EDE3-CBC" -> 24;
       case "AES-256-CBC" -> 32;
-      default -> throw new UnsupportedKey("it is encrypted by " + algorithm
-          + ", which isn't supported; `ssh-keygen -p` brings it into another form");
+      default -> throw new UnsupportedKey("it is encrypted with " + algorithm
+          + ", which isn't supported; convert it with `ssh-keygen -p`");
     };
     try {
       var iv = HexFormat.of().parseHex(parts.group(3));
@@ -47,7 +47,7 @@ final class EncryptedPem {
       return parts.group(1) + "\n" + Base64.getMimeEncoder(64, new byte[]{'\n'}).encodeToString(body) + "\n"
           + parts.group(5) + "\n";
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new IOException("the passphrase is wrong, or the file is damaged", e);
+      throw new IOException("wrong passphrase, or the file is corrupt", e);
     }
   }
 

@@ -69,12 +69,12 @@ final class ExecChannel extends SessionChannel {
           room.wait();
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
-          throw new InterruptedIOException("interrupted while the command didn't read its input");
+          throw new InterruptedIOException("interrupted while sending input to the command");
         }
       }
     }
     if (!isOpen()) {
-      throw new IOException("the command reads no more");
+      throw new IOException("the command closed its input");
     }
     return (int) Math.min(getRemoteWinSize(), getRemoteMaxPacketSize());
   }
@@ -101,7 +101,7 @@ final class ExecChannel extends SessionChannel {
     if (message == Message.CHANNEL_WINDOW_ADJUST) {
       roomMayHaveChanged();
     } else if (message == Message.CHANNEL_FAILURE) {
-      ended.completeExceptionally(new IOException("the server refuses to run commands"));
+      ended.completeExceptionally(new IOException("the server refused to run the command"));
       eofInputStreams();
     }
   }

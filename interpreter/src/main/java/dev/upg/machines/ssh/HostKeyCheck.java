@@ -26,8 +26,8 @@ final class HostKeyCheck implements HostKeyVerifier {
     try {
       this.known = files.read(settings.knownHostsFiles());
     } catch (IOException e) {
-      throw new HostFailure.CannotConnect(settings.name(), "A known_hosts file can't be read: " + e.getMessage(),
-          "Make it readable for you.");
+      throw new HostFailure.CannotConnect(settings.name(), "Can't read a known_hosts file: " + e.getMessage(),
+          "Make the file readable by your user.");
     }
   }
 
@@ -48,7 +48,7 @@ final class HostKeyCheck implements HostKeyVerifier {
       case KnownHosts.Verdict.Revoked revoked -> new HostFailure.CannotConnect(settings.name(),
           "The host key of `" + settings.name() + "` (" + type + " " + fingerprint(bytes) + ") is revoked by "
               + revoked.place(),
-          "Don't connect before you know why the key was revoked; the host needs a new one.");
+          "Find out why the key was revoked before you connect. The host needs a new key.");
     };
     return failure == null;
   }
@@ -82,8 +82,8 @@ final class HostKeyCheck implements HostKeyVerifier {
       return null;
     } catch (IOException e) {
       return new HostFailure.CannotConnect(settings.name(),
-          "The new host key can't be added to " + file.get() + ": " + e.getMessage(),
-          "Make the file writable for you.");
+          "Can't add the new host key to " + file.get() + ": " + e.getMessage(),
+          "Make the file writable by your user.");
     }
   }
 

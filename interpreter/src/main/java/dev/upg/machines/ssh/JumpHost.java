@@ -42,7 +42,7 @@ record JumpHost(Optional<String> user, String host, Optional<Integer> port, SshA
       host = host.substring(1, bracket);
     }
     if (host.isEmpty() || host.startsWith("-")) {
-      throw new IllegalArgumentException("`" + text + "` isn't a host to jump over");
+      throw new IllegalArgumentException("`" + text + "` isn't a valid jump host");
     }
     return new JumpHost(user, host, hasPort ? Optional.of(port(rest.substring(colon + 1))) : Optional.empty(),
         SshArguments.NONE);
@@ -52,6 +52,6 @@ record JumpHost(Optional<String> user, String host, Optional<Integer> port, SshA
     if (text.matches("[0-9]{1,5}") && Integer.parseInt(text) >= 1 && Integer.parseInt(text) <= 65535) {
       return Integer.parseInt(text);
     }
-    throw new IllegalArgumentException("`" + text + "` isn't a port");
+    throw new IllegalArgumentException("`" + text + "` isn't a valid port");
   }
 }

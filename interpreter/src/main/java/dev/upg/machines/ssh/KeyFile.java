@@ -98,7 +98,7 @@ final class KeyFile {
       var passphrase = passphrases.passphrase(file, attempt);
       if (passphrase.isEmpty()) {
         throw new IOException(
-            "it is encrypted and there is nobody to ask for its passphrase; add it to ssh-agent (`ssh-add "
+            "it is encrypted and upg can't prompt for the passphrase; add it to ssh-agent (`ssh-add "
                 + file + "`)");
       }
       try {
@@ -120,7 +120,7 @@ final class KeyFile {
 
   private FileKeyProvider provider(String text, Optional<char[]> passphrase) throws IOException {
     if (!text.contains("PRIVATE KEY-----")) {
-      throw new UnsupportedKey("the private key isn't in it; is it in ssh-agent?");
+      throw new UnsupportedKey("the file has no private key; is the key in ssh-agent?");
     }
     if (passphrase.isPresent() && EncryptedPem.is(text)) {
       return provider(EncryptedPem.decrypted(text, passphrase.get()), Optional.empty());
@@ -167,7 +167,7 @@ final class KeyFile {
       var magic = new byte[MAGIC.length];
       bytes.get(magic);
       if (!Arrays.equals(magic, MAGIC)) {
-        throw new IOException("it isn't a key of OpenSSH's format");
+        throw new IOException("not a key in OpenSSH format");
       }
       var cipher = new String(string(bytes), StandardCharsets.US_ASCII);
       string(bytes);
@@ -175,7 +175,7 @@ final class KeyFile {
       bytes.getInt();
       return Optional.of(new Header(!cipher.equals("none"), string(bytes)));
     } catch (RuntimeException e) {
-      throw new IOException("it is damaged", e);
+      throw new IOException("the file is corrupt", e);
     }
   }
 

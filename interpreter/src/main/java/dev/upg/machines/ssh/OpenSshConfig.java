@@ -29,7 +29,7 @@ final class OpenSshConfig {
     private final String remedy;
 
     Refused(String message) {
-      this(message, "Correct it there.");
+      this(message, "Fix the SSH configuration.");
     }
 
     Refused(String message, String remedy) {
@@ -72,7 +72,7 @@ final class OpenSshConfig {
   static OpenSshConfig read(HostAddress address, SshOptions options) throws Refused {
     var config = new OpenSshConfig(address, options);
     for (var setting : address.arguments().settings()) {
-      var line = ConfigLine.of(setting, "SSH arguments of the inventory");
+      var line = ConfigLine.of(setting, "SSH arguments in the inventory");
       if (line.isPresent() && READ.contains(line.get().keyword())) {
         config.take(line.get(), true);
       }
@@ -165,7 +165,7 @@ final class OpenSshConfig {
   private static void refuseIncomplete(ConfigLine line) throws Refused {
     if (!line.isComplete() || line.arguments().isEmpty()) {
       throw new Refused(line.place() + ": `" + line.keyword() + "` "
-          + (line.isComplete() ? "has no value" : "has a quote that isn't closed"));
+          + (line.isComplete() ? "has no value" : "has an unclosed quote"));
     }
   }
 
@@ -231,7 +231,7 @@ final class OpenSshConfig {
     try {
       return FILES.read(file);
     } catch (IOException e) {
-      throw new Refused("The OpenSSH configuration " + file + " can't be read: " + e.getMessage());
+      throw new Refused("Can't read the OpenSSH configuration " + file + ": " + e.getMessage());
     }
   }
 
@@ -258,7 +258,7 @@ final class OpenSshConfig {
           expand(path.getRoot(), path, 0, found);
         } catch (IOException | IllegalArgumentException e) {
           throw new OpenSshConfig.Refused(
-              include.place() + ": `Include " + pattern + "` can't be followed: " + e.getMessage());
+              include.place() + ": can't resolve `Include " + pattern + "`: " + e.getMessage());
         }
       }
       return found;

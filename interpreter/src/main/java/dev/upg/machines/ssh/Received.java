@@ -94,7 +94,7 @@ final class Received {
         wait();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new InterruptedIOException("interrupted while the command was silent");
+        throw new InterruptedIOException("interrupted while waiting for output");
       }
     }
   }

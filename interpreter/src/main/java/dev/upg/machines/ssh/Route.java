@@ -26,9 +26,9 @@ record Route(List<HostSettings> hops) {
     while (next.isPresent()) {
       if (hops.size() > LONGEST) {
         throw new HostFailure.CannotConnect(address.host(),
-            "The way to `" + address.host() + "` by `ProxyJump` goes over more than " + LONGEST
-                + " hosts; it seems to go in a circle",
-            "Put `ProxyJump none` into the OpenSSH configuration of the first host to jump over.");
+            "The `ProxyJump` chain to `" + address.host() + "` has more than " + LONGEST
+                + " hosts; it is probably a loop",
+            "Set `ProxyJump none` for the first jump host in the OpenSSH configuration.");
       }
       var settings = SettingsReader.of(next.get(), options);
       hops.addFirst(settings);

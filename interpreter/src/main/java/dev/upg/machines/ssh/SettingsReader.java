@@ -160,7 +160,7 @@ final class SettingsReader {
           ? Path.of(options.home() + expanded.substring(1))
           : Path.of(expanded);
     } catch (InvalidPathException e) {
-      throw notUnderstood(line, "the path of a file");
+      throw notUnderstood(line, "a file path");
     }
   }
 
@@ -183,12 +183,12 @@ final class SettingsReader {
     }
     var text = line.get().arguments().getFirst();
     if (!TIME.matcher(text).matches()) {
-      throw notUnderstood(line.get(), "a time, as 90 or 1m30s");
+      throw notUnderstood(line.get(), "a duration such as 90 or 1m30s");
     }
     long seconds = TIME_PART.matcher(text).results()
         .mapToLong(part -> Long.parseLong(part.group(1)) * SECONDS.get(part.group(2).toLowerCase(Locale.ROOT))).sum();
     if (seconds < least || seconds > LONGEST_SECONDS) {
-      throw notUnderstood(line.get(), "a time from " + least + " to " + LONGEST_SECONDS + " seconds");
+      throw notUnderstood(line.get(), "a duration from " + least + " to " + LONGEST_SECONDS + " seconds");
     }
     return Duration.ofSeconds(seconds);
   }

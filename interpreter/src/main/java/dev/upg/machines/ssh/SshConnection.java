@@ -54,7 +54,7 @@ final class SshConnection implements SessionSource {
       // sshj may not have noticed yet; nobody is to try this connection again.
       broken = true;
       throw new HostFailure.Unreachable(name(), settings.ssh(),
-          "The connection to `" + name() + "` broke before the command was sent: " + e.getMessage(), e);
+          "The connection to `" + name() + "` was lost before the command was sent: " + e.getMessage(), e);
     }
   }
 
@@ -103,19 +103,19 @@ final class SshConnection implements SessionSource {
       }
     } catch (OpenFailException e) {
       if (e.getReason() == OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED) {
-        throw new HostFailure.CannotRun(name(), "`" + name() + "` doesn't pass on connections: " + e.getMessage(),
-            "Allow it there (`AllowTcpForwarding` of sshd_config), or connect directly.");
+        throw new HostFailure.CannotRun(name(), "`" + name() + "` doesn't allow port forwarding: " + e.getMessage(),
+            "Enable `AllowTcpForwarding` in its sshd_config, or connect directly.");
       }
       throw new HostFailure.Unreachable(name(), settings.ssh() + " -W " + host + ":" + port,
-          "`" + name() + "` gets no connection to " + host + ":" + port
-              + ": nobody listens there, or a firewall is between",
+          "`" + name() + "` can't connect to " + host + ":" + port
+              + ": nothing is listening on that port, or a firewall blocks it",
           e);
     } catch (IOException e) {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
       throw new HostFailure.Unreachable(name(), settings.ssh(),
-          "There is no way through `" + name() + "` to " + host + ":" + port + ": " + e.getMessage(), e);
+          "Can't open a tunnel through `" + name() + "` to " + host + ":" + port + ": " + e.getMessage(), e);
     }
   }
 
@@ -143,7 +143,7 @@ final class SshConnection implements SessionSource {
         return new SshCommand(channel);
       } catch (SSHException e) {
         throw new HostFailure.ConnectionLost(host,
-            "The connection to `" + host + "` broke while the command was sent: " + e.getMessage(), e);
+            "The connection to `" + host + "` was lost while sending the command: " + e.getMessage(), e);
       }
     }
 

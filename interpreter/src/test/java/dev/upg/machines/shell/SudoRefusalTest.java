@@ -12,10 +12,10 @@ class SudoRefusalTest {
       "sudo: sorry, you must have a tty to run sudo | `Defaults:NAME !requiretty`",
       "sudo: a password is required | without a password",
       "op is not in the sudoers file. | `NAME ALL=(kv) NOPASSWD: ALL`",
-      "Sorry, user op is not allowed to execute '/usr/bin/sh -c x' as kv on db-1. | some commands only",
+      "Sorry, user op is not allowed to execute '/usr/bin/sh -c x' as kv on db-1. | specific commands",
       "sudo: unknown user kv | create the user `kv`",
       "sh: 1: sudo: not found | Install sudo",
-      "sudo: Account or password is expired, reset your password and try again | Renew the password",
+      "sudo: Account or password is expired, reset your password and try again | Renew the SSH user",
       "sudo: Das Passwort ist notwendig | without a password"})
   void theHelpRemovesTheCause(String said, String expected) {
     var help = SudoRefusal.help(said, "kv");

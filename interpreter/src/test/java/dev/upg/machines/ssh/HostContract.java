@@ -148,7 +148,7 @@ abstract class HostContract {
     var result = run(with("echo ran", Optional.empty(), Optional.of(missing), Map.of(), Optional.empty()));
     assertEquals(126, result.code());
     assertEquals("", result.stdout());
-    assertEquals("upg: " + missing + ": no such directory, or no right to enter it\n", result.stderr());
+    assertEquals("upg: " + missing + ": no such directory, or permission denied\n", result.stderr());
   }
 
   @Test
@@ -262,7 +262,7 @@ abstract class HostContract {
         + pids + "; sleep 302; :'; wait";
     var failure = assertThrows(HostFailure.TimedOut.class,
         () -> host().execute(Command.of(text, Duration.ofSeconds(1)), OutputListener.NONE));
-    assertTrue(failure.getMessage().contains("was ended"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("was killed"), failure.getMessage());
     assertEquals(Duration.ofSeconds(1), failure.timeout());
     var started = Files.readAllLines(pids);
     assertEquals(3, started.size());
@@ -276,7 +276,7 @@ abstract class HostContract {
     var text = "trap '' TERM; echo $$ >" + pid + "; while :; do sleep 0.2; done";
     var failure = assertThrows(HostFailure.TimedOut.class,
         () -> host().execute(Command.of(text, SHORT), OutputListener.NONE));
-    assertTrue(failure.getMessage().contains("was ended"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("was killed"), failure.getMessage());
     assertFalse(isAlive(Files.readString(pid).strip()));
   }
 
@@ -286,7 +286,7 @@ abstract class HostContract {
     var command = new Command("sleep 304" + own + "; echo \"$A\"", Optional.of("nobody"), Optional.of("/"), Map.of(),
         Optional.empty(), Optional.empty(), SHORT, Optional.empty());
     var failure = assertThrows(HostFailure.TimedOut.class, () -> host().execute(command, OutputListener.NONE));
-    assertTrue(failure.getMessage().contains("was ended"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("was killed"), failure.getMessage());
     assertTrue(run("pgrep -f '[s]leep 304" + own + "' || true").stdout().isEmpty());
   }
 

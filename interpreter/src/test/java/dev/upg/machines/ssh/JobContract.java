@@ -73,7 +73,7 @@ abstract class JobContract {
     cut();
     var failure = assertInstanceOf(HostFailure.ConnectionLost.class,
         assertThrows(ExecutionException.class, running::get).getCause());
-    assertTrue(failure.remedy().contains("`upg resume` waits for its end"), failure.remedy());
+    assertTrue(failure.remedy().contains("`upg resume` waits for it to finish"), failure.remedy());
     var lines = new ArrayList<String>();
     var attached = threads.submit(() -> host().attach(job, LONG, (stream, line) -> {
       lines.add(stream + " " + line);
@@ -182,13 +182,13 @@ abstract class JobContract {
     var failure = assertInstanceOf(HostFailure.EndUnknown.class,
         assertThrows(ExecutionException.class, running::get).getCause());
     assertTrue(failure.getMessage().contains("without an exit status"), failure.getMessage());
-    assertTrue(failure.getMessage().contains("still there"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("still running"), failure.getMessage());
     run("kill -KILL -- -" + pid("pid"));
     var lines = new ArrayList<String>();
     var unknown = assertInstanceOf(JobAnswer.Unknown.class,
         host().attach(job, LONG, (stream, line) -> lines.add(line)));
     assertEquals(List.of("begun"), lines);
-    assertFalse(unknown.known().contains("still there"), unknown.known());
+    assertFalse(unknown.known().contains("still running"), unknown.known());
   }
 
   @Test
@@ -225,7 +225,7 @@ abstract class JobContract {
     assertThrows(ExecutionException.class, running::get);
     var failure = assertThrows(HostFailure.TimedOut.class,
         () -> host().attach(job, Duration.ofMillis(1), OutputListener.NONE));
-    assertTrue(failure.getMessage().contains("was ended"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("was killed"), failure.getMessage());
     assertFalse(HostContract.isAlive(Files.readString(pid).strip()));
     assertThrows(HostFailure.KilledBySignal.class, () -> host().attach(job, LONG, OutputListener.NONE));
   }
@@ -276,7 +276,7 @@ abstract class JobContract {
     var lines = new ArrayList<String>();
     var failure = assertThrows(HostFailure.TimedOut.class,
         () -> host().attach(job, Duration.ofMillis(1), (stream, line) -> lines.add(line)));
-    assertTrue(failure.getMessage().contains("was ended"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("was killed"), failure.getMessage());
     assertTrue(run("pgrep -f '[s]leep 315" + own + "' || true").stdout().isEmpty());
     assertEquals("begun\nnobody\n", finished(host().attach(job, LONG, OutputListener.NONE)).stdout());
   }
@@ -289,7 +289,7 @@ abstract class JobContract {
         + "/out; while :; do sleep 0.2; done";
     var failure = assertThrows(HostFailure.PrintedTooMuch.class,
         () -> host().execute(Command.of(text, LONG).asJob(job), OutputListener.NONE));
-    assertTrue(failure.getMessage().endsWith("more than 1 GiB, the limit, and was ended"), failure.getMessage());
+    assertTrue(failure.getMessage().endsWith("output limit of 1 GiB and was killed"), failure.getMessage());
     assertFalse(HostContract.isAlive(Files.readString(pid).strip()));
   }
 

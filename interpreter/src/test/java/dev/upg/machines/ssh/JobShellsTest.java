@@ -173,7 +173,7 @@ final class JobShellsTest {
     try {
       SshFiles.run("sh", "-c", "mkdir -p '" + home + "/.upg/jobs'; cat /dev/zero >'" + home
           + "/fill' 2>/dev/null; [ -s '" + home + "/fill' ]");
-      refuses("nothing can be written");
+      refuses("cannot write to");
       try (var left = Files.list(home.resolve(".upg/jobs"))) {
         assertEquals(List.of(), left.toList());
       }

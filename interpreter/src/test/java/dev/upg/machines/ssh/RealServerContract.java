@@ -82,6 +82,6 @@ abstract class RealServerContract extends FarHostContract {
   void aPortWhereNobodyListensIsUnreachable() throws Exception {
     int port = FreePorts.next();
     var failure = assertThrows(HostFailure.Unreachable.class, () -> host().way("127.0.0.1", port));
-    assertTrue(failure.getMessage().contains("nobody listens there"), failure::getMessage);
+    assertTrue(failure.getMessage().contains("nothing is listening"), failure::getMessage);
   }
 }

@@ -164,9 +164,9 @@ final class SettingsReaderTest {
     assertTrue(refusal("ProxyCommand nc %h %p\n").endsWith("config:1: this `ProxyCommand` isn't supported"));
     assertTrue(refusal("Port abc\n").contains("config:1: `port` is `abc`; expected a number from 1 to 65535"));
     assertTrue(refusal("StrictHostKeyChecking maybe\n").contains("expected yes, no, ask or accept-new"));
-    assertTrue(refusal("User \"x\n").contains("has a quote that isn't closed"));
+    assertTrue(refusal("User \"x\n").contains("has an unclosed quote"));
     assertTrue(refusal("IdentityFile /%x\n").contains("`%` token"));
-    assertTrue(refusal("ProxyJump a:b\n").contains("`b` isn't a port"));
+    assertTrue(refusal("ProxyJump a:b\n").contains("`b` isn't a valid port"));
     files.write("config", "ProxyJump gate\nProxyCommand nc\n");
     assertEquals(1, settings("h").jumps().size());
   }
@@ -209,7 +209,7 @@ final class SettingsReaderTest {
     var none = SshArguments.read(List.of("-F", "none", "-oPort=x")).arguments();
     assertTrue(
         assertThrows(HostFailure.CannotRun.class, () -> SettingsReader.of(named("h").with(none), files.options()))
-            .getMessage().startsWith("SSH arguments of the inventory: `port` is `x`"));
+            .getMessage().startsWith("SSH arguments in the inventory: `port` is `x`"));
   }
 
   @Test

@@ -164,7 +164,7 @@ final class SshConnectorTest {
     Files.delete(files.ssh("id_ecdsa"));
     Files.delete(files.ssh("id_ecdsa.pub"));
     var failure = assertThrows(HostFailure.KeyRefused.class, this::echo);
-    assertTrue(failure.getMessage().contains("there was no key to offer"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("no keys found"), failure.getMessage());
   }
 
   @Test
@@ -235,7 +235,7 @@ final class SshConnectorTest {
       var address = new HostAddress("no-such-host.invalid", Optional.empty(), Optional.empty(), Optional.empty(),
           false);
       var failure = assertThrows(HostFailure.Unreachable.class, () -> echo(connector.host(address)));
-      assertTrue(failure.getMessage().contains("this name isn't known"), failure.getMessage());
+      assertTrue(failure.getMessage().contains("unknown host name"), failure.getMessage());
     }
   }
 
@@ -301,7 +301,7 @@ final class SshConnectorTest {
     try (var connector = new SshConnector(files.options())) {
       var address = new HostAddress("a", Optional.empty(), Optional.empty(), Optional.empty(), false);
       var failure = assertThrows(HostFailure.CannotRun.class, () -> echo(connector.host(address)));
-      assertTrue(failure.getMessage().contains("circle"), failure.getMessage());
+      assertTrue(failure.getMessage().contains("a loop"), failure.getMessage());
     }
   }
 
@@ -348,6 +348,6 @@ final class SshConnectorTest {
     Files.delete(files.ssh("id_ecdsa.pub"));
     var failure = assertThrows(HostFailure.KeyRefused.class,
         () -> echo(files.options(Map.of("SSH_AUTH_SOCK", folder.resolve("no-agent").toString()))));
-    assertTrue(failure.getMessage().contains("doesn't answer"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("is not responding"), failure.getMessage());
   }
 }

@@ -26,7 +26,7 @@ abstract class SshJobContract extends JobContract {
     assertInstanceOf(HostFailure.ConnectionLost.class, assertThrows(ExecutionException.class, running::get).getCause());
     await(jobFolder().resolve("code"));
     var unknown = assertInstanceOf(JobAnswer.Unknown.class, host().attach(job, LONG, OutputListener.NONE));
-    assertTrue(unknown.known().contains("broke off"), unknown.known());
+    assertTrue(unknown.known().contains("was cut off"), unknown.known());
     assertTrue(unknown.known().contains("exit status 0"), unknown.known());
     var failure = assertThrows(HostFailure.EndUnknown.class,
         () -> host().execute(upload("echo twice", file), OutputListener.NONE));

@@ -234,7 +234,7 @@ final class SshProgramTest {
   void refusesAWayThatGoesInACircle() throws Exception {
     files.configure("Host a", "  ProxyJump b", "Host b", "  ProxyJump a");
     both(HostFailure.CannotRun.class, named("a"))
-        .forEach(failure -> assertTrue(failure.getMessage().contains("circle"), failure.getMessage()));
+        .forEach(failure -> assertTrue(failure.getMessage().contains("a loop"), failure.getMessage()));
   }
 
   @Test
@@ -284,7 +284,7 @@ final class SshProgramTest {
       for (var connector : List.of(own, program)) {
         var failure = assertThrows(HostFailure.CannotRun.class,
             () -> connector.host(SshFiles.address(server.port())).way("127.0.0.1", server.port()));
-        assertTrue(failure.getMessage().contains("doesn't pass on connections"), failure.getMessage());
+        assertTrue(failure.getMessage().contains("doesn't allow port forwarding"), failure.getMessage());
       }
     }
   }
@@ -356,7 +356,7 @@ final class SshProgramTest {
       var failure = lost(connector, server,
           command("while [ ! -e " + gate + " ]; do sleep 0.05; done; echo end; exit 3").asJob(job),
           () -> masters().forEach(ProcessHandle::destroyForcibly));
-      assertTrue(failure.remedy().contains("`upg resume` waits for its end"), failure.remedy());
+      assertTrue(failure.remedy().contains("`upg resume` waits for it to finish"), failure.remedy());
       Files.createFile(gate);
       var host = connector.host(SshFiles.address(server.port()));
       var answer = host.attach(job, Duration.ofSeconds(55), OutputListener.NONE);

@@ -132,6 +132,6 @@ class WayTest {
   void aPortWhereNobodyListensIsUnreachable() throws Exception {
     int port = FreePorts.next();
     var failure = assertThrows(HostFailure.Unreachable.class, () -> host.way("127.0.0.1", port));
-    assertTrue(failure.getMessage().contains("gets no connection to 127.0.0.1:" + port), failure::getMessage);
+    assertTrue(failure.getMessage().contains("can't connect to 127.0.0.1:" + port), failure::getMessage);
   }
 }
