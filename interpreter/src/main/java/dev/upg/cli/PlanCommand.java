@@ -2,13 +2,13 @@ package dev.upg.cli;
 
 import dev.upg.cli.Environment.Colour;
 import dev.upg.cli.RunOptions.Format;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code upg plan}: its command line. {@link PlanSession} does the work. */
 @Command(name = "plan", customSynopsis = "upg plan PLAYBOOK [options]", description = {
@@ -48,7 +48,7 @@ final class PlanCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    var options = arguments.options(RunPolicy.looking(format, verbose ? 1 : 0, colour));
+    var options = arguments.options(environment, RunPolicy.looking(format, verbose ? 1 : 0, colour));
     return new PlanSession(environment, options, parts, out).execute();
   }
 }

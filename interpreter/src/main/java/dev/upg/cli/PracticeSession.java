@@ -10,11 +10,16 @@ import dev.upg.machines.clock.Clock;
 import dev.upg.machines.inventory.InventoryUse;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.practice.PracticeClusters;
+import dev.upg.practice.PracticeDatabase;
+import dev.upg.practice.PracticeException;
 import dev.upg.practice.PracticeFault;
+import dev.upg.practice.PracticeFolders;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticePlan;
+import dev.upg.run.effect.Stoppable;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,42 +46,94 @@ final class PracticeSession {
     this.display = display;
   }
 
-  int execute(CheckedProgram program, ToIntFunction<RunTarget> run) {
-    var databases = PracticeClusters.databases();
-    var database = databases.stream().filter(program.libraryModules()::contains).findFirst().map(PracticeClusters::of);
-    if (database.isEmpty()) {
-      return refuse("There is no practice cluster for this playbook: it uses none of the modules "
-          + String.join(", ", databases), "Run it on a cluster of your own: `-i FILE`.");
+  int execute(CheckedProgram program, StopSignals signals, ToIntFunction<RunTarget> run) {
+    var startup = new Startup();
+    try {
+      var database = database(program);
+      if (practice.faults().contains(LIST)) {
+        database.faults().forEach(fault -> environment.out().println(line(fault)));
+        if (database.faults().isEmpty()) {
+          environment.out().println("This practice cluster has no faults.");
+        }
+        return Exit.FINE;
+      }
+      var plan = plan(database, program);
+      if (practice.isSimulated()) {
+        display.progress("Starting a practice cluster on this machine…");
+      } else if (!signals.attach(startup)) {
+        return Exit.STOPPED;
+      }
+      try (var cluster = plan.start()) {
+        int status = startup.finish() ? run(cluster, program, run) : Exit.STOPPED;
+        cluster.failure().ifPresent(failure -> display.tell(List.of(failure)));
+        return status == Exit.FINE && cluster.failure().isPresent() ? Exit.PROBLEMS : status;
+      }
+    } catch (IOException e) {
+      if (!startup.finish()) {
+        display.progress("Stopped. The practice cluster was removed.");
+        return Exit.STOPPED;
+      }
+      display.tell(List.of(e instanceof PracticeException known
+          ? known.diagnostic()
+          : Diagnostic.error(Code.PRACTICE, "The practice cluster can't start: " + FileErrors.reason(e)
+              + (e instanceof AccessDeniedException denied ? " (" + denied.getFile() + ")" : ""))
+              .help("It needs a shell, free loopback ports, and free space in " + System.getProperty("java.io.tmpdir") + ".")));
+      return Exit.REFUSED;
     }
-    if (practice.faults().contains(LIST)) {
-      database.get().faults().forEach(fault -> environment.out().println(line(fault)));
-      return Exit.FINE;
+  }
+
+  private PracticeDatabase database(CheckedProgram program) throws IOException {
+    if (practice.folder().isPresent()) {
+      return PracticeClusters.in(practice.folder().get(),
+          new PracticeFolders.Context(environment.directory(), environment.variable(), display::progress));
     }
-    var names = database.get().faults().stream().map(PracticeFault::name).toList();
+    var simulated = PracticeClusters.databases();
+    return simulated.stream().filter(program.libraryModules()::contains).findFirst().map(PracticeClusters::of)
+        .orElseThrow(() -> new PracticeException(Diagnostic.error(Code.PRACTICE, "This playbook has no practice cluster")
+            .note("There is no practice/cluster.yml next to it, and it uses none of the simulated databases: " + String.join(", ", simulated) + ".")
+            .help("Use `--practice DIR` (see playbooks/PRACTICE.md), or run it on your own cluster with `-i FILE`.")));
+  }
+
+  private PracticePlan plan(PracticeDatabase database, CheckedProgram program) throws PracticeException {
+    var names = database.faults().stream().map(PracticeFault::name).toList();
     for (var fault : practice.faults()) {
       var name = fault.split("=", 2)[0];
       if (!names.contains(name)) {
-        return refuse("There is no fault `" + name + "`" + Suggestion.of(name, names),
-            "`--fault list` shows what can be made to go wrong.");
+        throw new PracticeException("Unknown fault `" + name + "`" + Suggestion.of(name, names), "`--fault list` lists the faults.");
       }
     }
-    PracticePlan plan;
     try {
-      plan = database.get().plan(
-          new PracticeOptions(clock, practice.faults(), practice.shape().forGroups(fewestNodes(program))));
+      return database.plan(new PracticeOptions(clock, practice.faults(), practice.shape().forGroups(fewestNodes(program))));
     } catch (IllegalArgumentException e) {
-      return refuse(e.getMessage(), "`upg run --help` and `--fault list` show what there is.");
+      throw new PracticeException(e.getMessage(), "See `upg run --help` and `--fault list`.");
     }
-    display.progress("Starting a practice cluster on this machine…");
-    PracticeCluster cluster;
-    try {
-      cluster = plan.start();
-    } catch (IOException e) {
-      return refuse("The practice cluster can't start: " + FileErrors.reason(e),
-          "It needs free ports on 127.0.0.1, some room in " + System.getProperty("java.io.tmpdir") + " and a shell.");
+  }
+
+  /** Lets Ctrl-C interrupt downloads and the wait for servers, which can take minutes. */
+  private static final class Startup implements Stoppable {
+    private final Thread thread = Thread.currentThread();
+    private boolean finished;
+    private boolean stopped;
+
+    @Override
+    public synchronized void stop(String by) {
+      stopped = true;
+      if (!finished) {
+        thread.interrupt();
+      }
     }
-    try (cluster) {
-      return run(cluster, program, run);
+
+    /** The cluster's watchdog cleans up. */
+    @Override
+    public void stopNow(String by) {
+      System.exit(Exit.STOPPED);
+    }
+
+    /** Returns false if it was stopped. */
+    synchronized boolean finish() {
+      finished = true;
+      Thread.interrupted();
+      return !stopped;
     }
   }
 
@@ -84,7 +141,8 @@ final class PracticeSession {
     var diagnostics = new Diagnostics();
     var inventory = parts.inventory(List.of(cluster.inventory()), InventoryUse.ALONE, diagnostics);
     if (inventory.isEmpty()) {
-      throw new IllegalStateException("the practice cluster's inventory: " + diagnostics.sorted());
+      display.tell(diagnostics.sorted());
+      return Exit.REFUSED;
     }
     var settings = new LinkedHashMap<String, Object>(cluster.parameters());
     settings.keySet().retainAll(program.declaredParameters().keySet());
@@ -100,18 +158,12 @@ final class PracticeSession {
   }
 
   private String description(PracticeCluster cluster) {
-    return cluster.description()
-        + practice.speed().map(speed -> "; " + shown(speed) + " times faster than real").orElse(
-            "; waits are skipped");
+    var pace = practice.speed().map(speed -> shown(speed) + " times faster than real time").orElse("waits are skipped");
+    return cluster.description() + (practice.isSimulated() ? "; simulated; " + pace : "");
   }
 
   private static String shown(double speed) {
     return speed == Math.rint(speed) ? Long.toString((long) speed) : Double.toString(speed);
-  }
-
-  private int refuse(String title, String help) {
-    display.tell(List.of(Diagnostic.error(Code.PRACTICE, title).help(help)));
-    return Exit.REFUSED;
   }
 
   private static String line(PracticeFault fault) {

@@ -1,14 +1,7 @@
 package dev.upg.cli;
 
 import dev.upg.cli.RunOptions.Practice;
-import dev.upg.practice.PracticeShape;
 import dev.upg.run.session.PlanFile;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -18,6 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** What says which playbook is run, where and with what: the same for {@code upg run} and {@code upg plan}. */
 final class RunArguments {
@@ -40,26 +39,8 @@ final class RunArguments {
   @Option(names = "--limit", paramLabel = "NODES[,NODES...]", description = "Loops (foreach) take only these nodes or groups, with commas between; commands outside of loops aren't limited.")
   private List<String> limit = List.of();
 
-  @Option(names = "--practice", description = "Run on a practice cluster that is brought up on this machine.")
-  private boolean practice;
-
-  @Option(names = "--speed", paramLabel = "N", description = "With --practice: wait, N times faster than real; else it skips all waits.")
-  private Optional<Double> speed = Optional.empty();
-
-  @Option(names = "--fault", paramLabel = "FAULT", description = "With --practice: something that goes wrong, as never-starts=replica-3; `--fault list` shows all.")
-  private List<String> faults = List.of();
-
-  @Option(names = "--practice-from", paramLabel = "VERSION", description = "With --practice: what its servers run at first.")
-  private Optional<String> from = Optional.empty();
-
-  @Option(names = "--practice-to", paramLabel = "VERSION", description = "With --practice: what they are upgraded to.")
-  private Optional<String> to = Optional.empty();
-
-  @Option(names = "--practice-tools", paramLabel = "VERSION", description = "With --practice: the version of the admin tools (as --practice-from).")
-  private Optional<String> tools = Optional.empty();
-
-  @Option(names = "--practice-nodes", paramLabel = "N", description = "With --practice: how many data servers it has.")
-  private Optional<Integer> nodes = Optional.empty();
+  @Mixin
+  private PracticeArguments practice;
 
   @Option(names = "--ssh-config", paramLabel = "FILE", description = "OpenSSH configuration instead of ~/.ssh/config.")
   private Optional<Path> sshConfig = Optional.empty();
@@ -70,8 +51,8 @@ final class RunArguments {
   @Mixin
   private TransportOption transport;
 
-  RunOptions options(RunPolicy policy) {
-    return new RunOptions(playbook, inventories, settings(settings, this::wrong), settingsFile, limit(), practice(),
+  RunOptions options(Environment environment, RunPolicy policy) {
+    return new RunOptions(playbook, inventories, settings(settings, this::wrong), settingsFile, limit(), practice(environment),
         sshConfig, transport.given(), vault.ids(), policy);
   }
 
@@ -104,31 +85,15 @@ final class RunArguments {
     return result;
   }
 
-  private Optional<Practice> practice() {
-    var given = new LinkedHashMap<String, Boolean>();
-    given.put("--speed", speed.isPresent());
-    given.put("--fault", !faults.isEmpty());
-    given.put("--practice-from", from.isPresent());
-    given.put("--practice-to", to.isPresent());
-    given.put("--practice-tools", tools.isPresent());
-    given.put("--practice-nodes", nodes.isPresent());
-    given.values().removeIf(there -> !there);
-    if (!practice) {
-      if (!given.isEmpty()) {
-        throw wrong("`" + given.keySet().iterator().next() + "` goes with `--practice`");
-      }
-      return Optional.empty();
+  private Optional<Practice> practice(Environment environment) {
+    var chosen = practice.practice(playbook, environment, this::wrong);
+    if (chosen.isPresent() && !inventories.isEmpty()) {
+      throw wrong("`--practice` has its own inventory; remove `-i`");
     }
-    if (!inventories.isEmpty()) {
-      throw wrong("`--practice` brings its own inventory: leave `-i` out");
+    if (chosen.isPresent() && sshConfig.isPresent()) {
+      throw wrong("`--practice` has its own OpenSSH configuration; remove `--ssh-config`");
     }
-    if (sshConfig.isPresent()) {
-      throw wrong("`--practice` brings its own OpenSSH configuration: leave `--ssh-config` out");
-    }
-    if (!(speed.orElse(1.0) > 0 && speed.orElse(1.0) <= 1000)) {
-      throw wrong("`--speed` wants a number above 0, up to 1000");
-    }
-    return Optional.of(new Practice(speed, faults, new PracticeShape(from, to, tools, nodes)));
+    return chosen;
   }
 
   private ParameterException wrong(String message) {

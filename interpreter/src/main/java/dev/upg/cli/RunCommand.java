@@ -2,15 +2,15 @@ package dev.upg.cli;
 
 import dev.upg.language.source.FileErrors;
 import dev.upg.run.session.PlanFile;
+
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-
-import java.io.IOException;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 
 /** {@code upg run}: its command line. {@link CommandLineRun} does the work. */
 @Command(name = "run", customSynopsis = "upg run PLAYBOOK [options]", description = {
@@ -50,7 +50,7 @@ final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    var options = arguments.options(policy.policy(environment));
+    var options = arguments.options(environment, policy.policy(environment));
     if (policy.detaches()) {
       return new Detachment(environment).start(spec);
     }

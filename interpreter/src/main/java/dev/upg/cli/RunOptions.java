@@ -20,6 +20,13 @@ record RunOptions(Path playbook, List<Path> inventories, Map<String, String> set
     List<String> vaultIds, RunPolicy policy) {
   enum Format { text, json }
 
-  /** @param speed how many times faster than real it waits, above 0; waits are skipped when not said */
-  record Practice(Optional<Double> speed, List<String> faults, PracticeShape shape) {}
+  /**
+   * @param folder describes a cluster of real servers; empty for a built-in simulation
+   * @param speed how many times faster than real time a simulation runs; empty to skip waits
+   */
+  record Practice(Optional<Path> folder, Optional<Double> speed, List<String> faults, PracticeShape shape) {
+    boolean isSimulated() {
+      return folder.isEmpty();
+    }
+  }
 }

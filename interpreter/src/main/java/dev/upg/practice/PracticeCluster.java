@@ -1,8 +1,11 @@
 package dev.upg.practice;
 
+import dev.upg.language.diagnostic.Diagnostic;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A running practice cluster. Closing it ends its servers and processes and removes its folder. */
 public interface PracticeCluster extends AutoCloseable {
@@ -24,8 +27,15 @@ public interface PracticeCluster extends AutoCloseable {
   /** The home folder of each host. */
   Map<String, Path> homes();
 
-  /** How things are now. */
-  PracticeState state();
+  /** The internal state, for tests. Only a simulation knows it. */
+  default PracticeState state() {
+    throw new UnsupportedOperationException("not a simulation: " + description());
+  }
+
+  /** What the measurements found that fails the run even if the playbook succeeded, such as lost writes. */
+  default Optional<Diagnostic> failure() {
+    return Optional.empty();
+  }
 
   /** What people should know at the end, a line each: faults that were asked for and didn't strike. */
   List<String> remarks();

@@ -1,5 +1,7 @@
 package dev.upg.practice;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
@@ -17,6 +19,11 @@ public final class PracticeClusters {
     return all().filter(database -> database.name().equals(name)).findFirst()
         .orElseThrow(() -> new IllegalArgumentException(
             "There is no practice cluster for `" + name + "`; there is one for: " + String.join(", ", databases())));
+  }
+
+  /** The cluster that a directory describes. */
+  public static PracticeDatabase in(Path folder, PracticeFolders.Context context) throws IOException {
+    return ServiceLoader.load(PracticeFolders.class).findFirst().orElseThrow().read(folder, context);
   }
 
   private static Stream<PracticeDatabase> all() {

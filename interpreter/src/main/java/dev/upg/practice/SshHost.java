@@ -6,6 +6,6 @@ import java.nio.file.Path;
  * One host.
  *
  * @param folder home and working directory of its commands
- * @param port of its SSH server on 127.0.0.1
+ * @param port of its SSH server
  */
-public record SshHost(String name, Path folder, int port) {}
+public record SshHost(String name, Path folder, String address, int port) {}

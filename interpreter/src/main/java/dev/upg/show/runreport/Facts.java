@@ -32,8 +32,7 @@ final class Facts {
         worker.at()) + ", process " + worker.pid()));
     report.last().ifPresent(last -> row("last update", times.withZone(last)));
     report.worked().ifPresent(worked -> row("time at work", TimeText.of(worked)));
-    report.evidence().practice().ifPresent(text -> row("cluster", text + ": a model with a clock of its own, no real "
-        + "database"));
+    report.evidence().practice().ifPresent(text -> row("cluster", text));
     var facts = report.workers().reversed().stream().flatMap(worker -> worker.facts().stream()).findFirst();
     facts.ifPresent(known -> {
       row("by", known.upg() + ", Java " + known.java() + ", " + known.system());

@@ -222,7 +222,7 @@ final class Summary {
     }
     lines.add(outcome(end, screen, here));
     if (practice) {
-      lines.add("This was a practice cluster: a model with its own clock, not a real database.");
+      lines.add("This was a practice run on a temporary cluster.");
     }
     end.status().ifPresent(status -> {
       lines.add("");

@@ -4,11 +4,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.machines.host.Host;
+
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.upg.machines.host.Host;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -74,7 +75,7 @@ final class PackagesTest {
           plan: bind check clock diagnostic effect eval event host source state tree value
           worstcase: bind check effect eval source tree type value
           session: bind check clock compile diagnostic effect eval event execute host journal library lock plan revision source state tree value worstcase
-          practice: clock diagnostic dolphindb host
+          practice: clock diagnostic dolphindb host parse source
           view: clock diagnostic event host journal plan session
           evidence: event host json
           report: diagnostic json source
@@ -116,7 +117,7 @@ final class PackagesTest {
     only("org.apache.sshd..", "dev.upg.practice.host..");
     only("com.xxdb..", "dev.upg.machines.dolphindb..");
     only("picocli..", "dev.upg.cli..");
-    only("org.yaml..", "dev.upg.machines.inventory..", "dev.upg.cli..");
+    only("org.yaml..", "dev.upg.practice.folder..", "dev.upg.machines.inventory..", "dev.upg.cli..");
     only("com.github.difflib..", "dev.upg.show.view..");
     only("com.fasterxml..", "dev.upg.run.json..", "dev.upg.run.event..", "dev.upg.run.session..", "dev.upg.show.view..",
         "dev.upg.run.builtin..", "dev.upg.run.journal..", "dev.upg.cli..",

@@ -87,7 +87,7 @@ class CommandTest {
   void aFaultThatDoesNotExistIsRefused() throws Exception {
     var upg = run("--practice", "--fault", "earthquake");
     assertEquals(2, upg.code(), upg.seen());
-    assertTrue(upg.seen().contains("There is no fault `earthquake`"), upg.seen());
+    assertTrue(upg.seen().contains("Unknown fault `earthquake`"), upg.seen());
     assertTrue(upg.seen().contains("--fault list"), upg.seen());
     assertFalse(Files.exists(folder.resolve(".upg")));
   }

@@ -35,7 +35,7 @@ public final class ActiveFaults<F extends Enum<F> & FaultKind> {
     for (var text : given) {
       var words = text.split("=", 2);
       var fault = Arrays.stream(kinds.getEnumConstants()).filter(kind -> kind.told().name().equals(words[0]))
-          .findFirst().orElseThrow(() -> new IllegalArgumentException("There is no fault `" + words[0] + "`; " + cluster
+          .findFirst().orElseThrow(() -> new IllegalArgumentException("Unknown fault `" + words[0] + "`; " + cluster
               + " has: " + told(kinds).stream().map(PracticeFault::name).collect(Collectors.joining(", "))));
       var argument = takes.apply(fault);
       if (words.length > 1) {

@@ -3,6 +3,7 @@ package dev.upg.practice.host;
 import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.CommandWatcher.Moment;
 import dev.upg.practice.SshHost;
+
 import org.apache.sshd.server.Environment;
 import org.apache.sshd.server.ExitCallback;
 import org.apache.sshd.server.channel.ChannelSession;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -32,6 +34,7 @@ final class HostCommand implements Command, ServerSessionAware {
   private static final int BUFFER = 32 * 1024;
 
   private final SshHost host;
+  private final Map<String, String> variables;
   private final List<String> shell;
   private final CommandWatcher watcher;
   private final ExecutorService threads;
@@ -47,9 +50,10 @@ final class HostCommand implements Command, ServerSessionAware {
   private final AtomicBoolean hasPrinted = new AtomicBoolean();
 
   /** @param leftBehind is told who might live on when the channel is closed before the command has ended */
-  HostCommand(SshHost host, List<String> shell, CommandWatcher watcher, ExecutorService threads,
+  HostCommand(SshHost host, Map<String, String> variables, List<String> shell, CommandWatcher watcher, ExecutorService threads,
       Consumer<List<ProcessHandle>> leftBehind) {
     this.host = host;
+    this.variables = variables;
     this.shell = shell;
     this.watcher = watcher;
     this.threads = threads;
@@ -96,6 +100,7 @@ final class HostCommand implements Command, ServerSessionAware {
     builder.environment().put("TMPDIR", host.folder().toString());
     // Of dev.upg.run.lock: the hosts are one machine.
     builder.environment().put("UPG_LOCK_DIR", host.folder().toString());
+    builder.environment().putAll(variables);
     builder.environment().putAll(environment.getEnv());
     process = builder.start();
     environment.addSignalListener((source, signal) -> signalAll(signal.name()));

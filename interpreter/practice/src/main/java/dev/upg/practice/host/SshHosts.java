@@ -3,6 +3,7 @@ package dev.upg.practice.host;
 import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.FreePorts;
 import dev.upg.practice.SshHost;
+
 import org.apache.sshd.common.NamedFactory;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
@@ -44,12 +45,20 @@ public final class SshHosts implements AutoCloseable {
   private final ExecutorService threads;
   private final Path config;
 
+  /** A host to start: its loopback address, and extra variables for its commands. */
+  public record Spec(String name, String address, Map<String, String> environment) {}
+
+  /** Starts hosts that all listen on 127.0.0.1. */
+  public SshHosts(Path work, List<String> names, CommandWatcher watcher)  throws IOException {
+    this(names.stream().map(name -> new Spec(name, "127.0.0.1", Map.of())).toList(), work, watcher);
+  }
+
   /**
    * Starts them. {@code work} gets a folder for each host, the client key, {@code known_hosts} and {@code ssh_config}.
    *
    * @throws IOException when a port can't be opened or a file can't be written; nothing is left running then
    */
-  public SshHosts(Path work, List<String> names, CommandWatcher watcher) throws IOException {
+  public SshHosts(List<Spec> specs, Path work, CommandWatcher watcher) throws IOException {
     var number = new AtomicInteger();
     threads = Executors
         .newCachedThreadPool(task -> Thread.ofPlatform().daemon().name("practice-command-" + number.incrementAndGet())
@@ -57,10 +66,10 @@ public final class SshHosts implements AutoCloseable {
     config = work.resolve("ssh_config");
     try {
       var client = SshKeys.generate();
-      var keys = names.stream().map(name -> SshKeys.generate()).toList();
-      for (var i = 0; i < names.size(); i++) {
-        var folder = Files.createDirectories(work.resolve("hosts").resolve(names.get(i)));
-        hosts.add(start(names.get(i), folder, keys.get(i), client, watcher));
+      var keys = specs.stream().map(spec -> SshKeys.generate()).toList();
+      for (var i = 0; i < specs.size(); i++) {
+        var folder = Files.createDirectories(work.resolve("hosts").resolve(specs.get(i).name()));
+        hosts.add(start(specs.get(i), folder, keys.get(i), client, watcher));
       }
       SshKeys.writePrivate(client, work.resolve("client_key"));
       SshFiles.writeKnownHosts(hosts, keys, work.resolve("known_hosts"));
@@ -71,7 +80,7 @@ public final class SshHosts implements AutoCloseable {
     }
   }
 
-  private SshHost start(String name, Path folder, KeyPair key, KeyPair client, CommandWatcher watcher)
+  private SshHost start(Spec spec, Path folder, KeyPair key, KeyPair client, CommandWatcher watcher)
       throws IOException {
     // Only what the JDK does by itself and quickly: the server would otherwise offer key exchanges that cost a client 100 ms.
     var server = ServerBuilder.builder()
@@ -79,7 +88,7 @@ public final class SshHosts implements AutoCloseable {
             List.of(BuiltinDHFactories.curve25519, BuiltinDHFactories.ecdhp256), ServerBuilder.DH2KEX))
         .build();
     servers.add(server);
-    server.setHost("127.0.0.1");
+    server.setHost(spec.address());
     int port = FreePorts.next();
     server.setPort(port);
     server.setKeyPairProvider(KeyPairProvider.wrap(key));
@@ -91,16 +100,16 @@ public final class SshHosts implements AutoCloseable {
     CoreModuleProperties.IDLE_TIMEOUT.set(server, Duration.ZERO);
     CoreModuleProperties.NIO_WORKERS.set(server, 1);
     CoreModuleProperties.MAX_CONCURRENT_CHANNELS.set(server, 200);
-    var folders = new SshHost(name, folder, 0);
-    server.setCommandFactory((channel, text) -> new HostCommand(folders, List.of("sh", "-c", text), watcher,
+    var folders = new SshHost(spec.name(), folder, spec.address(), 0);
+    server.setCommandFactory((channel, text) -> new HostCommand(folders, spec.environment(), List.of("sh", "-c", text), watcher,
         threads, leftBehind::addAll));
-    server.setShellFactory(channel -> new HostCommand(folders, List.of("sh", "-s"), CommandWatcher.NONE, threads,
+    server.setShellFactory(channel -> new HostCommand(folders, spec.environment(), List.of("sh", "-s"), CommandWatcher.NONE, threads,
         leftBehind::addAll));
     FreePorts.open(port, address -> {
       server.start();
       return server;
     });
-    return new SshHost(name, folder, port);
+    return new SshHost(spec.name(), folder, spec.address(), port);
   }
 
   public List<SshHost> hosts() {
@@ -146,7 +155,7 @@ public final class SshHosts implements AutoCloseable {
     static void writeKnownHosts(List<SshHost> hosts, List<KeyPair> keys, Path file) throws IOException {
       var text = new StringBuilder();
       for (var i = 0; i < hosts.size(); i++) {
-        text.append("[127.0.0.1]:").append(hosts.get(i).port()).append(' ')
+        text.append('[').append(hosts.get(i).address()).append("]:").append(hosts.get(i).port()).append(' ')
             .append(PublicKeyEntry.toString(keys.get(i).getPublic()))
             .append('\n');
       }
@@ -157,11 +166,11 @@ public final class SshHosts implements AutoCloseable {
     static void writeConfig(List<SshHost> hosts, Path work, Path file) throws IOException {
       var text = new StringBuilder();
       for (var host : hosts) {
-        text.append("Host ").append(host.name()).append("\n  HostName 127.0.0.1\n  Port ").append(host.port())
+        text.append("Host ").append(host.name()).append("\n  HostName ").append(host.address()).append("\n  Port ").append(host.port())
             .append('\n');
       }
       text.append("Host ").append(hosts.stream().map(SshHost::name).collect(Collectors.joining(" ")))
-          .append(" 127.0.0.1\n");
+          .append(hosts.stream().map(SshHost::address).distinct().collect(Collectors.joining(" ", " ", "\n")));
       text.append("  User ").append(System.getProperty("user.name")).append('\n');
       text.append("  IdentityFile ").append(quoted(work.resolve("client_key"))).append('\n');
       text.append("  IdentitiesOnly yes\n");

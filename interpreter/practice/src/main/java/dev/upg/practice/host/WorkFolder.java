@@ -37,7 +37,8 @@ public final class WorkFolder implements AutoCloseable {
     }
   }
 
-  private static void remove(Path folder) throws IOException {
+  /** Removes a directory with its contents, if it exists. */
+  public static void remove(Path folder) throws IOException {
     Files.walkFileTree(folder, new SimpleFileVisitor<>() {
       @Override
       public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {

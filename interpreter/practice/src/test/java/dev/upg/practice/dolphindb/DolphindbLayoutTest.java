@@ -44,7 +44,7 @@ class DolphindbLayoutTest {
       "1 | stays-out | The fault `stays-out` has no meaning for the practice DolphinDB 2.00.7.4: 1 single node",
       "2 | never-starts=node43 | The fault `never-starts` has `node43`, but it takes one of controller1, node1, node2; did you mean `node1`?",
       "3 | stuck-chunk=node43 | The fault `stuck-chunk` has `node43`, but it takes nothing after its name",
-      "3 | thin-table | There is no fault `thin-table`; the practice DolphinDB cluster has: never-starts, stays-out, slow-data-node, stuck-chunk, recovery-fails, corrupt-package, old-plugins, old-license, restarts-data-nodes, election"})
+      "3 | thin-table | Unknown fault `thin-table`; the practice DolphinDB cluster has: never-starts, stays-out, slow-data-node, stuck-chunk, recovery-fails, corrupt-package, old-plugins, old-license, restarts-data-nodes, election"})
   void aFaultThatThereIsNothingForIsRefused(int hosts, String fault, String message) {
     var layout = DolphindbLayout.of(hosts(hosts));
     assertEquals(message,

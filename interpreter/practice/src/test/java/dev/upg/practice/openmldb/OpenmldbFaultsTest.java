@@ -49,7 +49,7 @@ class OpenmldbFaultsTest {
 
   @Test
   void wrongOnesAreRefused() {
-    assertEquals("There is no fault `foo`; the practice OpenMLDB cluster has: op-fails, op-hangs, returns-empty, "
+    assertEquals("Unknown fault `foo`; the practice OpenMLDB cluster has: op-fails, op-hangs, returns-empty, "
         + "never-registers, never-starts, old-version, slow-load, lags, makes-snapshots, tablet-dies, "
         + "nameserver-failover, stale-pid, mon, mon-revives, auto-failover-off, old-failure, corrupt-package, tight-memory, "
         + "shared-home, running-job",

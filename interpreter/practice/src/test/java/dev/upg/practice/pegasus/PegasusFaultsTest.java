@@ -24,7 +24,7 @@ class PegasusFaultsTest {
   @Test
   void unknownFaultNamesThoseThereAre() {
     var message = refusal("earthquake");
-    assertTrue(message.startsWith("There is no fault `earthquake`; the practice Pegasus cluster has: never-starts, "));
+    assertTrue(message.startsWith("Unknown fault `earthquake`; the practice Pegasus cluster has: never-starts, "));
     PracticeClusters.of("pegasus").faults().forEach(fault -> assertTrue(message.contains(fault.name())));
   }
 
