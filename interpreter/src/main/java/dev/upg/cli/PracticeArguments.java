@@ -72,7 +72,8 @@ final class PracticeArguments {
             .filter(beside -> Files.exists(environment.resolve(beside).resolve(PracticeFolders.FILE)))
         : Optional.of(Path.of(practice));
     if (folder.isPresent() && simulationOption.isPresent()) {
-      throw wrong.apply("`" + simulationOption.get() + "` only applies to simulations; `" + folder.get() + "` runs real servers");
+      throw wrong.apply(
+          "`" + simulationOption.get() + "` only applies to simulations; `" + folder.get() + "` runs real servers");
     }
     if (!(speed.orElse(1.0) > 0 && speed.orElse(1.0) <= 1000)) {
       throw wrong.apply("`--speed` must be greater than 0 and at most 1000");

@@ -77,7 +77,8 @@ final class PracticeSession {
           ? known.diagnostic()
           : Diagnostic.error(Code.PRACTICE, "The practice cluster can't start: " + FileErrors.reason(e)
               + (e instanceof AccessDeniedException denied ? " (" + denied.getFile() + ")" : ""))
-              .help("It needs a shell, free loopback ports, and free space in " + System.getProperty("java.io.tmpdir") + ".")));
+              .help("It needs a shell, free loopback ports, and free space in " + System.getProperty("java.io.tmpdir")
+                  + ".")));
       return Exit.REFUSED;
     }
   }
@@ -89,8 +90,10 @@ final class PracticeSession {
     }
     var simulated = PracticeClusters.databases();
     return simulated.stream().filter(program.libraryModules()::contains).findFirst().map(PracticeClusters::of)
-        .orElseThrow(() -> new PracticeException(Diagnostic.error(Code.PRACTICE, "This playbook has no practice cluster")
-            .note("There is no practice/cluster.yml next to it, and it uses none of the simulated databases: " + String.join(", ", simulated) + ".")
+        .orElseThrow(() -> new PracticeException(Diagnostic
+            .error(Code.PRACTICE, "This playbook has no practice cluster")
+            .note("There is no practice/cluster.yml next to it, and it uses none of the simulated databases: "
+                + String.join(", ", simulated) + ".")
             .help("Use `--practice DIR` (see playbooks/PRACTICE.md), or run it on your own cluster with `-i FILE`.")));
   }
 
@@ -99,11 +102,13 @@ final class PracticeSession {
     for (var fault : practice.faults()) {
       var name = fault.split("=", 2)[0];
       if (!names.contains(name)) {
-        throw new PracticeException("Unknown fault `" + name + "`" + Suggestion.of(name, names), "`--fault list` lists the faults.");
+        throw new PracticeException("Unknown fault `" + name + "`" + Suggestion.of(name, names),
+            "`--fault list` lists the faults.");
       }
     }
     try {
-      return database.plan(new PracticeOptions(clock, practice.faults(), practice.shape().forGroups(fewestNodes(program))));
+      return database
+          .plan(new PracticeOptions(clock, practice.faults(), practice.shape().forGroups(fewestNodes(program))));
     } catch (IllegalArgumentException e) {
       throw new PracticeException(e.getMessage(), "See `upg run --help` and `--fault list`.");
     }

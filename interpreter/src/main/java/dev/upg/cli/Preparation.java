@@ -55,7 +55,8 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
     var keys = VaultOptions.keys(options.vaultIds(), environment, display.passphrases());
     try (var signals = StopSignals.listen()) {
       if (options.practice().isPresent()) {
-        return new PracticeSession(environment, options.practice().get(), parts, clock, display).execute(program, signals,
+        return new PracticeSession(environment, options.practice().get(), parts, clock, display).execute(program,
+            signals,
             target -> bound(program, target, keys, new Diagnostics(), signals, checked));
       }
       var use = new InventoryUse(Optional.of(Inventories.folder(options.playbook(), environment)), keys);
@@ -87,8 +88,9 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
   Connector connector(RunTarget target) {
     var connector = parts.connector(options.transport().orElse(Transport.sshj), target.sshConfig(),
         display.passphrases());
-    return options.practice().filter(RunOptions.Practice::isSimulated).<Connector>map(practice -> new FastConnector(connector,
-        Math.min(FastConnector.USUAL, practice.speed().orElse(FastConnector.USUAL))))
+    return options.practice().filter(RunOptions.Practice::isSimulated)
+        .<Connector>map(practice -> new FastConnector(connector,
+            Math.min(FastConnector.USUAL, practice.speed().orElse(FastConnector.USUAL))))
         .orElse(connector);
   }
 

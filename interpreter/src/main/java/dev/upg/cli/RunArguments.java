@@ -52,7 +52,8 @@ final class RunArguments {
   private TransportOption transport;
 
   RunOptions options(Environment environment, RunPolicy policy) {
-    return new RunOptions(playbook, inventories, settings(settings, this::wrong), settingsFile, limit(), practice(environment),
+    return new RunOptions(playbook, inventories, settings(settings, this::wrong), settingsFile, limit(),
+        practice(environment),
         sshConfig, transport.given(), vault.ids(), policy);
   }
 

@@ -92,7 +92,8 @@ sealed interface RunDisplay {
           ZoneId.systemDefault(),
           options.policy().verbosity());
       view.limitedTo(options.limit());
-      options.practice().filter(RunOptions.Practice::isSimulated).ifPresent(practice -> view.alsoTimedBy(Clock.system()::now));
+      options.practice().filter(RunOptions.Practice::isSimulated)
+          .ifPresent(practice -> view.alsoTimedBy(Clock.system()::now));
     }
 
     @Override

@@ -32,7 +32,8 @@ final class RunFacts {
     options.vaultIds().forEach(id -> lines.add("--vault-id " + id));
     options.settingsFile().ifPresent(file -> lines.add("--set-file " + file));
     options.practice().ifPresent(practice -> {
-      lines.add("--practice" + practice.folder().map(folder -> " " + folder).orElse("") + practice.speed().map(speed -> ", --speed " + speed).orElse(""));
+      lines.add("--practice" + practice.folder().map(folder -> " " + folder).orElse("")
+          + practice.speed().map(speed -> ", --speed " + speed).orElse(""));
       practice.shape().from().ifPresent(version -> lines.add("--practice-from " + version));
       practice.shape().to().ifPresent(version -> lines.add("--practice-to " + version));
       practice.shape().tools().ifPresent(version -> lines.add("--practice-tools " + version));

@@ -39,7 +39,8 @@ final class StandardParts implements Parts {
 
   @Override
   public Clock clock(Optional<RunOptions.Practice> practice) {
-    return practice.filter(RunOptions.Practice::isSimulated).map(its -> Clock.leaping(its.speed().orElse(Double.POSITIVE_INFINITY))).orElseGet(Clock::system);
+    return practice.filter(RunOptions.Practice::isSimulated)
+        .map(its -> Clock.leaping(its.speed().orElse(Double.POSITIVE_INFINITY))).orElseGet(Clock::system);
   }
 
   @Override

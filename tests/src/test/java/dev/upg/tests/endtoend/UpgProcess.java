@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A running {@code upg}, in a folder of its own. Closing it ends it, whatever it does. */
@@ -76,6 +77,13 @@ public final class UpgProcess implements AutoCloseable {
       }
     }
     throw new AssertionError("never printed " + text + ":\n" + seen);
+  }
+
+  /** Waits for the next line; empty when it has exited. */
+  Optional<String> readLine() throws IOException {
+    var line = Optional.ofNullable(reader.readLine());
+    line.ifPresent(text -> seen.append(text).append('\n'));
+    return line;
   }
 
   UpgProcess signal(String name) throws IOException, InterruptedException {

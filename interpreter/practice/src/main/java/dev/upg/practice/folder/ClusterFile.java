@@ -48,9 +48,9 @@ record ClusterFile(String name, Map<String, List<String>> groups, List<String> p
     var file = new ClusterFile(top.get("name").text(".+", "the name of the database"),
         map(top, "groups", "\\w[\\w-]*", (key, value) -> value.list("\\w[\\w.-]*", "a host name such as db-1")), ports,
         hostPorts, environment, map(top, "variables", IDENTIFIER, (key, value) -> {
-value.text(".*", "a single line");
-return Variables.template(value, known);
-}),
+          value.text(".*", "a single line");
+          return Variables.template(value, known);
+        }),
         map(top, "parameters", IDENTIFIER, (key, value) -> Variables.template(value, known)), software,
         version(top, "from", software), version(top, "to", software),
         map(top, "needs", "\\w[\\w.+ -]*", (key, value) -> value.text()),
@@ -102,7 +102,8 @@ return Variables.template(value, known);
     return fields.containsKey(key) ? fields.get(key).list(pattern, description) : List.of();
   }
 
-  private static <T> Map<String, T> map(Map<String, Setting> fields, String key, String pattern, Conversion<T> conversion)
+  private static <T> Map<String, T> map(Map<String, Setting> fields, String key, String pattern,
+      Conversion<T> conversion)
       throws PracticeException {
     var result = new LinkedHashMap<String, T>();
     if (fields.containsKey(key)) {

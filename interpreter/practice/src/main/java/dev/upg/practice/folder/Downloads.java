@@ -52,7 +52,8 @@ record Downloads(Workspace workspace, PracticeFolders.Context context, String da
       Files.createDirectories(entry.getParent());
       return FileChannel.open(Path.of(entry + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     } catch (IOException e) {
-      throw new PracticeException("Can't write to the download cache " + entry.getParent() + ": " + FileErrors.reason(e),
+      throw new PracticeException(
+          "Can't write to the download cache " + entry.getParent() + ": " + FileErrors.reason(e),
           "Set XDG_CACHE_HOME to a writable directory.");
     }
   }
@@ -68,8 +69,10 @@ record Downloads(Workspace workspace, PracticeFolders.Context context, String da
     for (var source : release.packages().entrySet()) {
       var registry = source.getKey();
       context.progress().accept(what + " with " + registry.client() + " (cached for later runs)…");
-      workspace.run(Workspace.resource(registry.key(), source.getValue()), Files.createTempDirectory(workspace.path(), "download"),
-          Map.of("TARGET", entry.resolve(registry.key()).toString(), "SUITE", release.debian().orElse("")), TIMEOUT)
+      workspace
+          .run(Workspace.resource(registry.key(), source.getValue()),
+              Files.createTempDirectory(workspace.path(), "download"),
+              Map.of("TARGET", entry.resolve(registry.key()).toString(), "SUITE", release.debian().orElse("")), TIMEOUT)
           .require(what, "Check that `" + registry.client() + "` can reach its repositories.\n" + Release.ARCHIVE_HELP);
     }
     Files.writeString(entry.resolve(SUMS), sums(entry));

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /** A practice directory; checks the command line's versions and faults against it. */
 record FolderDatabase(Path path, ClusterFile file, List<PracticeFault> faults, PracticeFolders.Context context)
-    implements PracticeDatabase {
+    implements
+      PracticeDatabase {
   record Fault(String script, String host) {}
 
   @Override
@@ -47,7 +48,8 @@ record FolderDatabase(Path path, ClusterFile file, List<PracticeFault> faults, P
           + String.join(", ", file.software().keySet()));
     }
     if (!Release.VERSION.matcher(archive.name()).find()) {
-      throw new IllegalArgumentException("Expected a version in the file name, as in `db-1.2.3.tgz`, found `" + name + "`");
+      throw new IllegalArgumentException(
+          "Expected a version in the file name, as in `db-1.2.3.tgz`, found `" + name + "`");
     }
     return archive;
   }

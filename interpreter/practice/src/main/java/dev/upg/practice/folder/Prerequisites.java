@@ -40,7 +40,8 @@ record Prerequisites(Workspace workspace, ClusterFile file) {
     }
     packages.addAll(clients);
     if (!packages.isEmpty()) {
-      throw new PracticeException("The practice cluster needs software that is not installed: " + String.join(", ", packages),
+      throw new PracticeException(
+          "The practice cluster needs software that is not installed: " + String.join(", ", packages),
           String.join("\n", help));
     }
   }

@@ -21,7 +21,8 @@ record ScriptHost(String name, Path home, Map<String, String> variables, Workspa
   private static final int LOGS = 2;
 
   Workspace.Result run(String script, Duration limit, String... arguments) throws IOException {
-    return workspace.run(Stream.concat(Stream.of(workspace.script(script).toString()), Stream.of(arguments)).toList(), home, variables, limit);
+    return workspace.run(Stream.concat(Stream.of(workspace.script(script).toString()), Stream.of(arguments)).toList(),
+        home, variables, limit);
   }
 
   Workspace.Result shell(String command) throws IOException {
@@ -73,6 +74,7 @@ record ScriptHost(String name, Path home, Map<String, String> variables, Workspa
     } catch (IOException | UncheckedIOException e) {
       diagnostic = diagnostic.note("Can't read the server's logs: " + e.getMessage());
     }
-    return new PracticeException(diagnostic.help("Fix the cause and run the command again. There is nothing to clean up."));
+    return new PracticeException(
+        diagnostic.help("Fix the cause and run the command again. There is nothing to clean up."));
   }
 }

@@ -36,7 +36,8 @@ public final class ScriptedCluster implements PracticeCluster {
   private final List<Sampler> samplers = new ArrayList<>();
   private Optional<WriteLedger.Report> writes = Optional.empty();
 
-  ScriptedCluster(FolderDatabase folder, List<Release> releases, List<FolderDatabase.Fault> faults, CommandWatcher watcher)
+  ScriptedCluster(FolderDatabase folder, List<Release> releases, List<FolderDatabase.Fault> faults,
+      CommandWatcher watcher)
       throws IOException {
     this.folder = folder;
     this.releases = releases;
@@ -80,8 +81,11 @@ public final class ScriptedCluster implements PracticeCluster {
   private void handOver() throws IOException {
     if (workspace.dropsRoot()) {
       workspace.directory("software");
-      workspace.run(List.of("sh", "-ec", "chmod 711 . hosts; chmod -R a+rX practice software; chown -hR $0:$0 hosts/* shared",
-          String.valueOf(Workspace.NOBODY)), workspace.path(), Map.of(), folder.file().timeout())
+      workspace
+          .run(
+              List.of("sh", "-ec", "chmod 711 . hosts; chmod -R a+rX practice software; chown -hR $0:$0 hosts/* shared",
+                  String.valueOf(Workspace.NOBODY)),
+              workspace.path(), Map.of(), folder.file().timeout())
           .require("Changing the owner of the hosts' directories", "Run upg as an ordinary user.");
     }
   }

@@ -39,8 +39,10 @@ final class Software {
     }
     var from = layOut(releases.getFirst(), "from");
     var to = layOut(releases.getLast(), "to");
-    return Map.of("FROM", releases.getFirst().version(), "TO", releases.getLast().version(), "FROM_DIR", from.toString(),
-        "TO_DIR", to.toString(), "TO_ARCHIVE", folder.file().mentions("TO_ARCHIVE") ? pack(releases.getLast(), to).toString() : "");
+    return Map.of("FROM", releases.getFirst().version(), "TO", releases.getLast().version(), "FROM_DIR",
+        from.toString(),
+        "TO_DIR", to.toString(), "TO_ARCHIVE",
+        folder.file().mentions("TO_ARCHIVE") ? pack(releases.getLast(), to).toString() : "");
   }
 
   private Path layOut(Release release, String role) throws IOException {
@@ -58,7 +60,8 @@ final class Software {
       return download;
     }
     workspace.run(List.of(workspace.script("assemble").toString()), directory,
-        Map.of("DOWNLOAD", download.toString(), "VERSION", release.version(), "RELEASE", release.name()), folder.file().timeout())
+        Map.of("DOWNLOAD", download.toString(), "VERSION", release.version(), "RELEASE", release.name()),
+        folder.file().timeout())
         .require("`assemble` for " + release.name(), "The downloaded files are in " + download + ".");
     return directory;
   }
@@ -69,12 +72,15 @@ final class Software {
       // Some Apache projects publish the format of `gpg --print-md`: upper case, in groups.
       if (Files.exists(sum) && !Workspace.text(sum).replaceAll("\\s", "").toLowerCase(Locale.ROOT)
           .contains(Downloads.checksum(archive, "SHA-" + bits))) {
-        throw new PracticeException("`" + archive + "` doesn't match the checksum in " + sum.getFileName(), "Download it again.");
+        throw new PracticeException("`" + archive + "` doesn't match the checksum in " + sum.getFileName(),
+            "Download it again.");
       }
     }
     var file = archive.toString();
-    workspace.run(file.endsWith(".zip") ? List.of("unzip", "-q", file) : List.of("tar", "-xof", file), directory, Map.of(),
-        folder.file().timeout()).require("Unpacking `" + archive + "`", "Expected a complete tar or zip archive.");
+    workspace
+        .run(file.endsWith(".zip") ? List.of("unzip", "-q", file) : List.of("tar", "-xof", file), directory, Map.of(),
+            folder.file().timeout())
+        .require("Unpacking `" + archive + "`", "Expected a complete tar or zip archive.");
     try (var listing = Files.list(directory)) {
       var entries = listing.toList();
       return entries.size() == 1 && Files.isDirectory(entries.getFirst()) ? entries.getFirst() : directory;
@@ -86,8 +92,11 @@ final class Software {
       return archive.file();
     }
     var tar = workspace.directory("software").resolve(directory.getFileName() + ".tar");
-    workspace.run(List.of("sh", "-c", "tar -cf \"$1\" -- \"$2\" && gzip -1 \"$1\"", "sh", tar.toString(), directory.getFileName().toString()),
-        directory.getParent(), Map.of(), folder.file().timeout())
+    workspace
+        .run(
+            List.of("sh", "-c", "tar -cf \"$1\" -- \"$2\" && gzip -1 \"$1\"", "sh", tar.toString(),
+                directory.getFileName().toString()),
+            directory.getParent(), Map.of(), folder.file().timeout())
         .require("Packing " + release.name(), "Check the free space in " + workspace.path().getParent() + ".");
     return Path.of(tar + ".gz");
   }

@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
 final class Topology {
   private Topology() {}
 
-  static List<SshHosts.Spec> hosts(ClusterFile file, Workspace workspace, Map<String, String> software) throws IOException {
+  static List<SshHosts.Spec> hosts(ClusterFile file, Workspace workspace, Map<String, String> software)
+      throws IOException {
     var names = file.hosts();
     var addresses = file.ports().isEmpty() ? Collections.nCopies(names.size(), "127.0.0.1") : addresses(names.size());
     var shared = new HashMap<>(workspace.variables());
@@ -37,8 +38,9 @@ final class Topology {
       var home = workspace.directory("hosts/" + name);
       var values = new HashMap<>(shared);
       values.putAll(ports(file.hostPorts()));
-      values.putAll(Map.of("HOST", name, "INDEX", String.valueOf(hosts.size() + 1), "ADDRESS", address, "HOME", home.toString(),
-          "PATH", home.resolve("bin") + ":" + shared.get("PATH")));
+      values.putAll(
+          Map.of("HOST", name, "INDEX", String.valueOf(hosts.size() + 1), "ADDRESS", address, "HOME", home.toString(),
+              "PATH", home.resolve("bin") + ":" + shared.get("PATH")));
       values.put("HOST_GROUPS", file.groups().keySet().stream().filter(group -> file.groups().get(group).contains(name))
           .collect(Collectors.joining(" ")));
       file.environment().forEach((key, template) -> values.put(key, Variables.expand(template, values)));
@@ -57,11 +59,16 @@ final class Topology {
             String.valueOf(servers.host(name).port()), "home", servers.host(name).folder().toString()));
         values.putAll(Variables.expand(file.variables(), host.environment()));
         text.append(name);
-        values.forEach((key, value) -> text.append(' ').append(key).append("='").append(value.replace("'", "'\"'\"'")).append('\''));
+        values.forEach((key, value) -> text.append(' ').append(key).append('=').append(quoted(value)));
         text.append('\n');
       }
     });
     return text.toString();
+  }
+
+  /** Ansible's INI format would read 15.20 as a number, so that gets a second pair of quotes. */
+  private static String quoted(String value) {
+    return "'" + (value.matches("\\d+\\.\\d+") ? '"' + value + '"' : value.replace("'", "'\"'\"'")) + "'";
   }
 
   /** A random network keeps clusters that run at the same time apart. */

@@ -135,7 +135,8 @@ final class Workspace implements AutoCloseable {
     var process = command(words, directory, more).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
     try {
       var failure = process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)
-          ? Optional.of(process.exitValue()).filter(status -> status != 0).map(status -> "failed with exit status " + status)
+          ? Optional.of(process.exitValue()).filter(status -> status != 0)
+              .map(status -> "failed with exit status " + status)
           : Optional.of("timed out after " + TimeText.whole(timeout));
       return new Result(failure, text(out), text(err));
     } catch (InterruptedException e) {
@@ -149,7 +150,8 @@ final class Workspace implements AutoCloseable {
 
   static void kill(Process process) {
     if (process.isAlive()) {
-      Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList().forEach(ProcessHandle::destroyForcibly);
+      Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList()
+          .forEach(ProcessHandle::destroyForcibly);
     }
   }
 

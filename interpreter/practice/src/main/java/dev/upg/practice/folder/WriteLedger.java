@@ -39,7 +39,8 @@ public final class WriteLedger {
    */
   public record Report(int acknowledged, OptionalInt lost, Duration longestGap, Optional<Diagnostic> failure) {
     String text() {
-      return "Writes: " + acknowledged + " acknowledged, " + (lost.isPresent() ? lost.getAsInt() + " lost" : "not verified") + ".";
+      return "Writes: " + acknowledged + " acknowledged, "
+          + (lost.isPresent() ? lost.getAsInt() + " lost" : "not verified") + ".";
     }
   }
 
@@ -54,7 +55,8 @@ public final class WriteLedger {
       synchronized (this) {
         if (keys.isEmpty()) {
           throw new PracticeException(
-              writerFailure((inTime ? "exited" : "timed out after " + TimeText.whole(host.timeout())) + " without printing a key"));
+              writerFailure((inTime ? "exited" : "timed out after " + TimeText.whole(host.timeout()))
+                  + " without printing a key"));
         }
       }
     } catch (InterruptedException e) {

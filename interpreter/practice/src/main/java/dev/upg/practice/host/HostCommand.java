@@ -50,7 +50,8 @@ final class HostCommand implements Command, ServerSessionAware {
   private final AtomicBoolean hasPrinted = new AtomicBoolean();
 
   /** @param leftBehind is told who might live on when the channel is closed before the command has ended */
-  HostCommand(SshHost host, Map<String, String> variables, List<String> shell, CommandWatcher watcher, ExecutorService threads,
+  HostCommand(SshHost host, Map<String, String> variables, List<String> shell, CommandWatcher watcher,
+      ExecutorService threads,
       Consumer<List<ProcessHandle>> leftBehind) {
     this.host = host;
     this.variables = variables;

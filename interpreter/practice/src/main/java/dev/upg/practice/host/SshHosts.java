@@ -49,7 +49,7 @@ public final class SshHosts implements AutoCloseable {
   public record Spec(String name, String address, Map<String, String> environment) {}
 
   /** Starts hosts that all listen on 127.0.0.1. */
-  public SshHosts(Path work, List<String> names, CommandWatcher watcher)  throws IOException {
+  public SshHosts(Path work, List<String> names, CommandWatcher watcher) throws IOException {
     this(names.stream().map(name -> new Spec(name, "127.0.0.1", Map.of())).toList(), work, watcher);
   }
 
@@ -101,10 +101,12 @@ public final class SshHosts implements AutoCloseable {
     CoreModuleProperties.NIO_WORKERS.set(server, 1);
     CoreModuleProperties.MAX_CONCURRENT_CHANNELS.set(server, 200);
     var folders = new SshHost(spec.name(), folder, spec.address(), 0);
-    server.setCommandFactory((channel, text) -> new HostCommand(folders, spec.environment(), List.of("sh", "-c", text), watcher,
-        threads, leftBehind::addAll));
-    server.setShellFactory(channel -> new HostCommand(folders, spec.environment(), List.of("sh", "-s"), CommandWatcher.NONE, threads,
-        leftBehind::addAll));
+    server.setCommandFactory(
+        (channel, text) -> new HostCommand(folders, spec.environment(), List.of("sh", "-c", text), watcher,
+            threads, leftBehind::addAll));
+    server.setShellFactory(
+        channel -> new HostCommand(folders, spec.environment(), List.of("sh", "-s"), CommandWatcher.NONE, threads,
+            leftBehind::addAll));
     FreePorts.open(port, address -> {
       server.start();
       return server;
@@ -166,7 +168,8 @@ public final class SshHosts implements AutoCloseable {
     static void writeConfig(List<SshHost> hosts, Path work, Path file) throws IOException {
       var text = new StringBuilder();
       for (var host : hosts) {
-        text.append("Host ").append(host.name()).append("\n  HostName ").append(host.address()).append("\n  Port ").append(host.port())
+        text.append("Host ").append(host.name()).append("\n  HostName ").append(host.address()).append("\n  Port ")
+            .append(host.port())
             .append('\n');
       }
       text.append("Host ").append(hosts.stream().map(SshHost::name).collect(Collectors.joining(" ")))

@@ -1,0 +1,183 @@
+package dev.upg.tests.endtoend;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.Golden;
+import dev.upg.machines.clock.Clock;
+import dev.upg.practice.PracticeClusters;
+import dev.upg.practice.PracticeFolders;
+import dev.upg.practice.PracticeOptions;
+import dev.upg.practice.PracticeShape;
+import dev.upg.practice.folder.ScriptedCluster;
+import dev.upg.tests.check.Programs;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Tag;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Runs the playbooks of {@code servers.txt} on real servers under a live writer. The cluster belongs to the test, so it outlives upg.
+ * {@code -Dservers=etcd,kafka} and {@code -Dscenarios=killed} select cases.
+ */
+@Tag("servers")
+@Execution(ExecutionMode.SAME_THREAD)
+class RealServersTest {
+  private static final Duration LIMIT = Duration.ofMinutes(20);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  @TempDir
+  private Path folder;
+
+  record Case(String directory, String file, String scenario, Map<String, String> options) {
+    Path playbook() {
+      return Programs.ROOT.resolve("playbooks").resolve(directory).resolve(file);
+    }
+
+    Optional<String> option(String name) {
+      return Optional.ofNullable(options.get(name));
+    }
+
+    @Override
+    public String toString() {
+      return directory + "/" + file + " " + scenario + (options.isEmpty() ? "" : " " + options);
+    }
+  }
+
+  static List<Case> cases() {
+    var cases = new ArrayList<Case>();
+    for (var line : Golden.read(Programs.RESOURCES.resolve("servers.txt")).lines().toList()) {
+      var words = line.split(" +");
+      if (!line.isBlank() && !line.startsWith("#") && isSelected("servers", words[0])) {
+        var options = new TreeMap<String, String>();
+        Stream.of(words).skip(3).map(word -> word.split("=", 2)).forEach(pair -> options.put(pair[0], pair[1]));
+        Stream.of(words[2].split(",")).filter(scenario -> isSelected("scenarios", scenario))
+            .forEach(scenario -> cases.add(new Case(words[0], words[1], scenario, options)));
+      }
+    }
+    return cases;
+  }
+
+  private static boolean isSelected(String property, String name) {
+    return List.of(System.getProperty(property, name).split(",")).contains(name);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("cases")
+  @Timeout(value = 1, unit = TimeUnit.HOURS)
+  void noAcknowledgedWriteIsLost(Case test) throws Exception {
+    try (var cluster = start(test)) {
+      var parameters = parameters(test, cluster);
+      var run = new ArrayList<>(
+          List.of("run", test.playbook().toString(), "--yes", "-i", cluster.inventory().toString(),
+              "--ssh-config", cluster.sshConfig().toString()));
+      parameters.forEach((name, value) -> run.addAll(List.of("--set", name + "=" + value)));
+      long start = System.nanoTime();
+      var output = switch (test.scenario()) {
+        case "undisturbed" -> upg(0, run);
+        case "never-starts" -> failAndFix(run, cluster) + upg(0, List.of("resume", "--yes"));
+        case "killed" -> kill(run, test.option("kill-at")) + upg(0, List.of("resume", "--yes"));
+        default -> throw new AssertionError("unknown scenario: " + test);
+      };
+      double seconds = (System.nanoTime() - start) / 1e9;
+      var versions = Set.copyOf(cluster.awaitHealthy().values());
+      if (parameters.containsKey("version")) {
+        assertEquals(Set.of(parameters.get("version")), versions, output);
+      }
+      var writes = cluster.writes().orElseThrow();
+      assertEquals("", Programs.rendered(writes.failure().stream().toList()), output);
+      assertTrue(writes.acknowledged() > 1, "the writer made no progress");
+      System.out.printf(Locale.ROOT, "RESULT %s: now %s, %.0f s, %d writes, %d lost, longest gap %.1f s%n", test,
+          String.join(" ", versions), seconds, writes.acknowledged(), writes.lost().orElseThrow(),
+          writes.longestGap().toMillis() / 1e3);
+    }
+  }
+
+  private ScriptedCluster start(Case test) throws IOException {
+    var context = new PracticeFolders.Context(folder, name -> Optional.ofNullable(System.getenv(name)),
+        System.out::println);
+    var faults = Stream.of(test.scenario()).filter("never-starts"::equals).toList();
+    var shape = new PracticeShape(test.option("from"), test.option("to"), Optional.empty(), Optional.empty());
+    return (ScriptedCluster) PracticeClusters.in(test.playbook().resolveSibling("practice"), context)
+        .plan(new PracticeOptions(Clock.system(), faults, shape)).start();
+  }
+
+  private static Map<String, String> parameters(Case test, ScriptedCluster cluster) {
+    var parameters = new TreeMap<>(cluster.parameters());
+    parameters.keySet()
+        .retainAll(Programs.compile(test.playbook()).program().orElseThrow().declaredParameters().keySet());
+    parameters.putAll(test.options());
+    parameters.keySet().removeAll(Set.of("from", "to", "kill-at"));
+    return parameters;
+  }
+
+  /** The run must stop at the broken server, with all others still serving. */
+  private String failAndFix(List<String> run, ScriptedCluster cluster) throws Exception {
+    var output = upg(3, run);
+    var failed = Pattern.compile("✗ (\\S+) +failed").matcher(output).results().map(match -> match.group(1)).toList();
+    assertEquals(1, failed.size(), output);
+    for (var host : cluster.homes().keySet()) {
+      if (!failed.contains(host)) {
+        cluster.awaitHealthy(host);
+      }
+    }
+    cluster.undoFaults();
+    return output;
+  }
+
+  private String kill(List<String> run, Optional<String> step) throws Exception {
+    var title = Pattern.compile(step.orElse("stop|restart"));
+    var nodes = new HashSet<String>();
+    var changes = new HashSet<String>();
+    try (var upg = launch(Stream.concat(run.stream(), Stream.of("--format", "json")).toList())) {
+      for (var line = upg.readLine(); line.isPresent(); line = upg.readLine()) {
+        var event = JSON.readTree(line.filter(text -> text.startsWith("{")).orElse("{}"));
+        var kind = event.path("event").asText();
+        if (kind.equals("step-started") && title.matcher(event.path("title").asText()).find()) {
+          nodes.add(event.path("node").asText());
+        } else if (event.path("changes").asBoolean() && nodes.size() >= (step.isPresent() ? 1 : 2)) {
+          changes.add(event.path("id").asText());
+        } else if (kind.equals("command-ended") && changes.contains(event.path("id").asText())) {
+          assertEquals(128 + 9, upg.signal("KILL").end());
+          return "killed after " + event + "\n";
+        }
+      }
+      throw new AssertionError("upg exited before it could be killed in a step `" + title + "`:\n" + upg.seen());
+    }
+  }
+
+  private String upg(int status, List<String> arguments) throws Exception {
+    try (var upg = launch(arguments)) {
+      assertEquals(status, upg.end(), upg::seen);
+      return upg.seen();
+    }
+  }
+
+  /** JUnit's timeout can't interrupt a read from a pipe. */
+  private UpgProcess launch(List<String> arguments) throws IOException {
+    var upg = UpgProcess.start(folder, arguments.toArray(String[]::new));
+    CompletableFuture.delayedExecutor(LIMIT.toSeconds(), TimeUnit.SECONDS).execute(upg::close);
+    return upg;
+  }
+}
