@@ -20,7 +20,7 @@ public record HttpReply(int status, String body) {
   static HttpReply read(InputStream in) throws IOException {
     var first = line(in);
     if (!first.matches("HTTP/1\\.[01] \\d{3}( .*)?")) {
-      throw new IOException("what answers there doesn't speak HTTP: " + (first.isEmpty() ? "an empty line" : first));
+      throw new IOException("expected an HTTP response, found " + (first.isEmpty() ? "an empty line" : first));
     }
     int status = Integer.parseInt(first.substring(9, 12));
     var headers = new HashMap<String, String>();
@@ -74,7 +74,7 @@ public record HttpReply(int status, String body) {
   private static byte[] exactly(InputStream in, int size) throws IOException {
     var bytes = in.readNBytes(size);
     if (bytes.length < size) {
-      throw new EOFException("the connection ended after " + bytes.length + " of " + size + " bytes");
+      throw new EOFException("the connection closed after " + bytes.length + " of " + size + " bytes");
     }
     return bytes;
   }
@@ -87,22 +87,22 @@ public record HttpReply(int status, String body) {
       }
       return number;
     } catch (NumberFormatException e) {
-      throw new IOException("what answers there doesn't speak HTTP: a length of " + text, e);
+      throw new IOException("expected an HTTP response, found a length of " + text, e);
     }
   }
 
   private static IOException tooLong() {
-    return new IOException("the answer is longer than " + (MOST >> 20) + " MiB");
+    return new IOException("the response is larger than " + (MOST >> 20) + " MiB");
   }
 
   private static String line(InputStream in) throws IOException {
     var line = new java.io.ByteArrayOutputStream();
     for (int next = in.read(); next != '\n'; next = in.read()) {
       if (next < 0) {
-        throw new EOFException("the connection ended before the answer did");
+        throw new EOFException("the connection closed before the response was complete");
       }
       if (line.size() == LONGEST_LINE) {
-        throw new IOException("what answers there doesn't speak HTTP: a line without end");
+        throw new IOException("expected an HTTP response, found an overlong line");
       }
       line.write(next);
     }

@@ -6,21 +6,25 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import javax.net.ssl.SSLException;
+
 /**
  * A request.
  *
  * @param authority {@code HOST:PORT}, as the server is to see it
  * @param path with its query
- * @param body JSON; a request without one is a GET, with one a POST
+ * @param body JSON
  * @param authorization the header, left out when empty
  */
-public record HttpRequest(String authority, String path, Optional<String> body, String authorization) {
+public record HttpRequest(String method, String authority, String path, Optional<String> body, String authorization,
+    Optional<Tls> tls) {
   /**
    * Sends it once.
    *
@@ -31,7 +35,8 @@ public record HttpRequest(String authority, String path, Optional<String> body, 
     var sent = new AtomicBoolean();
     try (way) {
       return way.within(timeout, () -> {
-        try (var socket = new Socket(InetAddress.getLoopbackAddress(), way.port())) {
+        try (var plain = new Socket(InetAddress.getLoopbackAddress(), way.port())) {
+          var socket = tls.isPresent() ? tls.get().handshake(plain) : plain;
           var out = socket.getOutputStream();
           sent.set(true);
           out.write(text().getBytes(StandardCharsets.UTF_8));
@@ -41,20 +46,29 @@ public record HttpRequest(String authority, String path, Optional<String> body, 
       });
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException failure) {
-        throw new HttpFailure(sent.get(), reason(failure));
+        throw new HttpFailure(sent.get(), isTlsRejection(failure), reason(failure));
       }
       throw new IllegalStateException(e.getCause());
     } catch (TimeoutException e) {
-      throw new HttpFailure(sent.get(), "no answer within " + timeout.toMillis() / 1000.0 + " s");
+      throw new HttpFailure(sent.get(), false, "timed out after " + timeout.toMillis() / 1000.0 + "s");
     }
   }
 
+  /** A server that restarts during the handshake causes an {@code SSLException} too, but one that wraps an I/O error. */
+  private static boolean isTlsRejection(IOException failure) {
+    return failure instanceof SSLException && !(failure.getCause() instanceof IOException)
+        && !reason(failure).contains("terminated the handshake");
+  }
+
   private static String reason(IOException failure) {
+    if (failure.getCause() instanceof CertificateException invalid) {
+      return "the server's certificate is not trusted: " + invalid.getMessage().replaceFirst(".*Exception: ", "");
+    }
     return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
   }
 
   private String text() {
-    var head = new StringBuilder(body.isPresent() ? "POST " : "GET ").append(path).append(" HTTP/1.1\r\nHost: ")
+    var head = new StringBuilder(method).append(' ').append(path).append(" HTTP/1.1\r\nHost: ")
         .append(authority).append("\r\nAccept: */*\r\nConnection: close\r\n");
     if (!authorization.isEmpty()) {
       head.append("Authorization: ").append(authorization).append("\r\n");

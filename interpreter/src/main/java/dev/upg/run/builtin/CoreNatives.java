@@ -17,6 +17,7 @@ final class CoreNatives {
   static Map<String, NativeFunction> all() {
     var natives = new TreeMap<String, NativeFunction>();
     natives.put("core.version", CoreNatives::version);
+    natives.put("core.part", CoreNatives::part);
     natives.put("core.text", call -> Value.text(call.argument(0).show()));
     natives.put("number.text", call -> Value.text(call.argument(0).show()));
     natives.put("number.bytes", call -> new Value.Int(((Value.Size) call.argument(0)).bytes()));
@@ -48,6 +49,22 @@ final class CoreNatives {
       return new Value.VersionNumber(Version.parse(call.text(0)));
     } catch (IllegalArgumentException e) {
       throw new NativeFailure(e.getMessage());
+    }
+  }
+
+  private static Value part(NativeCall call) throws NativeFailure {
+    var version = call.argument(0).show();
+    long position = call.integer(1);
+    if (position < 1) {
+      throw new NativeFailure("A version has no part " + position, "The major version is `part(1)`.");
+    }
+    var parts = version.replaceFirst("(?s)[-+].*", "").split("\\.");
+    var part = position > parts.length ? "0" : parts[(int) position - 1];
+    try {
+      return new Value.Int(Long.parseLong(part));
+    } catch (NumberFormatException e) {
+      throw new NativeFailure(
+          "Part " + position + " of version " + version + ": expected an `int`, found `" + part + "`");
     }
   }
 

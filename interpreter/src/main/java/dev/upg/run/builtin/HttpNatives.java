@@ -5,14 +5,20 @@ import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.http.HttpFailure;
 import dev.upg.machines.http.HttpReply;
 import dev.upg.machines.http.HttpRequest;
+import dev.upg.machines.http.Tls;
 import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Module {@code http}. */
@@ -26,6 +32,10 @@ final class HttpNatives {
     natives.put("http.reply", call -> orNone(() -> call.look(post(call))));
     natives.put("http.tell", call -> call.change(post(call)));
     natives.put("http.tell_once", call -> call.change(post(call)));
+    natives.put("http.query", call -> orNone(() -> call.look(query(call))));
+    natives.put("http.send", HttpNatives::change);
+    natives.put("http.send_once", HttpNatives::change);
+    natives.put("http.basic", HttpNatives::basic);
     return natives;
   }
 
@@ -42,55 +52,121 @@ final class HttpNatives {
     }
   }
 
+  /** @param authorization a secret that replaces the server's own header */
+  private record Request(String method, String path, String body, Optional<Value> authorization) {}
+
+  private interface Reader { Value read(HttpReply reply) throws NativeFailure; }
+
   private static NativeEffect get(NativeCall call) {
-    return new NativeEffect(node(call), "GET " + site(call) + call.text(1), call.duration(2),
-        (network, limit) -> text(call, network, limit));
+    var request = new Request("GET", call.text(1), "", Optional.empty());
+    return effect(call, request, call.duration(2), reply -> Value.text(successful(call, request, reply).body()));
   }
 
   private static NativeEffect post(NativeCall call) {
-    return new NativeEffect(node(call), "POST " + site(call) + call.text(1) + " " + call.text(2),
-        call.duration(3), (network, limit) -> json(call, network, limit));
+    var request = new Request("POST", call.text(1), call.text(2), Optional.empty());
+    return effect(call, request, call.duration(3),
+        reply -> json(site(call) + request.path, successful(call, request, reply).body()));
   }
 
-  private static Value text(NativeCall call, NativeEffect.Network network, Duration limit)
-      throws NativeFailure, InterruptedException {
-    return Value.text(send(call, Optional.empty(), network, limit).body());
+  private static NativeEffect query(NativeCall call) {
+    var request = new Request(call.text(2), call.text(1), call.text(3), call.optional(4));
+    return effect(call, request, call.duration(5), HttpNatives::response);
   }
 
-  private static Value json(NativeCall call, NativeEffect.Network network, Duration limit)
-      throws NativeFailure, InterruptedException {
-    var body = send(call, Optional.of(call.text(2)), network, limit).body();
+  private static Value change(NativeCall call) throws NativeFailure {
+    var request = new Request(call.text(1), call.text(2), call.text(3), call.optional(5));
+    var result = call.change(effect(call, request, call.duration(6), reply -> response(
+        call.list(4).contains(new Value.Int(reply.status())) ? reply : successful(call, request, reply))));
+    // A request that was skipped, or is only planned, has no response.
+    return result instanceof Value.Fields ? result : response(new HttpReply(0, ""));
+  }
+
+  private static Value basic(NativeCall call) {
+    var login = call.text(0) + ":" + ((Value.Secret) call.argument(1)).value();
+    return new Value.Secret("Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private static NativeEffect effect(NativeCall call, Request request, Duration timeout, Reader reader) {
+    var text = request.method + " " + site(call) + request.path + body(request).map(body -> " " + body).orElse("");
+    return new NativeEffect(node(call), text, timeout,
+        (network, limit) -> reader.read(send(call, request, network, limit)));
+  }
+
+  /** Some servers require a length for POST, PUT and PATCH, even if it is 0. */
+  private static Optional<String> body(Request request) {
+    return request.body.isEmpty() && Set.of("GET", "DELETE").contains(request.method)
+        ? Optional.empty()
+        : Optional.of(request.body);
+  }
+
+  private static Value response(HttpReply reply) {
+    var fields = new LinkedHashMap<String, Value>();
+    fields.put("status", new Value.Int(reply.status()));
+    fields.put("body", Value.text(reply.body()));
+    return new Value.Fields("Response", fields);
+  }
+
+  private static Value json(String what, String body) throws NativeFailure {
     try {
       return JsonNatives.parse(body);
     } catch (NativeFailure e) {
-      throw new NativeFailure(site(call) + call.text(1) + " doesn't answer with JSON, but " + shortened(body),
-          "See that this is the right port. " + e.getMessage() + ".");
+      throw new NativeFailure(what + ": expected JSON, found " + shortened(body),
+          "Check the port, or use `http.query` or `http.send`, which accept any response. " + e.getMessage() + ".");
     }
   }
 
-  private static HttpReply send(NativeCall call, Optional<String> body, NativeEffect.Network network, Duration limit)
-      throws NativeFailure, InterruptedException {
-    var what = site(call) + call.text(1);
+  private static HttpReply successful(NativeCall call, Request request, HttpReply reply) throws NativeFailure {
+    if (reply.status() / 100 == 2) {
+      return reply;
+    }
+    var message = site(call) + request.path + " returned HTTP status " + reply.status() + ": "
+        + shortened(reply.body());
+    throw reply.status() / 100 == 5
+        ? NativeFailure.endUnknown(message, "The request may have been partly applied: check before you continue.")
+        : new NativeFailure(message);
+  }
+
+  private static Optional<Tls> tls(NativeCall call) throws NativeFailure {
+    if (!(field(call, "tls") instanceof Value.Fields(var type, var files))) {
+      return Optional.empty();
+    }
     try {
-      var way = network.way(field(call, "way").show().equals("tunnel"), field(call, "host").show(),
-          Math.toIntExact(((Value.Int) field(call, "port")).value()));
-      var reply = new HttpRequest(site(call), call.text(1), body, field(call, "authorization").show()).send(way, limit);
-      if (reply.status() / 100 == 2) {
-        return reply;
-      }
-      var message = what + " answers with HTTP status " + reply.status() + ": " + shortened(reply.body());
-      throw reply.status() / 100 == 5
-          ? NativeFailure.endUnknown(message, "The server may have done a part of it: check before you continue.")
-          : new NativeFailure(message);
+      return Optional.of(Tls.of(field(call, "host").show(), files.get("ca").show(), files.get("certificate").show(),
+          files.get("key").show()));
+    } catch (IOException e) {
+      throw new NativeFailure(e.getMessage());
+    }
+  }
+
+  private static HttpRequest http(NativeCall call, Request request) throws NativeFailure {
+    var authorization = request.authorization.map(secret -> ((Value.Secret) secret).value())
+        .orElse(field(call, "authorization").show()).strip();
+    if ((request.path + authorization).chars().anyMatch(c -> c == '\r' || c == '\n')) {
+      throw new NativeFailure("The path or authorization of a request to " + site(call) + " contains a line break",
+          "Use `.trim()` on command output.");
+    }
+    return new HttpRequest(request.method, site(call), request.path, body(request), authorization, tls(call));
+  }
+
+  private static HttpReply send(NativeCall call, Request request, NativeEffect.Network network, Duration limit)
+      throws NativeFailure, InterruptedException {
+    var what = site(call) + request.path;
+    try {
+      return http(call, request).send(network.way(field(call, "way").show().equals("tunnel"),
+          field(call, "host").show(), Math.toIntExact(((Value.Int) field(call, "port")).value())), limit);
     } catch (HostFailure.Unreachable e) {
       throw NativeFailure.transport(site(call) + " can't be reached: " + e.getMessage(), e.remedy());
     } catch (HostFailure e) {
       throw new NativeFailure(e.getMessage(), e.remedy());
     } catch (HttpFailure e) {
+      if (e.tlsRejected()) {
+        throw new NativeFailure(what + ": TLS failed: " + e.getMessage(),
+            "Check that this port uses HTTPS, and check the host name, the CA and the client certificate.");
+      }
       throw e.sent()
           ? NativeFailure.endUnknown(what + ": " + e.getMessage(),
-              "The request may have been carried out: check before you continue.")
-          : NativeFailure.transport(what + ": " + e.getMessage(), "It may pass by itself, when a server starts.");
+              "The request may have been applied: check before you continue.")
+          : NativeFailure.transport(what + ": " + e.getMessage(), "The server may still be starting.");
     }
   }
 

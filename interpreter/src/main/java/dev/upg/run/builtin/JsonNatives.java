@@ -14,6 +14,7 @@ import dev.upg.run.eval.NativeFunction;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +32,9 @@ final class JsonNatives {
   static Map<String, NativeFunction> all() {
     var natives = new TreeMap<String, NativeFunction>();
     natives.put("json.parse", call -> parse(call.text(0)));
-    natives.put("json.quote", call -> Value.text(new Value.Json(Optional.of(List.of(call.text(0))), "$").show()
-        .replaceFirst("^\\[", "").replaceFirst("]$", "")));
+    natives.put("json.quote", JsonNatives::write);
+    natives.put("json.write", JsonNatives::write);
+    natives.put("json.of", call -> new Value.Json(Optional.ofNullable(content(call.argument(0))), "$"));
     natives.put("json.documents", JsonNatives::documents);
     natives.put("json.get", JsonNatives::get);
     natives.put("json.has", call -> Value.bool(
@@ -50,6 +52,44 @@ final class JsonNatives {
 
   private static Value.Json json(NativeCall call) {
     return (Value.Json) call.argument(0);
+  }
+
+  /** A string is shown with its quotes only inside an array, so the value is wrapped in one. */
+  private static Value write(NativeCall call) throws NativeFailure {
+    var array = new Value.Json(Optional.of(Collections.singletonList(content(call.argument(0)))), "$").show();
+    return Value.text(array.substring(1, array.length() - 1));
+  }
+
+  /** Returns null for {@code none}. */
+  private static Object content(Value value) throws NativeFailure {
+    return switch (value) {
+      case Value.None none -> null;
+      case Value.Bool(var truth) -> truth;
+      case Value.Int(var number) -> number;
+      case Value.Float(var number) -> number;
+      case Value.Json json -> json.content().orElse(null);
+      case Value.Items(var items) -> {
+        var array = new ArrayList<Object>();
+        for (var item : items) {
+          array.add(content(item));
+        }
+        yield array;
+      }
+      case Value.Entries(var entries) -> object(entries);
+      case Value.Fields(var type, var fields) -> object(fields);
+      case Value.Secret secret -> throw new NativeFailure("A secret can't be converted to JSON",
+          "The result would be shown and logged. Pass the secret to a command in `stdin` or `env`.");
+      case Value other -> other.show();
+    };
+  }
+
+  private static Map<String, Object> object(Map<?, Value> entries) throws NativeFailure {
+    var object = new LinkedHashMap<String, Object>();
+    for (var entry : entries.entrySet()) {
+      object.put(entry.getKey() instanceof Value key ? key.show() : entry.getKey().toString(),
+          content(entry.getValue()));
+    }
+    return object;
   }
 
   static Value parse(String text) throws NativeFailure {

@@ -35,7 +35,7 @@ final class Waits {
     doubts.reconsider(frame, wait.condition(), first::begin);
     // Who was asked meanwhile has taken nothing of the wait's time.
     var polling = first.hasFailed() ? new Polling(wait, frame) : first;
-    boolean held = polling.run();
+    boolean held = poll(polling, wait, frame);
     gates.asked(wait.condition(), held, frame);
     if (polling.returned().isPresent()) {
       return polling.returned();
@@ -53,6 +53,18 @@ final class Waits {
       return otherwise.run(wait.otherwise().get());
     } catch (Failure failure) {
       ledger.rollbacks().ended(frame.place(), otherwise.place());
+      throw failure;
+    }
+  }
+
+  /** A condition that fails, as when its server has died, leaves the changes before it in doubt just as a timeout does. */
+  private boolean poll(Polling polling, WaitUntil wait, Frame frame) {
+    try {
+      return polling.run();
+    } catch (Failure failure) {
+      if (failure.isJudgement() && wait.repeating().isEmpty()) {
+        ledger.verdicts().gate(frame.place(), polling.condition(), Entry.Gate.Verdict.FAILED);
+      }
       throw failure;
     }
   }

@@ -65,7 +65,7 @@ class HttpRequestTest {
   }
 
   private static HttpRequest get(String path) {
-    return new HttpRequest("172.24.4.39:7527", path, Optional.empty(), "");
+    return new HttpRequest("GET", "172.24.4.39:7527", path, Optional.empty(), "", Optional.empty());
   }
 
   @Test
@@ -80,7 +80,7 @@ class HttpRequestTest {
   void aPostHasItsBodyAndItsLengthInBytes() throws Exception {
     var sent = serve("\"}",
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5;x=y\r\n{\"a\":\r\n2\r\n1}\r\n0\r\n\r\n");
-    var request = new HttpRequest("h:1", "/x", Optional.of("{\"db\":\"ü\"}"), "upg");
+    var request = new HttpRequest("POST", "h:1", "/x", Optional.of("{\"db\":\"ü\"}"), "upg", Optional.empty());
     assertEquals(new HttpReply(200, "{\"a\":1}"), send(request, LIMIT));
     assertTrue(
         sent.get().contains("Authorization: upg\r\nContent-Type: application/json\r\nContent-Length: 11\r\n\r\n"),
@@ -97,10 +97,10 @@ class HttpRequestTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'SSH-2.0-OpenSSH_9\r\n', doesn't speak HTTP: SSH-2.0", "'', the connection ended before the answer did",
-      "'HTTP/1.1 200 OK\r\ncontent-length: 9\r\n\r\nhalf', ended after 4 of 9 bytes",
+  @CsvSource({"'SSH-2.0-OpenSSH_9\r\n', found SSH-2.0", "'', closed before the response was complete",
+      "'HTTP/1.1 200 OK\r\ncontent-length: 9\r\n\r\nhalf', closed after 4 of 9 bytes",
       "'HTTP/1.1 200 OK\r\ncontent-length: many\r\n\r\n', a length of many",
-      "'HTTP/1.1 200 OK\r\ncontent-length: 99999999\r\n\r\n', longer than 64 MiB"})
+      "'HTTP/1.1 200 OK\r\ncontent-length: 99999999\r\n\r\n', larger than 64 MiB"})
   void whatIsNoWholeAnswerIsAFailure(String answer, String words) throws Exception {
     serve("\r\n\r\n", answer);
     var failure = assertThrows(HttpFailure.class, () -> send(get("/"), LIMIT));
@@ -112,7 +112,7 @@ class HttpRequestTest {
   void aServerThatDoesNotAnswerIsLeftWhenTheTimeIsOver() {
     serve("never", "");
     var failure = assertThrows(HttpFailure.class, () -> send(get("/version"), Duration.ofMillis(100)));
-    assertEquals("no answer within 0.1 s", failure.getMessage());
+    assertEquals("timed out after 0.1s", failure.getMessage());
   }
 
   @Test

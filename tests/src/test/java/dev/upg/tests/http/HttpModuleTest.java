@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsServer;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.library.Library;
@@ -47,6 +48,7 @@ class HttpModuleTest {
       use http
 
       param port: int
+      param password: secret
       param way: "tunnel" | "direct" = "tunnel"
       inventory { group web { nodes 1..1 } }
 
@@ -61,7 +63,11 @@ class HttpModuleTest {
 
   @BeforeEach
   void serve() throws IOException {
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
+    serve(HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10));
+  }
+
+  private void serve(HttpServer created) {
+    server = created;
     server.createContext("/", exchange -> {
       try (exchange) {
         asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
@@ -89,7 +95,7 @@ class HttpModuleTest {
     var program = new Compiler(Library.standard()).compile(new SourceFile("http.upg", PLAYBOOK.formatted(statements)),
         hosts).program().orElseThrow();
     var bound = Binder.bind(program, InventoryReader.read(hosts, diagnostics),
-        Map.of("port", String.valueOf(port), "way", way), List.of(), diagnostics)
+        Map.of("port", String.valueOf(port), "way", way, "password", "open sesame"), List.of(), diagnostics)
         .orElseThrow(() -> new AssertionError(diagnostics.sorted()));
     var said = new ArrayList<String>();
     try (var connector = new MachineConnector(SshOptions.ofUser())) {
@@ -127,11 +133,61 @@ class HttpModuleTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
-      "http.ask(server, \"/page\") | /page doesn't answer with JSON, but <html> a page </html>",
-      "http.reply(server, \"/404\") | /404 answers with HTTP status 404: {\"code\":301,\"msg\":\"no\"}",
-      "http.ask(server, \"/503\") | /503 answers with HTTP status 503: {\"code\":301,\"msg\":\"no\"}"})
+      "http.ask(server, \"/page\") | /page: expected JSON, found <html> a page </html>",
+      "http.reply(server, \"/404\") | /404 returned HTTP status 404: {\"code\":301,\"msg\":\"no\"}",
+      "http.ask(server, \"/503\") | /503 returned HTTP status 503: {\"code\":301,\"msg\":\"no\"}"})
   void whatIsNoAnswerIsAFailureThatSaysWhatCame(String call, String words) throws IOException {
     assertEquals(List.of("failed: 127.0.0.1:" + port() + words), run("let said = " + call, port(), "direct"));
+  }
+
+  @Test
+  void sendsEveryMethodAndReturnsAnyResponse() throws IOException {
+    assertEquals(List.of("<html> a page </html>", "404", "503",
+        "failed: 127.0.0.1:" + port() + "/412 returned HTTP status 412: {\"code\":301,\"msg\":\"no\"}"), run("""
+            let put = server.send("PUT", "/page", json.write({ a: 1 }), authorization: http.basic("Aladdin", password))
+            say put.body
+            let deleted = server.send_once("DELETE", "/404", accept: [404])
+            say "${deleted.status}"
+            let response = server.query("/503")
+            if response != none { say "${response.status}" }
+            server.send("PATCH", "/412")
+            """, port(), "tunnel"));
+    // The login is the example in RFC 7617.
+    assertEquals(List.of("PUT /page Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ== {\"a\":1}", "DELETE /404 upg ", "GET /503 upg ",
+        "PATCH /412 upg "), asked);
+  }
+
+  @Test
+  void aLineBreakInAPathIsRejected() throws IOException {
+    assertTrue(
+        run("server.send(\"DELETE\", \"/a\\n\")", port(), "direct").getFirst().endsWith("contains a line break"));
+    assertEquals(List.of(), asked);
+  }
+
+  @Test
+  void httpsVerifiesBothSides() throws Exception {
+    stop();
+    var https = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
+    https.setHttpsConfigurator(SelfSigned.create(folder));
+    serve(https);
+    var all = "ca: CERT, certificate: CERT, key: KEY";
+    assertHttps("<html> a page </html>", "127.0.0.1", all);
+    assertHttps("No name matching localhost found", "localhost", all);
+    assertHttps("TLS failed: the server's certificate is not trusted", "127.0.0.1", "certificate: CERT, key: KEY");
+    assertHttps("requires both `certificate` and `key`", "127.0.0.1", "certificate: CERT");
+    assertHttps("contains no PEM certificate", "127.0.0.1", "ca: KEY");
+    assertHttps("contains no unencrypted PKCS #8 key", "127.0.0.1", "certificate: CERT, key: CERT");
+    assertHttps("There is no readable file `missing.pem`", "127.0.0.1", "ca: \"missing.pem\"");
+    assertEquals(1, asked.size());
+  }
+
+  private void assertHttps(String expected, String host, String files) throws IOException {
+    var tls = files.replace("CERT", "\"" + folder.resolve("cert.pem") + "\"").replace("KEY",
+        "\"" + folder.resolve("key.pem") + "\"");
+    var output = run("""
+        say http.Server(node: web[0], host: "%s", port: port, tls: http.Tls(%s)).get("/page", 1m) ?? "none"
+        """.formatted(host, tls), port(), "tunnel").getFirst();
+    assertTrue(output.contains(expected), output);
   }
 
   @Test

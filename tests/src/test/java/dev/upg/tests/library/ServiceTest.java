@@ -1,0 +1,152 @@
+package dev.upg.tests.library;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.machines.clock.Clock;
+import dev.upg.machines.ssh.MachineConnector;
+import dev.upg.machines.ssh.SshOptions;
+import dev.upg.run.builtin.Natives;
+import dev.upg.run.eval.Program;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.execute.Cluster;
+import dev.upg.run.execute.Operator;
+import dev.upg.run.execute.Run;
+import dev.upg.run.state.Recording;
+import dev.upg.tests.run.ListJournal;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** Module {@code service} with real processes on this machine. The server is a {@code sleep}. */
+@Timeout(180)
+class ServiceTest {
+  private static final String PLAYBOOK = """
+      playbook "Service"
+      use service
+      inventory { group host { nodes 1..; home: path } }
+      let server = service.Service(node: host[0], name: "kv", home: host[0].home, programs: ["sleep"], pattern: "sleep 600 ",
+        start_command: "sh start", log: "kv.log")
+      %s
+      """;
+
+  @TempDir
+  private Path folder;
+  private Path home;
+  private final List<Process> started = new ArrayList<>();
+  private final String id = UUID.randomUUID().toString();
+
+  @BeforeEach
+  void install() throws IOException {
+    home = Files.createDirectories(folder.resolve("the [home]"));
+    Files.writeString(home.resolve("start"), """
+        echo start >> starts
+        if [ -e broken ]; then printf 'unknown option\\n\\tat Main.main\\n' > kv.log; exit 0; fi
+        setsid sleep 600 > /dev/null 2>&1 < /dev/null &
+        echo $! > pid
+        """);
+  }
+
+  @AfterEach
+  void stopAll() throws IOException {
+    started.forEach(Process::destroyForcibly);
+    if (Files.exists(home.resolve("pid"))) {
+      ProcessHandle.of(Long.parseLong(Files.readString(home.resolve("pid")).strip()))
+          .ifPresent(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  private Process sleep(Path directory, String seconds) throws IOException {
+    started.add(new ProcessBuilder("sleep", seconds).directory(Files.createDirectories(directory).toFile()).start());
+    return started.getLast();
+  }
+
+  private List<String> run(String statements) throws IOException {
+    return new OnThisMachine(PLAYBOOK).said(home, statements);
+  }
+
+  private List<String> resume(ListJournal journal, String statements) throws IOException {
+    var inventory = Files.writeString(folder.resolve("hosts.ini"),
+        "[host]\nhost-1 ansible_connection=local home='" + home + "'\n");
+    var program = new LibraryCase(inventory, PLAYBOOK).compile(statements).program().orElseThrow();
+    var failures = new ArrayList<String>();
+    try (var connector = new MachineConnector(SshOptions.ofUser())) {
+      new Run(new Program(LibraryCase.bind(program, inventory, Map.of()), Natives.all()), Cluster.of(connector),
+          Clock.leaping(), event -> {
+            if (event instanceof RunEvent.Failed failed) {
+              failures.add(failed.diagnostic().title() + "\n" + failed.diagnostic().notes().getFirst().text());
+            }
+          }, Operator.answering(question -> false), new Recording(journal, journal.history(), id, false)).execute();
+    }
+    return failures;
+  }
+
+  @Test
+  void stopsOnlyItsOwnProcess() throws Exception {
+    var own = sleep(home.resolve("data"), "600");
+    var otherArguments = sleep(home, "601");
+    var otherHome = sleep(folder.resolve("the [home]2"), "600");
+    assertEquals(List.of(), run("server.stop(); server.stop()"));
+    assertEquals(143, own.waitFor());
+    assertTrue(otherArguments.isAlive() && otherHome.isAlive());
+  }
+
+  @Test
+  void aDeadServerFailsTheWaitAndResumeStartsItAgain() throws IOException {
+    var statements = """
+        foreach node in host {
+          step "start" {
+            server.start()
+            wait until server.alive() and server.running() timeout 1d
+          }
+          server.start()
+        }
+        """;
+    var journal = new ListJournal();
+    var broken = Files.createFile(home.resolve("broken"));
+    var failure = List.of("kv on host-1 exited after it was started. Its log ends with:\nunknown option");
+    assertEquals(failure, resume(journal, statements));
+    assertEquals(failure, resume(journal, statements));
+    Files.delete(broken);
+    assertEquals(List.of(), resume(journal, statements));
+    assertEquals(3, Files.readAllLines(home.resolve("starts")).size());
+  }
+
+  @Test
+  void preflightRequiresExactlyOneProcess() throws IOException {
+    var findings = "say server.control_findings().join(\";\").before(\" in \")";
+    assertEquals(List.of("found no kv process"), run(findings));
+    sleep(home, "600");
+    assertEquals(List.of(""), run(findings));
+    sleep(home, "600");
+    assertEquals(List.of("found 2 kv processes"), run(findings));
+  }
+
+  @Test
+  void anInstallCommandGetsTheVersion() throws IOException {
+    run("server.install(service.Release(version: version(\"8.0.2\"), command: \"echo kv-$VERSION > installed\"))");
+    assertEquals("kv-8.0.2\n", Files.readString(home.resolve("installed")));
+  }
+
+  @Test
+  void preflightNamesTheProblem() throws IOException {
+    assertEquals(List.of("set either `archive` or `install_command`, but not both", "expected one primary, found none",
+        "host-1 runs 3, which is newer than 2: this playbook doesn't downgrade", "host-1 is not responding"), run("""
+            let two = version("2")
+            let problems = service.release_findings([server], service.Release(version: two))
+              + service.leader_findings([], "primary") + service.leader_findings(host)
+              + [version("3"), two, none].flat_map(running -> service.version_findings(host[0], running, two))
+            foreach problem in problems { say problem }
+            """));
+  }
+}
