@@ -1,14 +1,14 @@
-# Hooks for https://pre-commit.com; how to use them: .github/README.md. `upg` builds itself before its first run.
+# Hooks for https://pre-commit.com; see .github/README.md. `upg` builds itself before its first run.
 - id: upg-lint
   name: upg lint
-  description: Check playbooks and modules of upg.
+  description: Lint upg playbooks and modules.
   entry: upg lint
   language: script
   files: \.upg$
   require_serial: true
 - id: upg-fmt
   name: upg fmt
-  description: Lay playbooks and modules of upg out in their one style.
+  description: Format upg playbooks and modules.
   entry: upg fmt
   language: script
   files: \.upg$

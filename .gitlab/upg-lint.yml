@@ -1,11 +1,10 @@
-# A job for GitLab that checks playbooks of upg; how to use it: .github/README.md. What is found is shown in the merge
-# request and fails the job if it is an error.
+# A GitLab job that lints upg playbooks; see .github/README.md. Findings appear in the merge request, and errors fail the job.
 .upg-lint:
   image: maven:3-eclipse-temurin-21
   variables:
-    UPG_REPOSITORY: "" # where upg is cloned from; needed
-    UPG_REF: main # a branch or tag of it
-    UPG_FILES: . # files and folders, separated by spaces
+    UPG_REPOSITORY: "" # where to clone upg from (required)
+    UPG_REF: main # a branch or tag
+    UPG_FILES: . # files and directories, separated by spaces
   script:
     - test -d .upg-tool || git clone --quiet --depth 1 --branch "$UPG_REF" "$UPG_REPOSITORY" .upg-tool
     - status=0

@@ -1,20 +1,20 @@
 name: upg lint
-description: Checks playbooks of upg, shows what is found beside the lines of a pull request, and fails on errors.
+description: Lints upg playbooks, annotates the pull request, and fails on errors.
 inputs:
   files:
-    description: Files, folders and patterns, separated by spaces or lines.
+    description: Files, directories and globs, separated by spaces or newlines.
     default: .
   changed-since:
-    description: Only files that differ from this revision, and what uses them. Needs it to be fetched.
+    description: Lint only files changed since this revision, and the files that use them. The revision must be fetched.
     default: ""
   arguments:
-    description: Further arguments of `upg lint`, one a line.
+    description: Extra arguments for `upg lint`, one per line.
     default: ""
   fmt:
-    description: Whether files must be laid out as `upg fmt` does it, true or false.
+    description: Whether to check formatting too (true or false).
     default: "false"
   sarif:
-    description: A file to which all is written as SARIF besides, for github/codeql-action/upload-sarif; none when empty.
+    description: Where to write a SARIF report for github/codeql-action/upload-sarif. Leave empty for no report.
     default: ""
 runs:
   using: composite

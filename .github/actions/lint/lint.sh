@@ -1,6 +1,6 @@
 #!/bin/sh
-# What the action runs: `upg lint`, and `upg fmt --check` if wanted, by the upg that this action lies in. The inputs come as
-# variables, so that nothing of them is ever read as a command. Its exit status is the worst of upg's: 1 problems, 2 wrong inputs.
+# Runs `upg lint`, and optionally `upg fmt --check`, with the upg in this repository. Inputs arrive as environment variables,
+# so they are never parsed as commands. Exits with upg's highest status: 1 for findings, 2 for invalid inputs.
 set -u
 
 upg=$(CDPATH='' cd -- "$(dirname -- "$0")/../../.." && pwd)/upg
@@ -9,10 +9,10 @@ note() { [ "$1" -le "$worst" ] || worst=$1; }
 
 case ${UPG_FMT:-false} in
   true | false) ;;
-  *) echo "::error::upg: the input fmt is true or false, not '$UPG_FMT'"; exit 2 ;;
+  *) echo "::error::upg: the input fmt must be true or false, not '$UPG_FMT'"; exit 2 ;;
 esac
 
-# One argument a line; then the files. Patterns are upg's to read, not the shell's.
+# One argument per line, then the files. Globs are expanded by upg, not by the shell.
 set -f
 set --
 while IFS= read -r line; do
@@ -32,11 +32,11 @@ if [ -n "${UPG_SARIF:-}" ] && [ "$worst" -le 1 ]; then
   note $?
 fi
 if [ "${UPG_FMT:-false}" = true ] && [ "$worst" -le 1 ]; then
-  # The further arguments are those of lint.
+  # The extra arguments apply only to lint.
   shift "$arguments"
   "$upg" fmt --check "$@" || {
     note $?
-    echo "::error::upg: not all files are laid out as \`upg fmt\` does it; the log names them"
+    echo "::error::upg: some files are not formatted; run \`upg fmt\` on the files listed in the log"
   }
 fi
 exit "$worst"

@@ -66,7 +66,7 @@ final class LintConfigFile {
           Optional.ofNullable(all.get("rules")).map(this::rules).orElse(Map.of()),
           Optional.ofNullable(all.get("paths")).map(this::paths).orElse(List.of()));
     } catch (MarkedYAMLException e) {
-      report("This isn't YAML", e.getProblemMark(), e.getProblem(), "");
+      report("Invalid YAML", e.getProblemMark(), e.getProblem(), "");
       return LintConfig.NONE;
     }
   }
@@ -74,13 +74,13 @@ final class LintConfigFile {
   private List<LintConfig.PathRules> paths(Node node) {
     var paths = new ArrayList<LintConfig.PathRules>();
     if (!(node instanceof SequenceNode list)) {
-      report("`paths` is a list", node, "expected a list", "Write `- files: legacy/**`, and below it `rules:`.");
+      report("`paths` must be a list", node, "expected a list", "Write `- files: legacy/**`, with `rules:` below it.");
       return paths;
     }
     for (var item : list.getValue()) {
       var all = mapping(item, List.of("files", "profile", "rules"));
       if (all.get("files") == null) {
-        report("This says nothing of files", item, "`files` is missing", "Add `files: legacy/**`.");
+        report("This `paths` entry names no files", item, "`files` is missing", "Add `files: legacy/**`.");
       } else {
         glob(all.get("files")).ifPresent(glob -> paths.add(new LintConfig.PathRules(glob,
             Optional.ofNullable(all.get("profile")).flatMap(this::profile),
@@ -94,7 +94,7 @@ final class LintConfigFile {
     try {
       return Optional.of(FileSystems.getDefault().getPathMatcher("glob:" + text(node)));
     } catch (PatternSyntaxException e) {
-      report("This is no pattern of files", node, e.getDescription(), "Write it like `legacy/**` or `*.upg`.");
+      report("Invalid file pattern", node, e.getDescription(), "Use a glob, such as `legacy/**` or `*.upg`.");
       return Optional.empty();
     }
   }
@@ -102,15 +102,15 @@ final class LintConfigFile {
   private Map<Code, Optional<Severity>> rules(Node node) {
     var rules = new HashMap<Code, Optional<Severity>>();
     if (!(node instanceof MappingNode mapping)) {
-      report("`rules` maps rules to severities", node, "write `kill-9: error`", "");
+      report("`rules` must map rules to severities", node, "expected entries like `kill-9: error`", "");
       return rules;
     }
     for (var entry : mapping.getValue()) {
       var written = text(entry.getKeyNode());
       var rule = Rule.named(written, KNOWN);
       if (rule.isEmpty()) {
-        report("There is no rule `" + written + "`", entry.getKeyNode(),
-            Spelling.label(written, KNOWN.stream().map(Code::word).toList(), "not a rule of lint"),
+        report("Unknown rule `" + written + "`", entry.getKeyNode(),
+            Spelling.label(written, KNOWN.stream().map(Code::word).toList(), "not a lint rule"),
             "`upg lint --rules` lists them.");
       } else {
         severity(entry.getValueNode()).ifPresent(severity -> rules.put(rule.get(), severity));
@@ -125,7 +125,7 @@ final class LintConfigFile {
       case "warning" -> Optional.of(Optional.of(Severity.WARNING));
       case "off" -> Optional.of(Optional.empty());
       default -> {
-        report("`" + text(node) + "` is no severity", node, "error, warning or off", "");
+        report("Unknown severity `" + text(node) + "`", node, "expected error, warning or off", "");
         yield Optional.empty();
       }
     };
@@ -134,21 +134,21 @@ final class LintConfigFile {
   private Optional<Profile> profile(Node node) {
     var found = Profile.of(text(node));
     if (found.isEmpty()) {
-      report("There is no profile `" + text(node) + "`", node, "essential, standard or strict", "");
+      report("Unknown profile `" + text(node) + "`", node, "expected essential, standard or strict", "");
     }
     return found;
   }
 
   private boolean isTrue(Node node) {
     if (!text(node).equals("true") && !text(node).equals("false")) {
-      report("`strict` is true or false", node, "this is `" + text(node) + "`", "");
+      report("`strict` must be true or false", node, "this uses `" + text(node) + "`", "");
     }
     return text(node).equals("true");
   }
 
   private Optional<Integer> number(Node node) {
     if (!text(node).matches("\\d{1,6}")) {
-      report("`max-warnings` is a number", node, "expected 0 or more", "");
+      report("`max-warnings` must be a number", node, "expected 0 or more", "");
       return Optional.empty();
     }
     return Optional.of(Integer.parseInt(text(node)));
@@ -157,17 +157,17 @@ final class LintConfigFile {
   private Map<String, Node> mapping(Node node, List<String> known) {
     var all = new LinkedHashMap<String, Node>();
     if (!(node instanceof MappingNode mapping)) {
-      report("Settings map names to values", node, "write `" + known.getFirst() + ": …`", "");
+      report("Settings must map names to values", node, "expected entries like `" + known.getFirst() + ": …`", "");
       return all;
     }
     var seen = new HashSet<String>();
     for (var entry : mapping.getValue()) {
       var name = text(entry.getKeyNode());
       if (!known.contains(name)) {
-        report("There is no setting `" + name + "`", entry.getKeyNode(), Spelling.label(name, known, "not known here"),
-            "Known here: " + String.join(", ", known) + ".");
+        report("Unknown setting `" + name + "`", entry.getKeyNode(), Spelling.label(name, known, "not valid here"),
+            "Valid settings: " + String.join(", ", known) + ".");
       } else if (!seen.add(name)) {
-        report("`" + name + "` is set twice", entry.getKeyNode(), "here again", "Leave one of them out.");
+        report("`" + name + "` is set twice", entry.getKeyNode(), "set again here", "Remove one of them.");
       } else {
         all.put(name, entry.getValueNode());
       }

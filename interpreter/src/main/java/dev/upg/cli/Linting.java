@@ -198,11 +198,11 @@ final class Linting {
       }
       return Optional.of(new Finding(Diagnostic.warning(Code.OVER_WINDOW,
           "This playbook may take longer than its window", directive.span(),
-          "its limits add up to " + Show.duration(longest))
-          .note("Counted with "
-              + (bound.isPresent() ? "the nodes of the inventory" : "as few nodes as each group may have")
-              + ", and parameters as they are when nobody gives them.")
-          .help("Shorten limits, take fewer nodes at a time by `--limit`, or agree on a longer window.")));
+          "its timeouts add up to " + Show.duration(longest))
+          .note("Calculated with "
+              + (bound.isPresent() ? "the nodes in the inventory" : "each group's minimum size")
+              + " and the default parameter values.")
+          .help("Lower the timeouts, split the run with `--limit`, or extend the window.")));
     }
 
     private static Optional<Duration> limit(String written) {

@@ -91,12 +91,12 @@ final class Shellcheck {
     long end = System.nanoTime() + PATIENCE.toNanos();
     var answers = batches.parallelStream().map(batch -> answer(batch, end)).toList();
     answers.stream().flatMap(answer -> answer.problem.stream()).findFirst()
-        .ifPresent(problem -> environment.err().println("upg: shellcheck could not be used: " + problem));
+        .ifPresent(problem -> environment.err().println("upg: can't run shellcheck: " + problem));
     long unseen = IntStream.range(0, answers.size()).filter(i -> answers.get(i).isLate).map(i -> batches.get(i).size())
         .sum();
     if (unseen > 0) {
-      environment.err().println("upg: shellcheck took longer than " + PATIENCE.toSeconds() + " s: it has not seen "
-          + unseen + " of " + all.size() + " different commands");
+      environment.err().println("upg: shellcheck timed out after " + PATIENCE.toSeconds() + "s; " + unseen + " of "
+          + all.size() + " distinct commands were not checked");
     }
     var found = new LinkedHashMap<Path, List<Finding>>();
     answers.forEach(answer -> answer.found.forEach((playbook, findings) -> found.computeIfAbsent(playbook,
@@ -155,7 +155,7 @@ final class Shellcheck {
   private static Map<Path, List<Finding>> read(int status, String out, Map<String, List<Text>> byName)
       throws IOException {
     if (status > 1) {
-      throw new IOException("it ended with " + status + ": " + out.lines().findFirst().orElse("no message"));
+      throw new IOException("it exited with status " + status + ": " + out.lines().findFirst().orElse("no message"));
     }
     return status == 0 ? Map.of() : read(new ObjectMapper().readTree(out), byName);
   }

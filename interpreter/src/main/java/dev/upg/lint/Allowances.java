@@ -69,7 +69,7 @@ final class Allowances {
         case "allow" -> allowances.read(directive, unit, known);
         case "window" -> {
         }
-        default -> allowances.mistake(directive, "`# upg: " + directive.word() + "` means nothing",
+        default -> allowances.mistake(directive, "Unknown directive `# upg: " + directive.word() + "`",
             "expected `allow` or `window`", "Write `# upg: allow RULE because REASON`.");
       }
     }
@@ -96,12 +96,12 @@ final class Allowances {
         left.add(finding);
       } else if (isOver(allowance.get())) {
         left.add(finding.with(finding.diagnostic().related(allowance.get().directive.span(),
-            "allowed until " + allowance.get().until + ", which is over")));
+            "this exception expired on " + allowance.get().until)));
       }
     }
     all.stream().filter(this::isOver).forEach(one -> left.add(new Finding(Diagnostic.warning(Code.ALLOWANCE_OVER,
-        "This exception has expired", one.directive.span(), "it ended with " + one.until)
-        .help("Fix the problem, or agree on a later day."))));
+        "This exception has expired", one.directive.span(), "valid until " + one.until)
+        .help("Fix the problem, or extend the date."))));
     all.stream().filter(one -> !isOver(one)).forEach(one -> unused(one, neededAnyway).ifPresent(left::add));
     return left;
   }
@@ -113,8 +113,8 @@ final class Allowances {
       return Optional.empty();
     }
     var names = String.join(", ", unused.stream().map(rule -> "`" + rule.word() + "`").toList());
-    var diagnostic = Diagnostic.warning(Code.UNUSED_ALLOWANCE, "There is nothing here that " + names + " finds",
-        one.directive.span(), "allows nothing").help("Remove it, so it can't hide something later.");
+    var diagnostic = Diagnostic.warning(Code.UNUSED_ALLOWANCE, "Unused exception for " + names,
+        one.directive.span(), "nothing to allow here").help("Remove it, so it can't hide something later.");
     return Optional.of(new Finding(diagnostic,
         unused.size() == one.rules.size() ? List.of(Edit.removeLine(one.directive.span())) : List.of()));
   }
@@ -131,17 +131,17 @@ final class Allowances {
       var rule = Rule.named(written, known);
       if (rule.isEmpty()) {
         var label = written.isEmpty()
-            ? "which rule?"
-            : Spelling.label(written, known.stream().map(Code::word).toList(), "not a rule of lint");
-        mistake(directive, written.isEmpty() ? "This allows no rule" : "There is no rule `" + written + "`", label,
-            "`upg lint --rules` lists them; write `# upg: allow RULE because REASON`.");
+            ? "expected a rule name"
+            : Spelling.label(written, known.stream().map(Code::word).toList(), "not a lint rule");
+        mistake(directive, written.isEmpty() ? "This exception names no rule" : "Unknown rule `" + written + "`", label,
+            "Write `# upg: allow RULE because REASON`. `upg lint --rules` lists the rules.");
         return;
       }
       rules.add(rule.get());
     }
     if (form.group(3) == null || form.group(3).isBlank()) {
-      mistake(directive, "This exception has no reason", "why is it right here?",
-          "Add it: `… because REASON`.");
+      mistake(directive, "This exception has no reason", "expected `because` and a reason",
+          "Explain why this is safe: `… because REASON`.");
       return;
     }
     LocalDate until = null;

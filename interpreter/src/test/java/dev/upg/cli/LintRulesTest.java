@@ -151,7 +151,7 @@ final class LintRulesTest {
     Golden.compare(GOLDEN.resolve("lint-shellcheck.txt"), session.run("lint", "kv.upg").shown("lint kv.upg"));
     shellcheck("echo 'out of memory'; exit 3");
     var failed = session.run("lint", "kv.upg");
-    assertEquals("upg: shellcheck could not be used: it ended with 3: out of memory\n", failed.err());
+    assertEquals("upg: can't run shellcheck: it exited with status 3: out of memory\n", failed.err());
     assertEquals(Exit.FINE, failed.code());
     write(".upg-lint.yml", "rules:\n  shellcheck: off\n");
     assertEquals("", session.run("lint", "kv.upg").err(), "not called");

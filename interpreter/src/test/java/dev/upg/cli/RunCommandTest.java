@@ -143,7 +143,8 @@ class RunCommandTest {
     var refused = run("run", "b.upg", "--set-file", "values.yml");
     assertEquals(Exit.REFUSED, refused.code());
     assertTrue(
-        refused.err().contains("`null` is no value for the parameter `archive`") && refused.err().contains("item 2: "),
+        refused.err().contains("Invalid value `null` for the parameter `archive`")
+            && refused.err().contains("item 2: "),
         refused.err());
     write("values.yml", "zone:\narchive: \"null\"\n");
     assertTrue(run("run", "b.upg", "--set-file", "values.yml").out().contains("zone , tags [], archive null"));

@@ -61,7 +61,7 @@ class VaultTest {
     var run = run("run", "secrets.upg", "-i", "hosts.yml", "--vault-password-file", PASSWORD.toString());
     assertEquals(Exit.FINE, run.code(), run.seen());
     var refused = run("run", "secrets.upg", "-i", "hosts.yml");
-    assertTrue(refused.err().contains("The secret `password` can't be read") && refused.err().contains(
+    assertTrue(refused.err().contains("Can't decrypt the secret `password`") && refused.err().contains(
         "group_vars/all/vault.yml:1:1"), refused.err());
   }
 
@@ -69,8 +69,8 @@ class VaultTest {
   void withoutThePasswordASecretIsRefusedWithTheReason() {
     var run = run("run", "secrets.upg", "-i", "hosts.yml");
     assertEquals(Exit.REFUSED, run.code());
-    for (var told : List.of("The secret `admin_password` can't be read", "group_vars/all/vault.yml:1:1",
-        "The secret `api_key` can't be read", "group_vars/kv.yml:2:1", "`--vault-password-file FILE`")) {
+    for (var told : List.of("Can't decrypt the secret `admin_password`", "group_vars/all/vault.yml:1:1",
+        "Can't decrypt the secret `api_key`", "group_vars/kv.yml:2:1", "`--vault-password-file FILE`")) {
       assertTrue(run.err().contains(told), run.err());
     }
     assertEquals(Exit.FINE, run("lint", "-i", "hosts.yml", "secrets.upg").code(), "lint wants no secrets");
@@ -118,7 +118,7 @@ class VaultTest {
     assertTrue(refused.err().contains("can't be read") && refused.err().contains("--vault-password-file"),
         refused.err());
     var opened = run("run", "b.upg", "--set-file", file, "--vault-password-file", PASSWORD.toString());
-    assertTrue(opened.err().contains("is no value for the parameter `port`") && !opened.err().contains("7100"), opened
+    assertTrue(opened.err().contains("` for the parameter `port`") && !opened.err().contains("7100"), opened
         .err());
     Files.writeString(folder.resolve("b.upg"), Files.readString(folder.resolve("b.upg")).replace("port: int = 1",
         "port: secret"));

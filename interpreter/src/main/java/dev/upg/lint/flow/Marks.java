@@ -131,22 +131,22 @@ public record Marks(List<Mark> all) {
     static Optional<Mistake> mistake(Mark mark, CheckedFunction function) {
       var form = Arrays.stream(values()).filter(one -> one.word().equals(mark.name())).findFirst();
       return form.isEmpty()
-          ? Optional.of(new Mistake("There is no mark `@" + mark.name() + "`", "@" + mark.name(),
+          ? Optional.of(new Mistake("Unknown mark `@" + mark.name() + "`", "@" + mark.name(),
               Spelling.nearest(mark.name(), names()).map(near -> "did you mean `@" + near + "`?")
-                  .orElse("says nothing")))
+                  .orElse("not a mark")))
           : form.get().of(mark, function);
     }
 
     private Optional<Mistake> of(Mark mark, CheckedFunction function) {
       var written = mark.words();
       if (written.size() < least || written.size() > most) {
-        return Optional.of(new Mistake("`@" + word() + "` can't be read", "@" + mark.name(),
-            "`@" + word() + (shown.isEmpty() ? "" : " " + shown) + "` expected"));
+        return Optional.of(new Mistake("Invalid arguments for `@" + word() + "`", "@" + mark.name(),
+            "expected `@" + word() + (shown.isEmpty() ? "" : " " + shown) + "`"));
       }
       for (int i = 0; i < written.size(); i++) {
         var wrong = wrong(words.get(Math.min(i, words.size() - 1)), written.get(i), function);
         if (wrong.isPresent()) {
-          return Optional.of(new Mistake("`@" + word() + "` can't be read", written.get(i), wrong.get()));
+          return Optional.of(new Mistake("Invalid arguments for `@" + word() + "`", written.get(i), wrong.get()));
         }
       }
       return Optional.empty();
@@ -164,7 +164,7 @@ public record Marks(List<Mark> all) {
             "not a parameter of `" + function.signature().name() + "`");
         case FUNCTION ->
           among(functions(function.module()), written,
-              "neither this module nor one that it uses declares this name");
+              "not defined in this module or any module it uses");
       };
     }
 

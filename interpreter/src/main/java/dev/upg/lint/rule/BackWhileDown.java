@@ -42,8 +42,8 @@ final class BackWhileDown extends Rule {
           .filter(called -> !at.isAllowedInScope(code(), called))
           .ifPresent(called -> at.report(
               finding("A drained server may go back into service while it is down", call.span(),
-                  "also left when the block fails")
-                  .related(down.span(), "may leave it down")
+                  "undone even if the block fails")
+                  .related(down.span(), "may leave the server down")
                   .help("Write `leave on failure skip { … }` in the scope `" + called.signature().name()
                       + "`: the server then stays drained until `upg resume` or `upg abort`.")));
     }

@@ -23,9 +23,9 @@ final class BackgroundOutput extends Rule {
     boolean waitedFor = text.commands().stream().anyMatch(one -> one.program().equals("wait"));
     for (var one : text.commands()) {
       if (one.after() == ShellCommand.Joint.BACKGROUND && !waitedFor && !one.substituted() && !isRedirected(one)) {
-        at.report(finding("This holds the command up until it ends by itself", text.span(one),
-            "still prints into the command's output")
-            .help("Send its output elsewhere: `nohup … >> server.log 2>&1 < /dev/null &`."));
+        at.report(finding("A background process keeps this command from finishing", text.span(one),
+            "holds the command's stdout open")
+            .help("Redirect its output: `nohup … >> server.log 2>&1 < /dev/null &`."));
       }
     }
   }

@@ -55,9 +55,9 @@ final class BadMark extends Rule {
         int start = file.lineStart(line) + found.start(2);
         var span = new Span(file, start, start + found.group(2).length());
         if (!isInText(span, at)) {
-          at.report(finding("Nobody reads the mark `" + found.group(2) + "` here", span, found.group(1).equals("#")
+          at.report(finding("The mark `" + found.group(2) + "` has no effect here", span, found.group(1).equals("#")
               ? "this is a plain comment"
-              : "this comment isn't one of a function")
+              : "this comment isn't attached to a function")
               .help("Put it on its own line, `## " + found.group(2) + "`, right above its function."));
         }
       }

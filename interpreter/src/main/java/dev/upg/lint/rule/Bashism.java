@@ -22,12 +22,12 @@ final class Bashism extends Rule {
 
   private static final List<Form> FORMS = List.of(
       new Form(Pattern.compile("<<<"), "a here-string"),
-      new Form(Pattern.compile("(?<=\\s)[<>]\\("), "a process substitution"),
-      new Form(Pattern.compile("(?<![\\\\'\"$])\\$'"), "a string of `$'`"),
-      new Form(Pattern.compile("\\$\\{[A-Za-z_][A-Za-z0-9_]*(//?|\\^\\^?|,,?|:\\d)"), "a change of text in `${…}`"),
-      new Form(Pattern.compile("\\$\\{?(RANDOM|BASH_[A-Z]+|PIPESTATUS|SECONDS|HOSTNAME)\\b"), "a variable of bash"),
-      new Form(Pattern.compile("(?<![\\w.])\\{\\d+\\.\\.\\d+}"), "a range in braces"),
-      new Form(Pattern.compile("(?m)(^|[;\\s])[A-Za-z_][A-Za-z0-9_]*(\\+=|=\\()"), "an array, or `+=`"));
+      new Form(Pattern.compile("(?<=\\s)[<>]\\("), "process substitution"),
+      new Form(Pattern.compile("(?<![\\\\'\"$])\\$'"), "`$'…'` quoting"),
+      new Form(Pattern.compile("\\$\\{[A-Za-z_][A-Za-z0-9_]*(//?|\\^\\^?|,,?|:\\d)"), "string manipulation in `${…}`"),
+      new Form(Pattern.compile("\\$\\{?(RANDOM|BASH_[A-Z]+|PIPESTATUS|SECONDS|HOSTNAME)\\b"), "this variable"),
+      new Form(Pattern.compile("(?<![\\w.])\\{\\d+\\.\\.\\d+}"), "brace expansion"),
+      new Form(Pattern.compile("(?m)(^|[;\\s])[A-Za-z_][A-Za-z0-9_]*(\\+=|=\\()"), "an array or `+=`"));
 
   Bashism() {
     super(Code.BASHISM, Profile.STANDARD);
@@ -63,8 +63,8 @@ final class Bashism extends Rule {
   }
 
   private void report(Span span, String what, List<Edit> fix, Place at) {
-    at.report(finding("This needs bash, and `sh` runs it", span, what + " isn't of POSIX")
-        .help("Write it as POSIX has it, or call bash: `bash -c '…'`."), fix);
+    at.report(finding("This needs bash, but commands run in `sh`", span, what + " isn't POSIX")
+        .help("Use POSIX syntax, or run it with `bash -c '…'`."), fix);
   }
 
   /** The text with blanks for what stands in single quotes and comments: programs of awk and the like. */

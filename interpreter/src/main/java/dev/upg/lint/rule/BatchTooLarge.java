@@ -38,10 +38,10 @@ final class BatchTooLarge extends Rule {
     for (var size : loop.batch().get().sizes()) {
       long atOnce = count(size, nodes, at);
       if (nodes > 0 && atOnce > 1 && atOnce * 2 >= nodes) {
-        at.report(finding("Half of the nodes or more are down at once", size.span(),
-            atOnce + " of " + nodes + (hosts.isPresent() ? "" : ", when the group has as few as it may"))
-            .related(group.get().span(), hosts.isPresent() ? "has " + nodes + " nodes" : "may have " + nodes)
-            .help("Take fewer at a time: a majority of replicas must stay."));
+        at.report(finding("This batch takes down half of the nodes or more", size.span(),
+            atOnce + " of " + nodes + (hosts.isPresent() ? "" : ", at the group's minimum size"))
+            .related(group.get().span(), hosts.isPresent() ? "has " + nodes + " nodes" : "may have as few as " + nodes)
+            .help("Use a smaller batch, so that a majority of replicas stays up."));
         return;
       }
     }

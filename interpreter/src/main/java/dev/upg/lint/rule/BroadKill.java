@@ -21,9 +21,9 @@ final class BroadKill extends Rule {
   private void command(CommandText text, Place at) {
     for (var one : text.commands()) {
       if ((one.program().equals("pkill") || one.program().equals("killall")) && !one.hasArgument("-F", "--pidfile")) {
-        at.report(finding("This ends every process of that name on the host", text.span(one),
-            "not only this node's")
-            .help("End the process ids that you found by their folder or their pid file."));
+        at.report(finding("This kills every matching process on the host", text.span(one),
+            "may match other servers too")
+            .help("Kill by PID: read the PID file, or find the process by its directory."));
       }
     }
   }

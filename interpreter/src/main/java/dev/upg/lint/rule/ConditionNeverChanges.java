@@ -26,9 +26,9 @@ final class ConditionNeverChanges extends Rule {
 
   private void check(Expression condition, String what, Place at) {
     if (!ConstantCondition.isLiteral(condition) && at.functions().effect(condition, at.module()) == Effect.PURE) {
-      at.report(finding("This " + what + " asks for something that never changes", condition.span(),
-          "looks at no node: it was found out before")
-          .help("Ask the cluster in the condition itself, by a `probe`."));
+      at.report(finding("The condition of this " + what + " never changes", condition.span(),
+          "uses only values computed earlier")
+          .help("Call a `probe` in the condition itself, so that it is checked each time."));
     }
   }
 }

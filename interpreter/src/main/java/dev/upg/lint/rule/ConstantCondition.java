@@ -38,7 +38,7 @@ final class ConstantCondition extends Rule {
   private void check(Expression condition, Place at) {
     switch (condition) {
       case Expression.BoolLiteral(var span, var value) -> at.report(finding("This condition is always " + value, span,
-          "says nothing about the cluster"));
+          "doesn't depend on the cluster"));
       case Expression.Unary unary -> check(unary.operand(), at);
       case Expression.Binary(var span, var operator, var left, var right) when operator == BinaryOperator.AND
           || operator == BinaryOperator.OR -> {
@@ -55,13 +55,13 @@ final class ConstantCondition extends Rule {
     var left = comparison.left();
     var right = comparison.right();
     if (left.span().text().equals(right.span().text())) {
-      at.report(finding("Something is compared with itself", comparison.span(), "both sides are the same"));
+      at.report(finding("A value is compared with itself", comparison.span(), "both sides are the same"));
     } else if (isLiteral(left) && isLiteral(right)) {
-      at.report(finding("Two constants are compared", comparison.span(), "always the same"));
+      at.report(finding("Two constants are compared", comparison.span(), "the result never changes"));
     } else if (isCount(left) && right instanceof Expression.IntLiteral(var span, var number)
         && (number == 0 && (comparison.operator() == BinaryOperator.GREATER_OR_EQUAL
             || comparison.operator() == BinaryOperator.LESS))) {
-      at.report(finding("A number of things is never below zero", comparison.span(),
+      at.report(finding("A count is never negative", comparison.span(),
           "always " + (comparison.operator() == BinaryOperator.GREATER_OR_EQUAL)));
     }
   }

@@ -31,17 +31,17 @@ final class ErrorSwallowed extends Rule {
       boolean hides = NOTHING.contains(one.program()) || one.program().equals("exit") && one.hasArgument("0")
           && one.before() != ShellCommand.Joint.AND;
       if (hides && one.before() == ShellCommand.Joint.OR && !one.substituted() && !one.condition()) {
-        at.report(finding("This hides that the command failed", text.span(one),
-            "ends well whatever was before")
-            .help("Say which exit codes are no failure: `accept [0, 1]`; or let it fail."));
+        at.report(finding("This hides the command's failure", text.span(one),
+            "always succeeds")
+            .help("Remove it, and list any harmless exit codes: `accept [0, 1]`."));
       } else if (hides && isLast && i > 0 && one.loops() == 0 && one.before() == ShellCommand.Joint.SEQUENCE
           && NOTHING.contains(one.program())) {
-        at.report(finding("This hides that the command failed", text.span(one), "is the exit status of all of it")
-            .help("Leave it out."));
+        at.report(finding("This hides the command's failure", text.span(one), "makes the whole script exit with 0")
+            .help("Remove it."));
       }
       if (text.command().changes() && losesMessages(one)) {
-        at.report(finding("What this says when it fails is lost", text.span(one), "its errors go to /dev/null")
-            .help("Leave out the redirection: what a failed command prints is all that you will have at 2 a.m."));
+        at.report(finding("This command's error messages are discarded", text.span(one), "stderr goes to /dev/null")
+            .help("Remove the redirection. If the command fails, you will need its error message."));
       }
     }
   }

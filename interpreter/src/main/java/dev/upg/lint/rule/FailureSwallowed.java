@@ -31,10 +31,10 @@ final class FailureSwallowed extends Rule {
     boolean onlyTells = rescue.body().statements().stream().allMatch(Statement.Say.class::isInstance);
     if (onlyTells && matters(attempt.body(), at)) {
       at.report(finding("A failure is only logged, and the run continues", rescue.error().span(),
-          "later statements don't know about it")
-          .related(attempt.body().span(), "may not have been done")
-          .help("End with `fail " + rescue.error().text()
-              + "`, fix it here, or check the result with `require`."));
+          "caught here and only logged")
+          .related(attempt.body().span(), "may have failed")
+          .help("End the block with `fail " + rescue.error().text()
+              + "`, recover in it, or check the result with `require`."));
     }
   }
 

@@ -39,9 +39,9 @@ final class GateTrueOnFailure extends Rule {
     var lets = at.lets();
     var output = silent(condition, lets, at);
     output.filter(one -> holdsWithoutOutput(condition).orElse(false)).ifPresent(command -> at.report(
-        finding("This holds when the command behind it fails", condition.span(), "true when nothing was printed")
-            .related(command.span(), "its failure is accepted here, and then it prints nothing")
-            .help("Ask for its `.code` too, or for what it prints when all is well.")));
+        finding("This check passes when its command fails", condition.span(), "true when the output is empty")
+            .related(command.span(), "may fail and print nothing")
+            .help("Check its `.code` too, or match the output of a healthy server.")));
   }
 
   /** The command whose output the condition looks at, when it may fail unseen and nobody looks at its exit status. */

@@ -28,9 +28,9 @@ final class GoesOnAfterFailure extends Rule {
       if (number.filter(count -> Math.min(count, largest(loop, constants)) > 1).isPresent()
           && Loops.disrupts(code(), loop, at)
           && !isGuarded(loop, at)) {
-        at.report(finding("More servers go down after one didn't come back", limit.span(),
-            "up to " + Math.min(number.get(), largest(loop, constants)) + " may be down at the end")
-            .help("Stop after the first failure, or put the loop into a `guard` that says how many must live."));
+        at.report(finding("The loop keeps taking servers down after a failure", limit.span(),
+            "up to " + Math.min(number.get(), largest(loop, constants)) + " may be left down")
+            .help("Stop after the first failure, or wrap the loop in a `guard` that checks how many are up."));
       }
     });
   }

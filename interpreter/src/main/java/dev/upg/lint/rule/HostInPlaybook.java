@@ -48,9 +48,9 @@ final class HostInPlaybook extends Rule {
     var written = part.span().text();
     int start = Math.max(0, written.indexOf(host));
     var span = part.span();
-    at.report(finding("A host is named in the playbook", new Span(span.file(), span.start() + start,
-        Math.min(span.end(), span.start() + start + host.length())), "this playbook can't be used for another cluster")
-        .help("Put it into the inventory, and use a node's `host`; or make it a `param`."));
+    at.report(finding("Hard-coded host in the playbook", new Span(span.file(), span.start() + start,
+        Math.min(span.end(), span.start() + start + host.length())), "ties the playbook to one cluster")
+        .help("Add it to the inventory and use the node's `host`, or make it a `param`."));
   }
 
   private static boolean isVersion(Place at) {

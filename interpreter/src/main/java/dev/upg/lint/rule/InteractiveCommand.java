@@ -33,8 +33,8 @@ final class InteractiveCommand extends Rule {
           || one.redirects().stream().anyMatch(redirect -> redirect.operator().startsWith("<"));
       var why = why(one);
       if (!fed && !why.isEmpty()) {
-        at.report(finding("This waits for a person", text.span(one), why)
-            .help("Give it its answers by options or `stdin`, or use what only prints."));
+        at.report(finding("This interactive command may hang", text.span(one), why)
+            .help("Use a non-interactive option, or supply the input with `stdin`."));
       }
     }
   }
@@ -42,14 +42,14 @@ final class InteractiveCommand extends Rule {
   private static String why(ShellCommand one) {
     var program = one.program();
     if (ALWAYS.contains(program)) {
-      return "nobody sits there";
+      return "needs a terminal";
     }
     if (program.equals("top") && !one.hasFlag('b')) {
-      return "only `top -b` ends by itself";
+      return "needs a terminal without `-b`";
     }
     if ((program.equals("tail") || program.equals("journalctl")) && (one.hasFlag('f') || one.hasArgument("--follow",
         "-F"))) {
-      return "follows for ever";
+      return "follows the log and never exits";
     }
     if (PACKAGES.contains(program) && one.arguments().stream().anyMatch(word -> INSTALLS.contains(word.text()))
         && !one.hasArgument("update") && !one.hasFlag('y') && !one.hasArgument("--yes", "--assume-yes",
@@ -57,10 +57,10 @@ final class InteractiveCommand extends Rule {
       return "asks for confirmation without `-y`";
     }
     if (program.equals("read") && one.hasArgument("-p")) {
-      return "asks a question";
+      return "prompts for input";
     }
     if ((program.equals("rm") || program.equals("cp") || program.equals("mv")) && one.hasFlag('i')) {
-      return "asks for each file";
+      return "prompts for each file";
     }
     return program.equals("ssh-keygen") && one.hasArgument("-t") && !one.hasArgument("-N")
         ? "asks for a passphrase"

@@ -32,9 +32,9 @@ final class KillNine extends Rule {
       if (KILLERS.contains(one.program()) || one.program().equals("timeout")
           || one.hasArgument("kill")) {
         one.arguments().stream().filter(word -> SIGNALS.contains(word.text()) || afterSignal(one, word)).findFirst()
-            .ifPresent(word -> at.report(finding("This gives the process no chance to write its data", text.span(word),
+            .ifPresent(word -> at.report(finding("This gives the process no chance to flush its data", text.span(word),
                 "SIGKILL can't be caught")
-                .help("Send TERM, and `wait until` it is gone; ask a person by `confirm` before it must be KILL.")));
+                .help("Send SIGTERM and `wait until` it exits. Use `confirm` before falling back to SIGKILL.")));
       }
     }
   }

@@ -34,9 +34,9 @@ final class LeaderNotLast extends Rule {
         && at.called(by).filter(function -> function.signature().name().equals(leads)).isPresent())).isPresent();
     boolean about = LoopRounds.concerns(loop.variable().text(), at.lets(), at).test(call);
     if (!ordered && about && !isOne(loop, at)) {
-      at.report(finding("The leader isn't taken last", loop.variable().span(), "in no order of who leads")
-          .related(call.span(), "each time it takes the leader, another one is elected")
-          .help("Write `order by " + leads + "(…)`: `false` comes before `true`."));
+      at.report(finding("The leader isn't restarted last", loop.variable().span(), "the leader may come at any point")
+          .related(call.span(), "triggers an election each time it hits the leader")
+          .help("Add `order by " + leads + "(…)`: `false` sorts before `true`."));
     }
   }
 

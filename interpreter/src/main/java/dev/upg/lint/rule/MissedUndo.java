@@ -44,10 +44,10 @@ final class MissedUndo extends Rule {
     open.forEach((key, set) -> {
       var undo = key.startsWith("$ ") ? Opposites.undo(key) : key.substring(key.indexOf('.') + 1);
       at.report(finding(afterSuccess.containsKey(key)
-          ? "This is never undone"
-          : "This stays so when something behind it fails", set.span(), "`" + undo + "` takes it back")
+          ? "This change is never undone"
+          : "This change isn't undone if a later statement fails", set.span(), "needs a matching `" + undo + "`")
           .help(
-              "Make it a `scope`: what its `leave` says is done on success, on failure and on Ctrl-C, and by `upg abort`."));
+              "Use a `scope`: its `leave` block runs on success, on failure, on Ctrl-C and on `upg abort`."));
     });
   }
 }

@@ -35,8 +35,8 @@ final class MixedRoles extends Rule {
     });
     if (groups.size() > 1 && Loops.disrupts(code(), loop, at)) {
       at.report(finding("One loop takes down servers of several roles", loop.items().span(),
-          String.join(" and ", groups.stream().map(name -> "`" + name + "`").toList()) + ", in no order of roles")
-          .help("Write a loop for each group, in the order of the database's documentation."));
+          String.join(" and ", groups.stream().map(name -> "`" + name + "`").toList()) + " are in the same loop")
+          .help("Write one loop per group, in the order that the database's documentation recommends."));
     }
   }
 }

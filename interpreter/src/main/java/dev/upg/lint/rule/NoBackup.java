@@ -28,17 +28,17 @@ final class NoBackup extends Rule {
     }
     for (var one : text.commands()) {
       if (one.program().equals("sed") && one.arguments().stream().anyMatch(word -> word.text().matches("-[nErz]*i"))) {
-        report(text, one, "`sed -i` keeps nothing of the old file", "Keep a copy: `sed -i.before …`.", at);
+        report(text, one, "`sed -i` edits the file in place", "Keep a backup: `sed -i.before …`.", at);
       } else if (unpacksOver(one, text)) {
-        report(text, one, "unpacks over what is there",
-            "Unpack beside it and swap, as `package.replace` does: it keeps the old versions.",
+        report(text, one, "unpacks over the existing files",
+            "Unpack into a new directory and swap, or use `package.replace`, which keeps old versions.",
             at);
       }
     }
   }
 
   private void report(CommandText text, ShellCommand one, String label, String help, Place at) {
-    at.report(finding("This is overwritten without a copy", text.span(one), label).help(help));
+    at.report(finding("Files are overwritten without a backup", text.span(one), label).help(help));
   }
 
   /** Into a folder that the same text doesn't make. */
@@ -55,7 +55,7 @@ final class NoBackup extends Rule {
     at.called(call).flatMap(function -> at.functions().marks(function).get("keeps"))
         .ifPresent(mark -> Arguments.of(call, mark.rest(), at)
             .filter(value -> new Constants(at, at.lets()).number(value).filter(kept -> kept < 1).isPresent())
-            .ifPresent(value -> at.report(finding("Nothing of the old version is kept", value.span(),
-                "there is no way back then").help("Keep one at least: `" + mark.rest() + ": 1`."))));
+            .ifPresent(value -> at.report(finding("The old version isn't kept", value.span(),
+                "makes a rollback impossible").help("Keep at least one: `" + mark.rest() + ": 1`."))));
   }
 }

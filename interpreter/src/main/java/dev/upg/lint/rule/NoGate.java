@@ -23,8 +23,8 @@ final class NoGate extends Rule {
     var rounds = LoopRounds.of(code(), loop, at);
     rounds.ifPresent(paths -> paths.clashes().values().stream().distinct().forEach(down -> at.report(
         finding("The next node goes down before this one is healthy", down.span(),
-            "the next node can start before this one is healthy")
-            .related(loop.variable().span(), "each of these, one after the other")
+            "not always followed by a health check")
+            .related(loop.variable().span(), "for each node in this loop")
             .help("Wait until it is healthy before the next node: `wait until healthy(" + loop.variable().text()
                 + ") 2 times every 5s timeout 10m`."))));
   }

@@ -28,8 +28,9 @@ final class NoPrecondition extends Rule {
     looking.unlooked().stream().filter(at.counts(code(), new Hazard.SkipsPrecondition())).findFirst()
         .ifPresent(down -> at.report(
             finding("Server restarted without a health check first", down.span(),
-                "is the cluster healthy now?")
+                "the cluster may already be degraded")
                 .help(
-                    "Begin with `require … else \"nothing was changed\"`: if one is already down, this takes down a second.")));
+                    "Start with `require … else \"nothing was changed\"`: if one server is already "
+                        + "down, this takes down a second.")));
   }
 }

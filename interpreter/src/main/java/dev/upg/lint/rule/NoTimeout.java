@@ -31,8 +31,8 @@ final class NoTimeout extends Rule {
       return;
     }
     text.commands().stream().filter(NoTimeout::isLong).findFirst().ifPresent(one -> at.report(
-        finding("This may take longer than 10m", text.span(one), "without `timeout` it is ended then, half done")
-            .help("Say how long it may take: `timeout 1h`.")));
+        finding("This may exceed the default timeout of 10m", text.span(one), "would be killed partway through")
+            .help("Set an explicit timeout, such as `timeout 1h`.")));
   }
 
   private static boolean isLong(ShellCommand one) {

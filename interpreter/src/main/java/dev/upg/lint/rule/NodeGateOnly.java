@@ -25,10 +25,10 @@ final class NodeGateOnly extends Rule {
     LoopRounds.of(code(), loop, at).filter(paths -> paths.clashes().isEmpty() && !paths.nodeClashes().isEmpty())
         .ifPresent(paths -> clusterGate(at).ifPresent(wider -> paths.nodeClashes().values().stream().distinct()
             .forEach(down -> at.report(
-                finding("Only the node is checked before the next one goes down, not the cluster", down.span(),
-                    "a node that answers may still lack its data")
-                    .related(loop.variable().span(), "each of these, one after the other")
-                    .help("Wait for the cluster too: `" + wider + "` says whether it is whole.")))));
+                finding("Only the node is checked, not the cluster, before the next one goes down", down.span(),
+                    "a node that responds may still be catching up")
+                    .related(loop.variable().span(), "for each node in this loop")
+                    .help("Also wait for a cluster-wide check, such as `" + wider + "`.")))));
   }
 
   private static Optional<String> clusterGate(Place at) {

@@ -27,9 +27,10 @@ final class NodesShareHost extends Rule {
     at.fleet().hostsOf(use.name()).ifPresent(hosts -> {
       var shared = hosts.stream().filter(host -> hosts.indexOf(host) != hosts.lastIndexOf(host)).distinct().toList();
       if (!shared.isEmpty()) {
-        at.report(finding("Nodes of one batch may share a host", loop.items().span(),
+        at.report(finding("Nodes in the same batch may share a host", loop.items().span(),
             "several of them are on " + String.join(", ", shared))
-            .help("Add `spread by " + loop.variable().text() + ".host`: no two of a batch are on the same one then."));
+            .help(
+                "Add `spread by " + loop.variable().text() + ".host`, so that a batch has at most one node per host."));
       }
     });
   }

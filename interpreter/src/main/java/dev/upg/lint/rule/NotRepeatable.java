@@ -25,9 +25,9 @@ final class NotRepeatable extends Rule {
       return;
     }
     Repeating.unrepeatable(text).ifPresent(one -> at.report(
-        finding("Nobody says what to do when this is cut in the middle", text.span(one),
-            "done twice, it fails or does something else")
+        finding("This command has no `on resume` policy", text.span(one),
+            "not safe to run twice")
             .help(
-                "Make it safe to repeat and say `on resume rerun`, put it into an `ensure`, or say `on resume ask`.")));
+                "Make it idempotent and add `on resume rerun`, wrap it in an `ensure`, or add `on resume ask`.")));
   }
 }

@@ -40,10 +40,10 @@ final class PollOutlastsTimeout extends Rule {
     var needed = every.get().multipliedBy(Math.max(1, times - 1));
     if (needed.compareTo(limit.get()) >= 0) {
       var span = wait.every().map(Node::span).orElse(wait.timeout().orElseThrow().span());
-      at.report(finding("This wait is over before it has looked often enough", span,
-          wait.every().isEmpty() ? "without `every` it looks every 1s" : "as long as the timeout, or longer")
-          .related(wait.timeout().orElseThrow().span(), "the timeout, by its default or `let`")
-          .help("Wait longer, or look more often."));
+      at.report(finding("This wait times out before it can check often enough", span,
+          wait.every().isEmpty() ? "without `every`, it checks every 1s" : "too long for the timeout")
+          .related(wait.timeout().orElseThrow().span(), "the timeout")
+          .help("Raise `timeout`, or lower `every`."));
     }
   }
 }

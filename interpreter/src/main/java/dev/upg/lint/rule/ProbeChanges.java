@@ -31,8 +31,8 @@ final class ProbeChanges extends Rule {
       return;
     }
     text.commands().stream().filter(ProbeChanges::changes).findFirst().ifPresent(one -> at.report(
-        finding("This `probe` changes something", text.span(one), "promises only to look")
-            .help("Make it a `remote`: then it is done once, shown, and remembered.")));
+        finding("This `probe` changes something", text.span(one), "a probe must be read-only")
+            .help("Use `remote`, so that the change runs once and is recorded in the journal.")));
   }
 
   private static boolean changes(ShellCommand one) {

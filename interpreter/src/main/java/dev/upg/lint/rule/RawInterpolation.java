@@ -24,9 +24,9 @@ final class RawInterpolation extends Rule {
   private void command(Expression.RemoteCommand command, Place at) {
     for (var part : command.command().parts()) {
       if (part instanceof TemplatePart.Hole hole && hole.raw() && !isKnown(hole.expression(), at)) {
-        at.report(finding("This value is put into the command unquoted", hole.span(),
-            "`; rm -rf /` in it would be run")
-            .help("Leave out `raw`: a value is one word, a list as many words as it has items."));
+        at.report(finding("This value is inserted into the command unquoted", hole.span(),
+            "allows shell injection")
+            .help("Remove `raw`. upg then quotes a value as one word, and a list as one word per item."));
       }
     }
   }

@@ -23,9 +23,9 @@ final class RerunNotRepeatable extends Rule {
   private void command(CommandText text, Place at) {
     if (text.command().onResume().filter(resume -> resume == OnResume.RERUN).isPresent()) {
       Repeating.unrepeatable(text).ifPresent(one -> at.report(
-          finding("This is run again after a crash, and can't be", text.span(one),
-              "fails or does something else the second time")
-              .help("Make it safe to repeat, `mkdir -p` say, or write `on resume ask`.")));
+          finding("This command is rerun on resume, but isn't idempotent", text.span(one),
+              "not safe to run twice")
+              .help("Make it idempotent (for example, `mkdir -p`), or use `on resume ask`.")));
     }
   }
 }

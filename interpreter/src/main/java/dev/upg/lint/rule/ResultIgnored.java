@@ -24,9 +24,9 @@ final class ResultIgnored extends Rule {
     if (expression instanceof Expression.RemoteCommand command && command.accept().isPresent()
         && Children.any(command.accept().get(), node -> node instanceof Expression.IntLiteral(var span, var code)
             && code != 0)) {
-      at.report(finding("A failure is accepted and never looked at", command.accept().get().span(),
-          "nobody asks which of these it was")
-          .help("Name the result by `let` and ask for its `.code`, or leave out `accept`."));
+      at.report(finding("A nonzero exit code is accepted but never checked", command.accept().get().span(),
+          "failure looks the same as success")
+          .help("Save the result with `let` and check its `.code`, or remove `accept`."));
     }
   }
 }

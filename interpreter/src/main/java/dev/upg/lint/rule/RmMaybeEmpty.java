@@ -40,11 +40,12 @@ final class RmMaybeEmpty extends Rule {
     boolean hasValue = !rest.equals(operand.text());
     boolean isAll = rest.matches("/*|/*\\*|\\./?|\\./\\*|~/?|/\\.");
     if (isAll && (!hasValue || !isSure(operand, text, at))) {
-      at.report(finding(hasValue ? "This deletes everything when its value is empty" : "This deletes everything",
-          text.span(operand), hasValue
-              ? "`" + (rest.isEmpty() ? "''" : rest) + "` without it, or with `/`"
-              : "all of the machine, or of the folder it happens to be in")
-          .help("Name a folder below it, `${…}/data/old`, or see by `require` that it isn't empty."));
+      at.report(
+          finding(hasValue ? "This may delete everything if the value is empty or `/`" : "This deletes everything",
+              text.span(operand), hasValue
+                  ? "becomes `" + (rest.isEmpty() ? "''" : rest) + "` if the value is empty"
+                  : "the whole file system, home directory or working directory")
+              .help("Name a subdirectory, as in `${…}/data/old`, or check the value with `require` first."));
     }
   }
 

@@ -36,9 +36,9 @@ final class RolesUnordered extends Rule {
         .ifPresent(mark -> calls.forEach((other, later) -> {
           if (other.module() == function.module() && mark.words().contains(other.signature().name())
               && later.span().start() > call.span().start()) {
-            at.report(finding("`" + function.qualifiedName() + "` comes too early", call.span(),
-                "its documentation puts it behind `" + other.signature().name() + "`")
-                .related(later.span(), "comes only here"));
+            at.report(finding("`" + function.qualifiedName() + "` is called too early", call.span(),
+                "must run after `" + other.signature().name() + "`")
+                .related(later.span(), "called later, here"));
           }
         })));
   }

@@ -28,7 +28,7 @@ final class ScopeEndsEarly extends Rule {
     end.map(Health::down).ifPresent(down -> at.report(
         finding("This scope ends while a server may be down", with.scopes().getLast().span(),
             "restored at the end of the block")
-            .related(down.span(), "not found healthy again in it")
-            .help("Move the `wait until` that finds it healthy into the block.")));
+            .related(down.span(), "no health check follows in this block")
+            .help("Move the `wait until` health check into the block.")));
   }
 }

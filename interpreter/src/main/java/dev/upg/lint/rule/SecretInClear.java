@@ -38,13 +38,13 @@ final class SecretInClear extends Rule {
         .ifPresent(name -> named(name.text(), argument.value(), at)));
     on.command(this::command);
     on.each(Expression.Template.class, (template, at) -> template.constant().filter(text -> URL.matcher(text).find())
-        .ifPresent(text -> report(template.span(), "an address with a password in it", at)));
+        .ifPresent(text -> report(template.span(), "a URL that contains a password", at)));
   }
 
   private void named(String name, Expression value, Place at) {
     if (NAME.matcher(name).matches() && value instanceof Expression.Template template
         && template.constant().filter(text -> !text.isBlank() && !text.matches(".*[/. ].*|<.*>")).isPresent()) {
-      report(value.span(), "`" + name + "` in clear", at);
+      report(value.span(), "`" + name + "` is hard-coded", at);
     }
   }
 
@@ -58,6 +58,6 @@ final class SecretInClear extends Rule {
   private void report(Span span, String label, Place at) {
     at.report(finding("A secret in plain text", span, label)
         .help(
-            "Make it a parameter, `param password: secret`, and give it by `env` or `stdin`; change the one that stood here."));
+            "Declare `param password: secret` and pass it with `env` or `stdin`. Rotate the exposed secret."));
   }
 }

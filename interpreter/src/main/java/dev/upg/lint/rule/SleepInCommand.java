@@ -23,9 +23,9 @@ final class SleepInCommand extends Rule {
       // A second between two looks of a script is its own business.
       if (one.program().equals("sleep") && !one.operands().isEmpty()
           && !one.operands().getFirst().text().matches("[01](\\.\\d+)?s?|0?\\.\\d+s?")) {
-        at.report(finding("This sleeps instead of waiting for something", text.span(one),
+        at.report(finding("This sleeps instead of waiting for a condition", text.span(one),
             "too long on a good day, too short on a bad one")
-            .help("Write what it waits for: `wait until … every 1s timeout 5m`; `pause` where time itself counts."));
+            .help("Use `wait until … every 1s timeout 5m`, or `pause` if you really need a fixed delay."));
       }
     }
   }

@@ -21,11 +21,11 @@ final class SshInCommand extends Rule {
   private void command(CommandText text, Place at) {
     for (var one : text.commands()) {
       if (one.program().equals("ssh") && !one.hasArgument("-V", "-Q")) {
-        at.report(finding("The node logs in to another host by itself", text.span(one.words().getFirst()),
+        at.report(finding("This command runs `ssh` from the node", text.span(one.words().getFirst()),
             "its failures, keys and timeouts are invisible to upg")
             .help(
-                "Put the other host into the inventory, and write a `" + (text.command().changes() ? "remote" : "probe")
-                    + "` for it; a host behind another one is a jump host of your OpenSSH configuration."));
+                "Add the other host to the inventory and use `" + (text.command().changes() ? "remote" : "probe")
+                    + "` on it. If it needs a jump host, set `ProxyJump` in ~/.ssh/config."));
       }
     }
   }

@@ -31,8 +31,8 @@ final class StaleProbe extends Rule {
     new Paths<>(ages).follow(Bodies.statements(body), Map.of());
     var lets = Bodies.lets(body);
     ages.stale().forEach((condition, name) -> at.report(
-        finding("This was found out before the change", condition.span(), "`" + name + "` tells what was then")
-            .related(lets.get(name).span(), "checked here")
-            .help("Ask again here, or ask right before the change that depends on it.")));
+        finding("This condition uses a stale probe result", condition.span(), "`" + name + "` was read before a change")
+            .related(lets.get(name).span(), "read here")
+            .help("Run the probe again, right before the condition.")));
   }
 }

@@ -26,9 +26,9 @@ final class SudoInCommand extends Rule {
   private void command(CommandText text, Place at) {
     for (var one : text.commands()) {
       if (one.program().equals("sudo") || one.program().equals("su") || one.program().equals("doas")) {
-        var finding = finding("The command changes its user by itself", text.span(one.words().getFirst()),
-            "a refusal looks like a failure of the command")
-            .help("Say it to upg: `" + word(text) + " NODE as \"root\" …`.");
+        var finding = finding("This command switches users itself", text.span(one.words().getFirst()),
+            "a denied switch looks like a failed command")
+            .help("Let upg switch users: `" + word(text) + " NODE as \"root\" …`.");
         at.report(finding, fix(one, text));
       }
     }

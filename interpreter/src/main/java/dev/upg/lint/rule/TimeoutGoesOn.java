@@ -23,9 +23,9 @@ final class TimeoutGoesOn extends Rule {
 
   private void await(WaitUntil wait, Place at) {
     wait.otherwise().filter(TimeoutGoesOn::goesOn).ifPresent(otherwise -> at.report(
-        finding("The run continues when this wait times out", wait.condition().span(), "may be false after it")
-            .related(otherwise.span(), "runs after the timeout, and continues")
-            .help("End the block with `fail \"…\"`, or ask a person by `confirm`.")));
+        finding("The run continues when this wait times out", wait.condition().span(), "may still be false afterward")
+            .related(otherwise.span(), "doesn't stop the run")
+            .help("End the block with `fail \"…\"`, or ask the operator with `confirm`.")));
   }
 
   /** Whether a path through it only tells: neither mends, asks, ends nor looks again. */

@@ -59,9 +59,9 @@ final class TimeoutTooShort extends Rule {
   }
 
   private void report(Expression limit, Expression.Call call, String least, Place at) {
-    at.report(finding("This is over before `" + at.called(call).orElseThrow().qualifiedName() + "` can have happened",
+    at.report(finding("This timeout is too short for `" + at.called(call).orElseThrow().qualifiedName() + "`",
         limit.span(), "shorter than " + least)
-        .related(call.span(), "takes " + least + " at least, by its documentation")
-        .help("Give it " + least + " or more."));
+        .related(call.span(), "documented to take at least " + least)
+        .help("Allow at least " + least + "."));
   }
 }

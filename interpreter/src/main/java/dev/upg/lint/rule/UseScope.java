@@ -24,7 +24,8 @@ final class UseScope extends Rule {
     at.called(call).filter(function -> function.module() != at.module())
         .filter(function -> at.declaration().filter(Declaration.Scope.class::isInstance).isEmpty())
         .ifPresent(function -> at.functions().marks(function).get("scope").ifPresent(mark -> at.report(
-            finding("Nothing puts this back", call.span(), "`" + function.qualifiedName() + "` only sets it")
+            finding("This setting isn't restored automatically", call.span(),
+                "`" + function.qualifiedName() + "` only sets it")
                 .help("Use the scope: `with " + (function.signature().module().isEmpty()
                     ? ""
                     : function.signature().module() + ".") + mark.rest() + "(…) { … }`."))));

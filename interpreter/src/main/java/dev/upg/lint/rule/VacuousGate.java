@@ -39,9 +39,9 @@ final class VacuousGate extends Rule {
       if (!counted && node instanceof Expression.Call call && call.callee() instanceof Expression.Member member
           && member.name().text().equals("all") && mayBeEmpty(member.target(), lets, at)
           && at.functions().effect(condition, at.module()) != Effect.PURE) {
-        at.report(finding("This also holds when there is nothing to ask", call.span(), "true for an empty list")
+        at.report(finding("This check passes when there is nothing to check", call.span(), "true for an empty list")
             .related(member.target().span(), "may be empty")
-            .help("Ask how many there are too, or go through all of the group."));
+            .help("Check the list's size too, or check the whole group."));
       }
     });
   }

@@ -29,9 +29,9 @@ final class VersionUnsupported extends Rule {
         boolean below = words.size() > 1 && version.compareTo(Version.parse(words.get(1))) < 0;
         boolean above = words.size() > 2 && version.compareTo(Version.parse(words.get(2))) > 0;
         if (below || above) {
-          at.report(finding("This version is outside of what the library knows", argument.span(),
-              words.size() > 2 ? words.get(1) + " to " + words.get(2) : words.get(1) + " or later")
-              .note("What it sends and reads was written for those; another one may answer otherwise."));
+          at.report(finding("The module doesn't support this version", argument.span(),
+              "expected " + words.get(1) + (words.size() > 2 ? " to " + words.get(2) : " or later"))
+              .note("Other versions may need different commands or print different output."));
         }
       }));
     });

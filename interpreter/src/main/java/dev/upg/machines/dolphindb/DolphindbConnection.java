@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** One user's session on one node. Not thread-safe. */
 public final class DolphindbConnection implements AutoCloseable {
   private static final String ANSWER = "Server response: ";
-  private static final String NOT_INITIALIZED = "the node takes connections, and isn't initialized yet (or closed this one)";
+  private static final String NOT_INITIALIZED = "the node accepts connections but isn't initialized yet (or closed this connection)";
 
   private final DBConnection connection;
   private final Way way;
@@ -81,11 +81,13 @@ public final class DolphindbConnection implements AutoCloseable {
   }
 
   private static ServerFailure noAnswer(Duration timeout) {
-    return ServerFailure.endUnknown("no answer within " + timeout.toSeconds() + " s; the connection was cut");
+    return ServerFailure
+        .endUnknown("timed out after " + timeout.toSeconds() + "s waiting for a response; the connection was closed");
   }
 
   private static ServerFailure noLogin(Duration timeout) {
-    return ServerFailure.notNow("the node takes connections, but no login within " + timeout.toSeconds() + " s");
+    return ServerFailure
+        .notNow("the node accepts connections, but the login timed out after " + timeout.toSeconds() + "s");
   }
 
   /**
@@ -126,7 +128,7 @@ public final class DolphindbConnection implements AutoCloseable {
     var text = String.valueOf(e.getMessage());
     int answer = text.indexOf(ANSWER);
     if (answer < 0) {
-      var told = "the connection broke: " + text.replaceAll("\\s+", " ").strip();
+      var told = "connection lost: " + text.replaceAll("\\s+", " ").strip();
       return otherwise == ServerFailure.Kind.END_UNKNOWN
           ? ServerFailure.endUnknown(told)
           : ServerFailure.notNow(told);

@@ -51,16 +51,16 @@ record Connection(HostAddress address, Optional<String> become) {
       }
       var kind = value(said.get());
       if (!LOCAL.contains(kind) && !SSH.contains(kind)) {
-        wrong(said.get(), "nodes are reached by `ssh` or are this machine (`local`)",
-            "Give the node SSH access, or use an inventory with the SSH nodes only.");
+        wrong(said.get(), "expected `ssh` or `local`",
+            "Enable SSH on the node, or remove the node from this inventory.");
       }
       return LOCAL.contains(kind);
     }
 
     private void method() {
       said("ansible_become_method").filter(said -> !Set.of("sudo", "ansible.builtin.sudo").contains(value(said)))
-          .ifPresent(said -> wrong(said, "another user is become by `sudo` only",
-              "Allow the user `sudo` without a password on the node, and set `ansible_become_method=sudo`."));
+          .ifPresent(said -> wrong(said, "only `sudo` is supported",
+              "Give the user passwordless `sudo` on the node, and set `ansible_become_method=sudo`."));
     }
 
     private Optional<String> become() {
@@ -76,8 +76,8 @@ record Connection(HostAddress address, Optional<String> become) {
             : Path.of(file));
       } catch (InvalidPathException e) {
         wrong(said("ansible_ssh_private_key_file", "ansible_private_key_file").orElseThrow(),
-            "expected the path of a key",
-            "Name the file of the private key.");
+            "expected the path to a key",
+            "Set it to the private key file.");
         return Optional.empty();
       }
     }
@@ -96,14 +96,14 @@ record Connection(HostAddress address, Optional<String> become) {
     private Optional<String> text(String... names) {
       return first(value -> value instanceof String || value instanceof Long || value instanceof Double
           ? Optional.of(value.toString()).filter(text -> !text.isBlank())
-          : Optional.empty(), "expected a text that isn't empty", names);
+          : Optional.empty(), "expected a non-empty string", names);
     }
 
     private <T> Optional<T> first(Function<Object, Optional<T>> reader, String wanted, String... names) {
       var said = said(names);
       var read = said.flatMap(variable -> reader.apply(variable.value().orElseThrow()));
       if (said.isPresent() && read.isEmpty()) {
-        wrong(said.get(), wanted, "Correct the value, or remove the variable to take what ~/.ssh/config says.");
+        wrong(said.get(), wanted, "Correct the value, or remove the variable to use ~/.ssh/config.");
       }
       return read;
     }

@@ -51,9 +51,9 @@ final class Draft {
         } else if (!settings.containsKey(setting.name())
             && !Optional.ofNullable(node.settings.get(setting.name())).flatMap(Setting::value)
                 .equals(setting.value())) {
-          diagnostics.add(Diagnostic.warning(Code.INVENTORY_SYNTAX, "`" + name + "` keeps the port it had", at,
-              "only the first place of a host may have `:PORT`, as in Ansible")
-              .help("Write `ansible_port=" + port + "`, or the port where the host stands first."));
+          diagnostics.add(Diagnostic.warning(Code.INVENTORY_SYNTAX, "This port for `" + name + "` is ignored", at,
+              "as in Ansible, `:PORT` only applies where a host is first listed")
+              .help("Write `ansible_port=" + port + "`, or move the port to the host's first entry."));
         }
       });
       group.add(node);
@@ -72,22 +72,22 @@ final class Draft {
       group.priority = number.get();
     } else {
       diagnostics.add(Diagnostic.error(Code.BAD_NODE_VARIABLE,
-          "`ansible_group_priority` of `" + group.name + "` isn't a whole number", setting.origin(),
-          "expected a number such as 10").help("Write a number: the group with the larger one wins."));
+          "`ansible_group_priority` of `" + group.name + "` must be an integer", setting.origin(),
+          "expected a number such as 10").help("Use an integer. The group with the higher priority wins."));
     }
   }
 
   /** Puts a group below another one, unless that would close a circle: then says so. */
   void nest(DraftGroup parent, DraftGroup child, Span at) {
     if (child.name.equals(ALL)) {
-      report(at, "`all` can't be a child of `" + parent.name + "`", "`all` holds every group by itself",
-          "Remove this line; to give every node a variable write it in `[all:vars]`.");
+      report(at, "`all` can't be a child of `" + parent.name + "`", "`all` already contains every group",
+          "Remove this line. To set a variable on every node, use `[all:vars]`.");
     } else if (child.withDescendants().contains(parent)) {
-      report(at, "`" + parent.name + "` would hold itself",
+      report(at, "The group `" + parent.name + "` contains itself",
           child == parent
               ? "a group can't be its own child"
-              : "`" + child.name + "` already holds `" + parent.name + "`",
-          "Remove one of the two, so that the groups form a tree.");
+              : "`" + child.name + "` already contains `" + parent.name + "`",
+          "Remove an entry to break the cycle.");
     } else {
       parent.add(child);
     }

@@ -16,8 +16,8 @@ final class Folder {
     try (var entries = Files.list(folder)) {
       return entries.sorted(Comparator.comparing(path -> path.getFileName().toString())).toList();
     } catch (IOException e) {
-      diagnostics.add(TextFile.unreadable("The folder `" + folder + "` can't be read")
-          .help("Give yourself the right to read it: `chmod u+rx " + folder + "`."));
+      diagnostics.add(TextFile.unreadable("Can't read the directory `" + folder + "`")
+          .help("Check its permissions: `chmod u+rx " + folder + "`."));
       return List.of();
     }
   }

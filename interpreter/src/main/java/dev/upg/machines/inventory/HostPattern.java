@@ -51,7 +51,7 @@ record HostPattern(List<String> names, Optional<Long> port) {
       return Optional.of(new HostPattern(List.copyOf(names), port));
     } catch (Wrong e) {
       diagnostics
-          .add(Diagnostic.error(Code.INVENTORY_SYNTAX, "`" + text + "` isn't a host", at, e.getMessage()).help(e.help));
+          .add(Diagnostic.error(Code.INVENTORY_SYNTAX, "Invalid host `" + text + "`", at, e.getMessage()).help(e.help));
       return Optional.empty();
     }
   }
@@ -91,19 +91,19 @@ record HostPattern(List<String> names, Optional<Long> port) {
     }
     int step = bounds.length == 3 ? number(bounds[2], "step") : 1;
     if (step < 1) {
-      throw new Wrong("a range can't have the step " + step, "Write a step of 1 or more.");
+      throw new Wrong("invalid range step " + step, "Write a step of 1 or more.");
     }
     var begin = bounds[0].isEmpty() ? "0" : bounds[0];
     var end = bounds[1];
     if (end.isEmpty()) {
-      throw new Wrong("`[" + text + "]` has no end", "Write where the range ends: `[" + begin + ":10]`.");
+      throw new Wrong("`[" + text + "]` has no end", "Add the end of the range: `[" + begin + ":10]`.");
     }
     return begin.length() == 1 && LETTERS.contains(begin) ? letters(begin, end, step) : numbers(begin, end, step);
   }
 
   private static List<String> letters(String begin, String end, int step) throws Wrong {
     if (end.length() != 1 || !LETTERS.contains(end)) {
-      throw new Wrong("the range begins with a letter and ends with `" + end + "`",
+      throw new Wrong("the range starts with a letter but ends with `" + end + "`",
           "Write two letters or two numbers.");
     }
     int last = LETTERS.indexOf(end);
@@ -120,7 +120,7 @@ record HostPattern(List<String> names, Optional<Long> port) {
     boolean padded = begin.length() > 1 && begin.charAt(0) == '0';
     if (padded && begin.length() != end.length()) {
       throw new Wrong("`" + begin + "` and `" + end + "` have different lengths",
-          "With leading zeros write both ends with the same number of digits.");
+          "With leading zeros, both ends need the same number of digits.");
     }
     if ((last - first) / step >= Draft.MAX_NODES) {
       throw tooMany();
@@ -134,20 +134,20 @@ record HostPattern(List<String> names, Optional<Long> port) {
 
   private static List<String> notEmpty(List<String> names, String begin, String end) throws Wrong {
     if (names.isEmpty()) {
-      throw new Wrong("the range is empty: `" + begin + "` comes after `" + end + "`", "Write the smaller end first.");
+      throw new Wrong("the range is empty: `" + begin + "` comes after `" + end + "`", "Put the lower bound first.");
     }
     return names;
   }
 
   private static int number(String text, String part) throws Wrong {
     if (!text.matches("[0-9]{1,9}")) {
-      throw new Wrong("the range's " + part + " is `" + text + "`", "Write two letters or two whole numbers.");
+      throw new Wrong("the range's " + part + " is `" + text + "`", "Write two letters or two integers.");
     }
     return Integer.parseInt(text);
   }
 
   private static Wrong tooMany() {
-    return new Wrong("this is more than " + Draft.MAX_NODES + " hosts", "Look at the ends of the ranges.");
+    return new Wrong("expands to more than " + Draft.MAX_NODES + " hosts", "Check the bounds of the ranges.");
   }
 
   private static void checkName(String name) throws Wrong {
@@ -155,18 +155,18 @@ record HostPattern(List<String> names, Optional<Long> port) {
       return;
     }
     if (name.isEmpty()) {
-      throw new Wrong("there is no name", "Write a host name before the port.");
+      throw new Wrong("the name is missing", "Write a host name before the port.");
     }
     if (name.contains("@")) {
-      throw new Wrong("a user is not part of the name", "Write `" + name.substring(name.indexOf('@') + 1)
+      throw new Wrong("a host name can't include a user", "Write `" + name.substring(name.indexOf('@') + 1)
           + " ansible_user=" + name.substring(0, name.indexOf('@')) + "`.");
     }
     if (name.contains(":")) {
-      throw new Wrong("expected a port after `:`", "Write `host:port`, or in YAML the host as a key.");
+      throw new Wrong("expected a port after `:`", "Write `host:port`. In YAML, write the host as a key.");
     }
-    throw new Wrong("a host name has letters, digits, `.`, `-` and `_` only",
+    throw new Wrong("a host name can only contain letters, digits, `.`, `-` and `_`",
         name.contains(",")
             ? "Write one host per line."
-            : "Rename it with these; its address may differ, in `ansible_host`.");
+            : "Rename the host, and put its address in `ansible_host`.");
   }
 }

@@ -63,14 +63,15 @@ final class IniReader {
     }
     for (var child : children) {
       if (!before.contains(child.name) && !declared.containsKey(child.name)) {
-        unknownGroup(child.name, child.at, "There is no group `" + child.name + "`", "not a section of this file",
+        unknownGroup(child.name, child.at, "The group `" + child.name + "` is not defined",
+            "no such section in this file",
             "Add a section `[" + child.name + "]`, or remove this line.");
       }
     }
     onlyVars.forEach((name, at) -> {
       if (!before.contains(name) && !declared.containsKey(name)
           && children.stream().noneMatch(child -> child.name.equals(name))) {
-        unknownGroup(name, at, "`[" + name + ":vars]` is for a group that isn't there", "no section `[" + name + "]`",
+        unknownGroup(name, at, "`[" + name + ":vars]` refers to an undefined group", "no section `[" + name + "]`",
             "Add a section `[" + name + "]` with its hosts, or remove this one.");
       }
     });
@@ -85,7 +86,7 @@ final class IniReader {
     var match = SECTION.matcher(line);
     if (!match.matches()) {
       guess(line, at);
-      report(at, "`" + line + "` isn't a section",
+      report(at, "Invalid section header `" + line + "`",
           line.indexOf(']') < 0
               ? "no closing `]`"
               : "expected a name without spaces, or `name:children`, or `name:vars`",
@@ -101,7 +102,7 @@ final class IniReader {
       default -> {
         kind = type.startsWith("v") ? Kind.VARS : type.startsWith("c") ? Kind.CHILDREN : Kind.HOSTS;
         int start = at.start() + match.start(2);
-        report(new Span(file, start, start + type.length()), "There are no sections of the kind `" + type + "`",
+        report(new Span(file, start, start + type.length()), "Unknown section type `" + type + "`",
             "expected `children` or `vars`",
             "Write `[" + name + "]` for hosts, `[" + name + ":children]` for groups, `[" + name
                 + ":vars]` for variables.");
@@ -139,17 +140,17 @@ final class IniReader {
     if (split.unclosed().isPresent()) {
       int place = at.start() + split.unclosed().get();
       boolean quote = file.text().charAt(place) != '\\';
-      report(new Span(file, place, place + 1), quote ? "A quote isn't closed" : "A backslash ends the line",
-          quote ? "opened here and not closed on this line" : "nothing follows that it could stand before",
+      report(new Span(file, place, place + 1), quote ? "Unclosed quote" : "Backslash at the end of the line",
+          quote ? "opened here and not closed on this line" : "nothing to escape",
           quote
-              ? "Close the quote; a quote that is part of the value is written in the other kind of quotes."
+              ? "Close the quote. To include a quote in a value, wrap the value in the other kind of quotes."
               : "Write `\\\\` for a backslash, or put the value in single quotes.");
       return;
     }
     split.cutAt().ifPresent(cut -> diagnostics.add(Diagnostic
-        .warning(Code.INVENTORY_SYNTAX, "`#` begins a comment in the middle of a word",
-            new Span(file, at.start() + cut, at.end()), "all this is a comment, as in Ansible")
-        .help("Put quotes around a value with `#`, or a space before a comment.")));
+        .warning(Code.INVENTORY_SYNTAX, "`#` starts a comment in the middle of a word",
+            new Span(file, at.start() + cut, at.end()), "ignored as a comment, as in Ansible")
+        .help("Quote a value that contains `#`, or add a space before the comment.")));
     var words = split.words();
     if (words.isEmpty()) {
       return;
@@ -166,9 +167,9 @@ final class IniReader {
     for (var word : words.subList(1, words.size())) {
       int equals = word.text().indexOf('=');
       if (equals < 1) {
-        report(span(at, word.start(), word.end()), "`" + word.text() + "` isn't `key=value`",
+        report(span(at, word.start(), word.end()), "Invalid host variable `" + word.text() + "`",
             equals == 0 ? "no name before `=`" : "expected `key=value`",
-            "Write one host per line, its variables as `key=value` without spaces around `=`.");
+            "Write one host per line, followed by `key=value` pairs with no spaces around `=`.");
         continue;
       }
       var name = word.text().substring(0, equals);
@@ -182,9 +183,9 @@ final class IniReader {
     int equals = line.indexOf('=');
     var name = equals < 0 ? "" : line.substring(0, equals).strip();
     if (name.isEmpty() || name.chars().anyMatch(Character::isWhitespace)) {
-      report(at, "A variable of `" + group.name + "` has no `key=value` form",
-          equals < 0 ? "no `=`" : name.isEmpty() ? "no name before `=`" : "the name has a space",
-          "Write one variable per line: `key=value`. Hosts go to `[" + group.name + "]`.");
+      report(at, "Expected `key=value` in `[" + group.name + ":vars]`",
+          equals < 0 ? "no `=`" : name.isEmpty() ? "no name before `=`" : "the name contains a space",
+          "Write one `key=value` per line. Hosts belong in `[" + group.name + "]`.");
       return;
     }
     var value = line.substring(equals + 1).strip();
@@ -195,8 +196,8 @@ final class IniReader {
   private void child(String line, Span at) {
     var match = GROUP_NAME.matcher(line);
     if (!match.matches()) {
-      report(at, "`" + line + "` isn't the name of a group", "expected one name",
-          "In `[" + group.name + ":children]` write one group per line, without variables.");
+      report(at, "Invalid group name `" + line + "`", "expected one name",
+          "In `[" + group.name + ":children]`, write one group per line, without variables.");
       return;
     }
     var child = new Child(group, match.group(1), span(at, 0, match.end(1)));

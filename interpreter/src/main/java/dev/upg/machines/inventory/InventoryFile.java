@@ -22,11 +22,12 @@ final class InventoryFile {
     var first = firstLine(file);
     var name = file.name().toLowerCase(Locale.ROOT);
     if (file.text().startsWith("#!")) {
-      refuse(file, 2, "`" + file.name() + "` is a program", "programs aren't run here", diagnostics);
+      refuse(file, 2, "`" + file.name() + "` is an inventory script", "upg doesn't run inventory scripts", diagnostics);
     } else if (file.text().startsWith(VaultText.HEADER)) {
       diagnostics.add(Unusable.secretHosts(new Span(file, 0, VaultText.HEADER.length())));
     } else if (name.endsWith(".toml")) {
-      refuse(file, 0, "`" + file.name() + "` is TOML, which isn't read here", "expected Ansible's INI or YAML",
+      refuse(file, 0, "`" + file.name() + "` is TOML, which upg doesn't support",
+          "expected an Ansible INI or YAML inventory",
           diagnostics);
     } else if (YAML_NAME.matcher(name).matches() || YAML_LINE.matcher(first).matches()) {
       new YamlReader(file, draft, diagnostics).read();

@@ -62,14 +62,14 @@ public final class InventoryReader {
     if (!found.hasErrors() && draft.nodes.isEmpty()) {
       found.add(Diagnostic
           .error(Code.INVENTORY_SYNTAX, names + (paths.size() == 1 ? " has" : " have") + " no hosts", at,
-              "no host in the whole inventory")
+              "expected at least one host")
           .help("Write a group and its hosts: `[replica]`, then one host per line."));
       return Optional.empty();
     }
     if (draft.nodes.size() > Draft.MAX_NODES) {
       found.add(Diagnostic.error(Code.INVENTORY_SYNTAX,
           names + (paths.size() == 1 ? " has" : " have") + " more than " + Draft.MAX_NODES + " hosts", at, "")
-          .help("Look at the ranges."));
+          .help("Check the host ranges."));
       return Optional.empty();
     }
     sameNames();
@@ -91,11 +91,10 @@ public final class InventoryReader {
   /** Reads one file, or all files of a folder; empty when there is nothing to read. */
   private Optional<SourceFile> source(Path path) {
     if (!Files.exists(path)) {
-      found.add(TextFile.unreadable("There is no file `" + path + "`")
+      found.add(TextFile.unreadable("File not found: `" + path + "`")
           .help(path.toString().contains(",")
-              ? "A list of hosts isn't taken here: write them into a file, one on each line below `[group]`."
-              : "Name the inventory after `-i`; the path counts from "
-                  + (path.isAbsolute() ? "the root." : "the current folder.")));
+              ? "`-i` doesn't accept a host list. Put the hosts in a file, one per line below `[group]`."
+              : "Check the path after `-i`." + (path.isAbsolute() ? "" : " It is relative to the current directory.")));
       return Optional.empty();
     }
     if (!Files.isDirectory(path)) {
@@ -104,8 +103,8 @@ public final class InventoryReader {
       return text;
     }
     if (readFolder(path) == 0) {
-      found.add(TextFile.unreadable("The folder `" + path + "` has no inventory file")
-          .help("Put a file such as `hosts` or `hosts.yml` into it, or name another one."));
+      found.add(TextFile.unreadable("The directory `" + path + "` has no inventory file")
+          .help("Add a file such as `hosts` or `hosts.yml`, or pass another directory."));
       return Optional.empty();
     }
     return Optional.of(TextFile.named(path));
@@ -121,9 +120,10 @@ public final class InventoryReader {
       }
       if (PASSED_OVER.stream().anyMatch(name.toLowerCase(Locale.ROOT)::endsWith)) {
         if (name.endsWith(".ini") || name.endsWith(".cfg")) {
-          found.add(Diagnostic.warning(Code.INVENTORY_SYNTAX, "`" + entry + "` is not read",
-              new Span(TextFile.named(entry), 0, 0), "in a folder Ansible takes `.ini` and `.cfg` for settings")
-              .help("If it has hosts, name it without the ending."));
+          found.add(Diagnostic.warning(Code.INVENTORY_SYNTAX, "`" + entry + "` is ignored",
+              new Span(TextFile.named(entry), 0, 0),
+              "as in Ansible, `.ini` and `.cfg` files in an inventory directory are skipped")
+              .help("If it lists hosts, remove the file extension."));
         }
       } else if (Files.isDirectory(entry)) {
         count += readFolder(entry);
@@ -138,9 +138,10 @@ public final class InventoryReader {
   private void sameNames() {
     for (var node : draft.nodes.values()) {
       if (draft.groups.containsKey(node.name)) {
-        found.add(Diagnostic.warning(Code.INVENTORY_SYNTAX, "`" + node.name + "` is a host and a group", node.origin,
-            "also the name of a group")
-            .help("Rename one of them; a host is often missing from `[group:children]` by a slip."));
+        found.add(Diagnostic
+            .warning(Code.INVENTORY_SYNTAX, "`" + node.name + "` is both a host and a group", node.origin,
+                "also the name of a group")
+            .help("Rename one of them. If you meant to nest the group, list it under `[group:children]`."));
       }
     }
   }

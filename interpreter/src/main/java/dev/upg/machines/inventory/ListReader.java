@@ -32,7 +32,7 @@ final class ListReader {
       text.entries(hosts, false).values().forEach(this::variables);
     } else {
       text.report(text.span(groups.get("_meta").key()), "`_meta` has no `hostvars`", "expected the hosts' variables",
-          "Save the inventory again: `ansible-inventory -i INVENTORY --list > hosts.json`.");
+          "Export the inventory again: `ansible-inventory -i INVENTORY --list > hosts.json`.");
     }
   }
 
@@ -43,7 +43,8 @@ final class ListReader {
       return;
     }
     if (!(entry.value() instanceof MappingNode body)) {
-      wrong(entry.value(), "The group `" + entry.name() + "` has no body", "a mapping with `hosts` or `children`");
+      wrong(entry.value(), "The group `" + entry.name() + "` must be a mapping",
+          "a mapping with `hosts` or `children`");
       return;
     }
     var sections = text.entries(body, false);
@@ -70,7 +71,7 @@ final class ListReader {
     if (host.value() instanceof MappingNode mapping) {
       draft.node(host.name(), text.span(host.key())).settings.putAll(values.settings(mapping));
     } else {
-      wrong(host.value(), "The variables of `" + host.name() + "` can't be read", "a mapping");
+      wrong(host.value(), "Invalid variables for `" + host.name() + "`", "a mapping");
     }
   }
 
@@ -79,12 +80,12 @@ final class ListReader {
         && list.getValue().stream().allMatch(item -> YamlText.scalar(item).isPresent())) {
       return list.getValue();
     }
-    wrong(node, "Expected a list of names beside `_meta`", "a list of names");
+    wrong(node, "Invalid `hosts` or `children` in an exported inventory", "a list of names");
     return List.of();
   }
 
   private void wrong(Node node, String title, String wanted) {
-    text.report(text.firstLine(text.span(node)), title, "this is " + YamlReader.kind(node) + ", expected " + wanted,
-        "Save the inventory again: `ansible-inventory -i INVENTORY --list > hosts.json`.");
+    text.report(text.firstLine(text.span(node)), title, "expected " + wanted + ", found " + YamlReader.kind(node),
+        "Export the inventory again: `ansible-inventory -i INVENTORY --list > hosts.json`.");
   }
 }

@@ -29,7 +29,7 @@ public final class NodeProblems {
     }
     var told = new ArrayList<Diagnostic>();
     first.forEach((kind, problem) -> told.add(others.containsKey(kind)
-        ? problem.note("The same for " + Names.of(others.get(kind)))
+        ? problem.note("Also affects " + Names.of(others.get(kind)))
         : problem));
     return told;
   }
@@ -37,7 +37,7 @@ public final class NodeProblems {
   /** Without its place, which a title may name, too. */
   private static Diagnostic kind(Diagnostic problem) {
     var label = problem.at().map(at -> at.text()).orElse("");
-    return new Diagnostic(problem.severity(), problem.code(), problem.title().replaceAll(":\\d+ ", " ") + label,
+    return new Diagnostic(problem.severity(), problem.code(), problem.title().replaceAll(":\\d+$", "") + label,
         Optional.empty(), List.of(), problem.notes());
   }
 }

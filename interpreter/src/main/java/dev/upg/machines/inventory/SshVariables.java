@@ -33,33 +33,34 @@ final class SshVariables {
 
   private static List<String> words(Variable variable, Diagnostics diagnostics) {
     if (!(variable.value().orElseThrow() instanceof String text)) {
-      diagnostics.add(Diagnostic.warning(Code.BAD_NODE_VARIABLE, "`" + variable.name() + "` has no effect here",
-          variable.origin(), "only Ansible can work this out")
+      diagnostics.add(Diagnostic.warning(Code.BAD_NODE_VARIABLE, "upg ignores `" + variable.name() + "`",
+          variable.origin(), "only Ansible can evaluate this")
           .help(
-              "Write the finished arguments, or what the nodes need into ~/.ssh/config, for example `ProxyJump bastion`."));
+              "Replace the template with literal arguments, or move them to ~/.ssh/config, for "
+                  + "example `ProxyJump bastion`."));
       return List.of();
     }
     try {
       var split = ShellWords.splitAll(text);
       if (split.unclosed().isPresent()) {
-        throw new IllegalArgumentException("a quote isn't closed");
+        throw new IllegalArgumentException("unclosed quote");
       }
       var words = split.words().stream().map(ShellWords.Word::text).toList();
       var line = SshArguments.read(words);
       if (!line.operands().isEmpty()) {
-        throw new IllegalArgumentException("`" + line.operands().getFirst() + "` is no option of `ssh`");
+        throw new IllegalArgumentException("`" + line.operands().getFirst() + "` is not an `ssh` option");
       }
       if (!line.others().isEmpty()) {
         diagnostics.add(Diagnostic.warning(Code.BAD_NODE_VARIABLE,
-            "`" + String.join(" ", line.others()) + "` of `" + variable.name() + "` has no effect here",
-            variable.origin(), "set here, for Ansible")
-            .help("Commands are run without forwarding of agents, ports or X11."));
+            "`" + String.join(" ", line.others()) + "` in `" + variable.name() + "` is ignored",
+            variable.origin(), "only Ansible uses this")
+            .help("upg runs commands without agent, port or X11 forwarding."));
       }
       return words;
     } catch (IllegalArgumentException e) {
       diagnostics.add(Diagnostic.error(Code.BAD_NODE_VARIABLE,
           "`" + variable.name() + "` can't be " + Values.shown(text), variable.origin(), e.getMessage())
-          .help("Write options as for `ssh`, for example `-o ProxyJump=bastion`."));
+          .help("Use `ssh` options, for example `-o ProxyJump=bastion`."));
       return List.of();
     }
   }

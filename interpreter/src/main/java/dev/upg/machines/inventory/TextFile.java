@@ -28,18 +28,18 @@ final class TextFile {
     try {
       if (Files.size(path) > MAX_BYTES) {
         diagnostics.add(unreadable("`" + path + "` is larger than 16 MiB")
-            .help("This is hardly an inventory; name the right file."));
+            .help("That is too large for an inventory. Check the path."));
         return Optional.empty();
       }
       bytes = Files.readAllBytes(path);
     } catch (AccessDeniedException e) {
       diagnostics.add(
-          unreadable("`" + path + "` may not be read by this user")
-              .help("Give yourself the right: `chmod u+r " + path + "`."));
+          unreadable("Can't read `" + path + "`: permission denied")
+              .help("Check its permissions: `chmod u+r " + path + "`."));
       return Optional.empty();
     } catch (IOException e) {
-      diagnostics.add(unreadable("`" + path + "` can't be read: " + e.getMessage())
-          .help("Look at the file and its disk, then run the command again."));
+      diagnostics.add(unreadable("Can't read `" + path + "`: " + e.getMessage())
+          .help("Check the file and its disk, then try again."));
       return Optional.empty();
     }
     return decode(path.toString(), bytes, diagnostics);
@@ -71,7 +71,7 @@ final class TextFile {
       var shown = new SourceFile(name, new String(bytes, StandardCharsets.ISO_8859_1), true);
       diagnostics.add(Diagnostic
           .error(Code.UNREADABLE_FILE, "`" + name + "` isn't UTF-8", new Span(shown, wrong, wrong + 1),
-              "byte 0x%02X doesn't fit".formatted(bytes[wrong]))
+              "invalid byte 0x%02X".formatted(bytes[wrong]))
           .help(OtherEncoding.help(name, bytes)));
       return Optional.empty();
     }

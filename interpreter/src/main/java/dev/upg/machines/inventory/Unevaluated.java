@@ -11,6 +11,6 @@ import java.util.Optional;
 public record Unevaluated(String why, Optional<String> reference) {
   @Override
   public String toString() {
-    return "not evaluated here";
+    return "not evaluated by upg";
   }
 }

@@ -31,40 +31,41 @@ final class Unusable {
 
   static Diagnostic jinja(String name, Span at) {
     return Diagnostic
-        .error(Code.BAD_NODE_VARIABLE, "`" + name + "` is a Jinja template, which isn't evaluated here", at,
-            "only Ansible can work this out")
-        .help("Write the finished value; where Ansible needs the template, keep a copy of the inventory for upg.");
+        .error(Code.BAD_NODE_VARIABLE, "`" + name + "` is a Jinja template, which upg doesn't evaluate", at,
+            "only Ansible can evaluate this")
+        .help("Use a literal value. If Ansible needs the template, keep a separate inventory for upg.");
   }
 
   private static Diagnostic vault(String name, Span at) {
     return Diagnostic
-        .error(Code.BAD_NODE_VARIABLE, "`" + name + "` is encrypted text that isn't marked as such", at,
-            "no tag `!vault` before it")
+        .error(Code.BAD_NODE_VARIABLE, "`" + name + "` is encrypted but has no `!vault` tag", at,
+            "expected `!vault` before this")
         .help(
-            "In YAML write `" + name + ": !vault |` and the text below it, indented; INI can't hold encrypted values.");
+            "In YAML, write `" + name
+                + ": !vault |` and indent the text below it. INI doesn't support encrypted values.");
   }
 
   /** Whom a node is reached as, and where, is told in messages and logs. */
   static Diagnostic secretAddress(String name, Span at) {
     return Diagnostic
         .error(Code.BAD_NODE_VARIABLE,
-            "`" + name + "` is encrypted by Ansible Vault, but addresses are shown and logged",
+            "`" + name + "` can't be encrypted with Ansible Vault: upg prints and logs connection settings",
             at, "encrypted value")
-        .help("Write this value in clear; passwords may stay in the vault.");
+        .help("Store this value in plain text. Passwords can stay in the vault.");
   }
 
   static Diagnostic secretHosts(Span at) {
     return Diagnostic
         .error(Code.INVENTORY_SYNTAX,
-            "`" + at.file().name() + "` is encrypted by Ansible Vault, but names of hosts are shown and logged",
+            "`" + at.file().name() + "` can't be encrypted with Ansible Vault: upg prints and logs host names",
             at, "encrypted file")
-        .help("Keep the hosts in clear, and encrypt only files in `group_vars` and `host_vars`.");
+        .help("Keep the hosts in plain text, and encrypt only files in `group_vars` and `host_vars`.");
   }
 
   static Diagnostic unknownTag(String name, String tag, Span at) {
     return Diagnostic
-        .error(Code.BAD_NODE_VARIABLE, "`" + name + "` has the YAML tag `" + tag + "`, which isn't known here",
+        .error(Code.BAD_NODE_VARIABLE, "`" + name + "` has the unsupported YAML tag `" + tag + "`",
             at, "expected a plain value")
-        .help("Write the value without the tag.");
+        .help("Remove the tag.");
   }
 }

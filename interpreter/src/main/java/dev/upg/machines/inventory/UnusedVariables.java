@@ -26,12 +26,12 @@ final class UnusedVariables {
   private static Diagnostic warning(Variable variable) {
     var name = variable.name();
     if (!isSecret(name)) {
-      return Diagnostic.warning(Code.BAD_NODE_VARIABLE, "`" + name + "` has no effect here", variable.origin(),
-          "set here, for Ansible");
+      return Diagnostic.warning(Code.BAD_NODE_VARIABLE, "upg ignores `" + name + "`", variable.origin(),
+          "only Ansible uses this");
     }
     var place = variable.origin().file().name() + ":" + variable.origin().line();
     return new Diagnostic(dev.upg.language.diagnostic.Severity.WARNING, Code.BAD_NODE_VARIABLE,
-        "`" + name + "` in " + place + " has no effect here", Optional.empty(), java.util.List.of(),
+        "upg ignores `" + name + "` in " + place, Optional.empty(), java.util.List.of(),
         java.util.List.of());
   }
 
@@ -43,27 +43,28 @@ final class UnusedVariables {
   private static Optional<String> remedy(Variable variable) {
     return Optional.ofNullable(switch (variable.name()) {
       case "ansible_password", "ansible_ssh_pass", "ansible_ssh_password" ->
-        "Log in by key: name it in `ansible_ssh_private_key_file` or load it into ssh-agent.";
+        "Log in with a key: set `ansible_ssh_private_key_file`, or load the key into ssh-agent.";
       case "ansible_become_password", "ansible_become_pass", "ansible_sudo_pass", "ansible_sudo_password" ->
-        "`sudo -n` is used: allow the user `NOPASSWD:` in the node's sudoers.";
+        "upg runs `sudo -n`: give the user `NOPASSWD:` in the node's sudoers.";
       case "ansible_sftp_extra_args", "ansible_scp_extra_args" ->
-        "Files go over the connection of the commands: write what both need into `ansible_ssh_common_args`.";
+        "upg sends files and commands over one connection: put its options in `ansible_ssh_common_args`.";
       case "ansible_paramiko_proxy_command" ->
-        "Write it into `ansible_ssh_common_args`, for example `-o ProxyJump=bastion`.";
+        "Move it to `ansible_ssh_common_args`, for example `-o ProxyJump=bastion`.";
       case "ansible_ssh_private_key", "ansible_private_key", "ansible_ssh_private_key_passphrase",
           "ansible_private_key_passphrase", "ansible_ssh_pkcs11_provider" ->
         "Load the key into ssh-agent: `ssh-add FILE`.";
       case "ansible_ssh_executable" -> variable.value().filter(program -> USUAL_PROGRAMS.contains(program)).isPresent()
           ? null
-          : "upg has an SSH client of its own; with `--transport openssh` it runs the `ssh` found in `PATH`.";
-      case "ansible_ssh_transfer_method" -> "Remove it: files go over the connection of the commands.";
+          : "upg uses its built-in SSH client, or the `ssh` in `PATH` with `--transport openssh`.";
+      case "ansible_ssh_transfer_method" -> "Remove it: upg sends files and commands over one connection.";
       case "ansible_become_exe", "ansible_become_flags", "ansible_sudo_exe", "ansible_sudo_flags" ->
-        "`sudo -n -u USER` is used; give the user the rights for that.";
+        "upg runs `sudo -n -u USER`: allow that in the node's sudoers.";
       case "ansible_host_key_checking", "ansible_ssh_host_key_checking" ->
-        "Host keys are always checked: put them into ~/.ssh/known_hosts, or set `StrictHostKeyChecking` in ~/.ssh/config.";
+        "Host keys are always checked: add them to ~/.ssh/known_hosts, or set "
+            + "`StrictHostKeyChecking` in ~/.ssh/config.";
       case "ansible_shell_type" -> variable.value().filter(kind -> kind.equals("sh")).isPresent()
           ? null
-          : "Commands are run by `sh` on the node.";
+          : "upg runs commands with `sh` on the node.";
       default -> null;
     });
   }

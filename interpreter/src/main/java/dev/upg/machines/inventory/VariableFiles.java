@@ -61,8 +61,8 @@ final class VariableFiles {
     }
     if (found.size() > 1) {
       diagnostics.add(Diagnostic.warning(Code.INVENTORY_SYNTAX,
-          "`" + found.getFirst() + "` hides `" + found.get(1) + "`", new Span(TextFile.named(found.get(1)), 0, 0),
-          "not read, as in Ansible").help("Put both together into one file or into the folder."));
+          "`" + found.getFirst() + "` shadows `" + found.get(1) + "`", new Span(TextFile.named(found.get(1)), 0, 0),
+          "ignored, as in Ansible").help("Merge them into one file, or move both into the directory."));
     }
     if (!found.isEmpty()) {
       files(found.getFirst()).forEach(path -> read(path, variables));
@@ -114,8 +114,8 @@ final class VariableFiles {
       if (root instanceof MappingNode mapping) {
         variables.settings().putAll(new YamlValues(text, keys).settings(mapping));
       } else if (!YamlText.isNull(root)) {
-        text.report(text.firstLine(text.span(root)), "A file of variables is a mapping",
-            "this is " + YamlReader.kind(root),
+        text.report(text.firstLine(text.span(root)), "A variables file must be a mapping",
+            "found " + YamlReader.kind(root),
             "Write each variable on its own line as `name: value`.");
       }
     });

@@ -75,10 +75,11 @@ public final class VaultFile {
     if (root.isPresent() && root.get() instanceof MappingNode mapping) {
       new YamlValues(text, keys).settings(mapping).forEach((name, setting) -> found.put(name, hidden(setting)));
     } else if (root.isPresent() && !YamlText.isNull(root.get())) {
-      throw new VaultFailure("it holds no mapping of variables: look with `ansible-vault view " + file.name() + "`");
+      throw new VaultFailure(
+          "it doesn't contain a mapping of variables; check it with `ansible-vault view " + file.name() + "`");
     }
     if (diagnostics.hasErrors()) {
-      throw new VaultFailure("it holds no YAML that can be read: look with `ansible-vault view " + file.name() + "`");
+      throw new VaultFailure("it doesn't contain valid YAML; check it with `ansible-vault view " + file.name() + "`");
     }
     return found;
   }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /** Reads one file of Ansible's YAML form, or the JSON that {@code ansible-inventory --list} prints, into a draft. */
 final class YamlReader {
-  static final String SAVE_AS_LIST = "Save what it gives and use that file: `ansible-inventory -i %s --list > hosts.json`.";
+  static final String SAVE_AS_LIST = "Export the inventory and use that file: `ansible-inventory -i %s --list > hosts.json`.";
   /** {@code [name]}: in YAML a list of one, which no inventory is. */
   private static final Pattern INI_SECTION = Pattern.compile("\\[[^:,\\[\\]{\"'\\s]+(:\\w+)?]\\s*(#.*)?");
   private static final List<String> SECTIONS = List.of("hosts", "children", "vars");
@@ -44,21 +44,22 @@ final class YamlReader {
     if (INI_SECTION.matcher(InventoryFile.firstLine(file)).matches()) {
       int start = file.text().indexOf('[');
       text.report(text.firstLine(new Span(file, start, file.text().length())),
-          "`" + file.name() + "` has Ansible's INI form",
-          "a section of the INI form",
-          "Name the file without `" + file.name().substring(file.name().lastIndexOf('.')) + "`.");
+          "`" + file.name() + "` contains INI, not YAML",
+          "an INI section header",
+          "Remove `" + file.name().substring(file.name().lastIndexOf('.')) + "` from the file name.");
       return;
     }
     text.root().ifPresent(root -> {
       if (!(root instanceof MappingNode mapping)) {
-        text.report(text.firstLine(text.span(root)), "An inventory is a mapping of groups", "this is " + kind(root),
-            "Begin with `all:`, below it `hosts:` and `children:`.");
+        text.report(text.firstLine(text.span(root)), "An inventory must be a mapping of groups", "found " + kind(root),
+            "Start with `all:`, with `hosts:` and `children:` below it.");
         return;
       }
       var groups = text.entries(mapping, false);
       var plugin = groups.get("plugin");
       if (plugin != null && YamlText.scalar(plugin.value()).isPresent()) {
-        text.report(text.span(plugin), "`" + file.name() + "` sets up an inventory plugin", "plugins aren't run here",
+        text.report(text.span(plugin), "`" + file.name() + "` configures an inventory plugin",
+            "upg doesn't run inventory plugins",
             SAVE_AS_LIST.formatted(file.name()));
       } else if (groups.get("_meta") != null) {
         new ListReader(text, values, draft).read(groups);
@@ -71,9 +72,9 @@ final class YamlReader {
   private void group(Entry entry, Optional<DraftGroup> parent) {
     var at = text.span(entry.key());
     if (open.size() > Draft.MAX_DEPTH || ++bodies > Draft.MAX_NODES) {
-      text.report(at, "The groups are nested too deep or too often",
-          "an alias (`*name`) brings them in again and again",
-          "Write each group once.");
+      text.report(at, "Too many nested groups",
+          "an alias (`*name`) includes them repeatedly",
+          "Define each group once.");
       return;
     }
     if (entry.name().isBlank()) {
@@ -81,8 +82,8 @@ final class YamlReader {
       return;
     }
     if (open.stream().anyMatch(above -> above == entry.value())) {
-      text.report(at, "`" + entry.name() + "` would hold itself", "an alias inside its own anchor",
-          "Write the group out.");
+      text.report(at, "The group `" + entry.name() + "` contains itself", "an alias inside its own anchor",
+          "Replace the alias with its content.");
       return;
     }
     var group = draft.group(entry.name());
@@ -91,8 +92,8 @@ final class YamlReader {
       return;
     }
     if (!(entry.value() instanceof MappingNode mapping)) {
-      text.report(text.firstLine(text.span(entry.value())), "The group `" + entry.name() + "` has no body",
-          "this is " + kind(entry.value()), "Below `" + entry.name() + ":` write `hosts:`, `children:` or `vars:`.");
+      text.report(text.firstLine(text.span(entry.value())), "The group `" + entry.name() + "` must be a mapping",
+          "found " + kind(entry.value()), "Add `hosts:`, `children:` or `vars:` below `" + entry.name() + ":`.");
       return;
     }
     open.push(mapping);
@@ -102,7 +103,7 @@ final class YamlReader {
 
   private void section(DraftGroup group, Entry section) {
     if (!SECTIONS.contains(section.name())) {
-      text.report(text.span(section.key()), "`" + section.name() + "` means nothing in the group `" + group.name + "`",
+      text.report(text.span(section.key()), "Unknown key `" + section.name() + "` in the group `" + group.name + "`",
           Spelling.label(section.name(), SECTIONS, "expected `hosts`, `children` or `vars`"),
           "Put hosts below `hosts:`, groups below `children:`, variables below `vars:`.");
       return;
@@ -138,10 +139,10 @@ final class YamlReader {
       return entries;
     }
     text.report(text.firstLine(text.span(body)),
-        "`" + section.name() + "` of `" + group.name + "` is a mapping in Ansible",
-        "this is " + kind(body), section.name().equals("vars")
+        "`" + section.name() + "` of `" + group.name + "` must be a mapping",
+        "found " + kind(body), section.name().equals("vars")
             ? "Write each variable as `name: value`."
-            : "Write each name as a key with `:` after it and without `-`.");
+            : "Write each entry as `name:`, without a leading `-`.");
     return Map.of();
   }
 
@@ -153,8 +154,8 @@ final class YamlReader {
       settings.putAll(values.settings(mapping));
     } else if (!YamlText.isNull(entry.value())) {
       text.report(text.firstLine(text.span(entry.value())),
-          "The variables of `" + entry.name() + "` are a mapping in Ansible",
-          "this is " + kind(entry.value()), "Write each variable on its own line as `name: value`.");
+          "The variables of `" + entry.name() + "` must be a mapping",
+          "found " + kind(entry.value()), "Write each variable on its own line as `name: value`.");
     }
     pattern.ifPresent(hosts -> draft.hosts(group, hosts, settings, at));
   }

@@ -56,14 +56,14 @@ final class YamlText {
     } catch (MarkedYAMLException e) {
       var mark = e.getProblemMark() == null ? e.getContextMark() : e.getProblemMark();
       var words = YamlProblem.of(e);
-      report(at(mark), "This isn't YAML that can be read", words.label(), words.help());
+      report(at(mark), "Invalid YAML", words.label(), words.help());
     } catch (ReaderException e) {
       int place = Math.clamp(e.getPosition(), 0, file.text().length());
-      report(new Span(file, place, place), "This isn't YAML that can be read", "a control character",
-          "Remove the character; in a quoted text write it as `\\u%04x`.".formatted(e.getCodePoint()));
+      report(new Span(file, place, place), "Invalid YAML", "a control character",
+          "Remove the character, or write it as `\\u%04x` in a double-quoted string.".formatted(e.getCodePoint()));
     } catch (YAMLException e) {
-      report(new Span(file, 0, 0), "This isn't YAML that can be read", YamlProblem.limit(e, MAX_NESTING),
-          "Write the inventory without such nesting.");
+      report(new Span(file, 0, 0), "Invalid YAML", YamlProblem.limit(e, MAX_NESTING),
+          "Use fewer aliases and less nesting.");
     }
     return Optional.empty();
   }
@@ -134,28 +134,28 @@ final class YamlText {
       case MappingNode other -> collect(other, lastWins, entries, inside);
       case SequenceNode list when list.getValue().stream().allMatch(MappingNode.class::isInstance) ->
         list.getValue().forEach(other -> collect((MappingNode) other, lastWins, entries, inside));
-      default -> report(span(value), "`<<` takes in another mapping", "expected a mapping, for example `*defaults`",
-          "Name a mapping that has an anchor (`&defaults`) further up.");
+      default -> report(span(value), "`<<` can only merge mappings", "expected a mapping, for example `*defaults`",
+          "Refer to a mapping with an anchor (`&defaults`) defined above.");
     }
   }
 
   private void notAName(Node key) {
     var at = span(key);
     if (at.text().startsWith("{")) {
-      report(firstLine(at), "A Jinja template isn't evaluated here", "only Ansible can work this out",
-          "Write the finished value.");
+      report(firstLine(at), "upg doesn't evaluate Jinja templates", "only Ansible can evaluate this",
+          "Use a literal value.");
     } else {
       report(firstLine(at), "Expected a name before `:`", "found a list or mapping", "Write a plain name.");
     }
   }
 
   private void doubled(Entry earlier, Node key, boolean lastWins) {
-    var title = "`" + earlier.name() + "` is written twice in one mapping";
+    var title = "Duplicate key `" + earlier.name() + "`";
     var diagnostic = lastWins
-        ? Diagnostic.warning(Code.INVENTORY_SYNTAX, title, span(key), "this one counts, as in Ansible")
-        : Diagnostic.error(Code.INVENTORY_SYNTAX, title, span(key), "YAML would forget the first one");
+        ? Diagnostic.warning(Code.INVENTORY_SYNTAX, title, span(key), "this one wins, as in Ansible")
+        : Diagnostic.error(Code.INVENTORY_SYNTAX, title, span(key), "this would override the first one");
     diagnostics
-        .add(diagnostic.related(span(earlier.key()), "first here").help("Keep one of them, or put both together."));
+        .add(diagnostic.related(span(earlier.key()), "first defined here").help("Remove one of them, or merge them."));
   }
 
   void report(Span at, String title, String label, String help) {

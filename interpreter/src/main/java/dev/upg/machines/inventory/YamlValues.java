@@ -84,14 +84,14 @@ final class YamlValues {
       if (!tooManyReported) {
         tooManyReported = true;
         text.report(problem.at, "The file has more than " + MAX_VALUES + " values",
-            "aliases counted as often as they are used",
+            "each use of an alias counts separately",
             "Use fewer aliases (`*name`).");
       }
       return null;
     }
     if (!open.add(node)) {
-      text.report(problem.at, "`" + problem.name + "` holds itself", "an alias inside its own anchor",
-          "Write the part out instead of the alias.");
+      text.report(problem.at, "`" + problem.name + "` contains itself", "an alias inside its own anchor",
+          "Replace the alias with its content.");
       return null;
     }
     var tag = node.getTag();

@@ -62,7 +62,7 @@ final class ChannelInput extends InputStream {
         wait();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new InterruptedIOException("interrupted while nothing came");
+        throw new InterruptedIOException("interrupted while waiting for output");
       }
     }
     var piece = pieces.peek();

@@ -59,7 +59,7 @@ final class ControlSocket implements AutoCloseable {
   ByteBuffer read() throws IOException {
     int length = fill(ByteBuffer.allocate(Integer.BYTES)).getInt();
     if (length < 2 || length > LONGEST) {
-      throw new IOException("ssh's control socket says something of " + length + " bytes");
+      throw new IOException("invalid message length on the ssh control socket: " + length + " bytes");
     }
     return fill(ByteBuffer.allocate(length));
   }
@@ -84,7 +84,7 @@ final class ControlSocket implements AutoCloseable {
   private ByteBuffer fill(ByteBuffer buffer) throws IOException {
     while (buffer.hasRemaining()) {
       if (socket.read(buffer) < 0) {
-        throw new EOFException("ssh has ended");
+        throw new EOFException("ssh exited");
       }
     }
     return buffer.flip();
@@ -96,7 +96,7 @@ final class ControlSocket implements AutoCloseable {
 
   private static void expect(ByteBuffer answer, int type, int value) throws IOException {
     if (answer.remaining() < 2 * Integer.BYTES || answer.getInt() != type || answer.getInt() != value) {
-      throw new IOException("ssh's control socket doesn't answer as OpenSSH does");
+      throw new IOException("unexpected response on the ssh control socket");
     }
   }
 }

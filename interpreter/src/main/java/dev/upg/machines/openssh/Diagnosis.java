@@ -43,14 +43,14 @@ record Diagnosis(Destination destination, Optional<String> through, String said,
   /** What is said of a connection that was open. */
   static String lastWords(String said) {
     var lines = lines(said);
-    return lines.isEmpty() ? "ssh has ended" : lines.getLast();
+    return lines.isEmpty() ? "ssh exited" : lines.getLast();
   }
 
   HostFailure failure() {
     var name = destination.name();
     var unknown = first(UNKNOWN_KEY, said);
     if (unknown.isPresent()) {
-      var key = hostKey.orElse(unknown.get().group(1) + " of unknown fingerprint").split(" ", 2);
+      var key = hostKey.orElse(unknown.get().group(1) + " (fingerprint unknown)").split(" ", 2);
       return new HostFailure.UnknownHostKey(name, destination.byHand(), key[0], key[1], destination.knownHosts());
     }
     var changed = first(CHANGED_KEY, said);
@@ -69,7 +69,7 @@ record Diagnosis(Destination destination, Optional<String> through, String said,
       return refused(refused.get());
     }
     if (said.contains("Host key verification failed")) {
-      return new HostFailure.CannotConnect(name, "The host key of `" + name + "` isn't accepted: " + words(),
+      return new HostFailure.CannotConnect(name, "Host key verification failed for `" + name + "`: " + words(),
           "Try `" + destination.byHand() + "` from this machine.");
     }
     return unreachable(words());
@@ -84,18 +84,18 @@ record Diagnosis(Destination destination, Optional<String> through, String said,
   private HostFailure refused(Matcher refused) {
     var more = lines(said).stream().filter(line -> !line.contains("Permission denied (")).toList();
     var keys = destination.keyFiles();
-    return new HostFailure.KeyRefused(destination.name(), "`" + destination.name() + "` refuses the login",
+    return new HostFailure.KeyRefused(destination.name(), "`" + destination.name() + "` refused the login",
         "user `" + destination.user() + "`; "
-            + (keys.isEmpty() ? "none of the key files is there" : "key files: " + String.join(", ", keys))
+            + (keys.isEmpty() ? "no key files found" : "key files: " + String.join(", ", keys))
             + (more.isEmpty() ? "" : "; " + String.join("; ", more))
-            + (refused.group(1) == null ? "" : "; it takes " + refused.group(1).replace(",", ", "))
-            + "; `" + destination.byHand().replaceFirst("ssh", "ssh -v") + "` tells more");
+            + (refused.group(1) == null ? "" : "; the server accepts " + refused.group(1).replace(",", ", "))
+            + "; `" + destination.byHand().replaceFirst("ssh", "ssh -v") + "` shows details");
   }
 
   private String words() {
     var words = lines(said).stream().map(line -> CONNECTING.matcher(line).replaceAll(""))
         .collect(Collectors.joining("; "));
-    return words.isEmpty() ? "ssh doesn't say why" : words;
+    return words.isEmpty() ? "ssh reported no reason" : words;
   }
 
   private static List<String> lines(String said) {

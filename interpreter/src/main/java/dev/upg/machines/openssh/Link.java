@@ -71,7 +71,7 @@ final class Link implements AutoCloseable {
   /** Commands that run now lose their connection. */
   @Override
   public void close() {
-    breakOff(new IOException("upg has closed it"));
+    breakOff(new IOException("closed by upg"));
   }
 
   private void read() {
@@ -82,7 +82,7 @@ final class Link implements AutoCloseable {
     } catch (IOException e) {
       breakOff(new IOException(lastWords.get(), e));
     } catch (RuntimeException e) {
-      breakOff(new IOException("ssh says what upg doesn't understand: " + e, e));
+      breakOff(new IOException("unexpected data from ssh: " + e, e));
     }
   }
 

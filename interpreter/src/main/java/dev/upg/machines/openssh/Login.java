@@ -64,7 +64,7 @@ final class Login {
       throw new InterruptedException();
     } catch (IOException e) {
       throw new HostFailure.Unreachable(destination.name(), destination.byHand(),
-          "`" + destination.name() + "` can't be reached by ssh: " + e.getMessage(), e);
+          "Can't connect to `" + destination.name() + "` with ssh: " + e.getMessage(), e);
     }
   }
 
@@ -160,7 +160,7 @@ final class Login {
     try {
       return Diagnosis.lastWords(Files.readString(log()));
     } catch (IOException e) {
-      return "ssh has ended";
+      return "ssh exited";
     }
   }
 }

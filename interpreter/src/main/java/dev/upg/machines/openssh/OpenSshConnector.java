@@ -94,9 +94,9 @@ public final class OpenSshConnector implements Connector {
       }
       return folder.next();
     } catch (IOException e) {
-      throw new HostFailure.CannotConnect(name, "There is no place for the sockets of ssh on this machine: "
+      throw new HostFailure.CannotConnect(name, "Can't create a directory for ssh control sockets on this machine: "
           + e.getMessage(),
-          "Its temporary folder (`TMPDIR`, or /tmp) must be writable and its path short.");
+          "The temporary directory (`TMPDIR` or /tmp) must be writable and have a short path.");
     }
   }
 

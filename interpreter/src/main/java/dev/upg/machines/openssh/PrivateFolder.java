@@ -23,7 +23,7 @@ final class PrivateFolder implements AutoCloseable {
 
   /** @param places where it may be, most wanted first */
   static PrivateFolder in(List<Path> places) throws IOException {
-    var refused = new IOException("no folder for sockets that is short enough");
+    var refused = new IOException("the path is too long for a socket");
     for (var place : places) {
       try {
         var path = Files.createTempDirectory(place, "upg",

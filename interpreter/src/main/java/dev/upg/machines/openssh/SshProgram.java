@@ -37,8 +37,8 @@ final class SshProgram {
   /** @throws HostFailure.CannotRun when there is no OpenSSH, it is too old, or its configuration is wrong */
   Destination destination(HostAddress address) throws HostFailure, InterruptedException {
     if (address.host().startsWith("-") || address.host().isEmpty()) {
-      throw new HostFailure.CannotConnect(address.host(), "`" + address.host() + "` can't be the name of a host",
-          "Give its name or address in the inventory (`ansible_host`).");
+      throw new HostFailure.CannotConnect(address.host(), "Invalid host name `" + address.host() + "`",
+          "Set `ansible_host` in the inventory to its name or address.");
     }
     find(address.host());
     var words = new ArrayList<String>(List.of(options.program(), "-G"));
@@ -46,9 +46,8 @@ final class SshProgram {
     var answer = run(address.host(), words);
     if (answer.code != 0) {
       throw new HostFailure.CannotConnect(address.host(),
-          "ssh can't follow its configuration: " + answer.text.strip().replaceAll("\\s*\\R\\s*", "; "),
-          "Correct it there; `" + Destination.byHand(address, options.configFile())
-              + "` must work.");
+          "ssh rejected its configuration: " + answer.text.strip().replaceAll("\\s*\\R\\s*", "; "),
+          "Fix the SSH configuration, and test it with `" + Destination.byHand(address, options.configFile()) + "`.");
     }
     return Destination.of(address, options.configFile(), answer.text);
   }
@@ -89,14 +88,14 @@ final class SshProgram {
     var numbers = VERSION.matcher(said);
     if (!numbers.find()) {
       throw new HostFailure.CannotConnect(host,
-          "`" + options.program() + "` of this machine isn't OpenSSH; it says: " + said,
-          "Install OpenSSH's client (Debian, Ubuntu: openssh-client; RHEL: openssh-clients), or leave out"
-              + " `--transport openssh`.");
+          "`" + options.program() + "` on this machine isn't OpenSSH; it reports: " + said,
+          "Install the OpenSSH client (Debian, Ubuntu: openssh-client; RHEL: "
+              + "openssh-clients), or omit `--transport openssh`.");
     }
     version = Integer.parseInt(numbers.group(1)) * 100 + Integer.parseInt(numbers.group(2));
     if (version < OLDEST) {
-      throw new HostFailure.CannotConnect(host, "`" + options.program() + "` of this machine is too old: " + said,
-          "Install OpenSSH 7.4 or newer, or leave out `--transport openssh`.");
+      throw new HostFailure.CannotConnect(host, "`" + options.program() + "` on this machine is too old: " + said,
+          "Install OpenSSH 7.4 or newer, or omit `--transport openssh`.");
     }
   }
 
@@ -108,17 +107,17 @@ final class SshProgram {
       process = new ProcessBuilder(words).redirectErrorStream(true).start();
       process.getOutputStream().close();
     } catch (IOException e) {
-      throw new HostFailure.CannotConnect(host, "`" + options.program() + "` can't be started on this machine: "
+      throw new HostFailure.CannotConnect(host, "Can't run `" + options.program() + "` on this machine: "
           + e.getMessage(),
-          "Install OpenSSH's client (Debian, Ubuntu: openssh-client; RHEL: openssh-clients), or leave out"
-              + " `--transport openssh`.");
+          "Install the OpenSSH client (Debian, Ubuntu: openssh-client; RHEL: "
+              + "openssh-clients), or omit `--transport openssh`.");
     }
     try {
       var text = CompletableFuture.supplyAsync(() -> readAll(process), threads).get(ANSWER_SECONDS, TimeUnit.SECONDS);
       return new Answer(process.waitFor(), text);
     } catch (ExecutionException | TimeoutException e) {
-      throw new HostFailure.CannotConnect(host, "`" + String.join(" ", words) + "` doesn't end",
-          "Try it by hand: a program that the OpenSSH configuration calls (`Match exec`) may hang.");
+      throw new HostFailure.CannotConnect(host, "`" + String.join(" ", words) + "` timed out",
+          "Run it by hand: a `Match exec` command in the SSH configuration may be hanging.");
     } finally {
       process.destroyForcibly();
     }

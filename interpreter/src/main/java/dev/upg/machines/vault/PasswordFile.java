@@ -53,7 +53,7 @@ final class PasswordFile {
       return notEmpty(stripped(Files.readAllBytes(file), " \t\n\r\f\u000b"));
     } catch (IOException e) {
       throw new VaultFailure("the password file `" + file + "` "
-          + (Files.exists(file) ? "can't be read" : "isn't there"));
+          + (Files.exists(file) ? "can't be read" : "doesn't exist"));
     }
   }
 
@@ -69,22 +69,22 @@ final class PasswordFile {
       var output = process.getInputStream().readAllBytes();
       int status = process.waitFor();
       if (status != 0) {
-        throw new VaultFailure("`" + file + "`, which prints the password, ended with status " + status);
+        throw new VaultFailure("the password script `" + file + "` exited with status " + status);
       }
       return notEmpty(stripped(output, "\r\n"));
     } catch (IOException e) {
       throw new VaultFailure(
-          "`" + file + "` is marked as a program, and can't be run; if it holds the password itself: "
-              + "`chmod a-x " + file + "`");
+          "`" + file + "` is executable but can't be run; if it is a plain password file, run `chmod a-x " + file
+              + "`");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new VaultFailure("`" + file + "`, which prints the password, was stopped");
+      throw new VaultFailure("the password script `" + file + "` was interrupted");
     }
   }
 
   private byte[] notEmpty(byte[] found) throws VaultFailure {
     if (found.length == 0) {
-      throw new VaultFailure("`" + file + "` gives an empty password");
+      throw new VaultFailure("the password from `" + file + "` is empty");
     }
     return found;
   }

@@ -47,7 +47,7 @@ public final class VaultKeys {
         if (opened.isPresent()) {
           return opened.get();
         }
-        reasons.add("the password of `" + file + "` doesn't open it");
+        reasons.add("the password from `" + file + "` doesn't decrypt it");
       } catch (VaultFailure e) {
         reasons.add(e.getMessage());
       }
@@ -59,7 +59,7 @@ public final class VaultKeys {
       }
     }
     throw new VaultFailure(reasons.isEmpty()
-        ? "no vault password is known: give it with `--vault-password-file FILE`, or as Ansible's settings do"
+        ? "no vault password: use `--vault-password-file FILE`, or set `vault_password_file` in ansible.cfg"
         : String.join("; ", reasons));
   }
 
@@ -79,7 +79,7 @@ public final class VaultKeys {
   private String ask(VaultText text, String name) throws VaultFailure {
     for (int i = 0; i < TRIES; i++) {
       var answer = person.orElseThrow()
-          .password((i == 0 ? "" : "That doesn't open it. ") + "Vault password" + name + ": ");
+          .password((i == 0 ? "" : "Wrong password. ") + "Vault password" + name + ": ");
       if (answer.isEmpty() || answer.get().length == 0) {
         break;
       }
@@ -91,7 +91,7 @@ public final class VaultKeys {
       }
     }
     unknown.add(name);
-    throw new VaultFailure("the vault password" + name + " wasn't given");
+    throw new VaultFailure("no vault password" + name + " was entered");
   }
 
   private static byte[] bytes(char[] typed) {

@@ -44,11 +44,11 @@ public final class VaultText {
     var lines = text.strip().lines().map(String::strip).toList();
     var header = List.of(lines.isEmpty() ? "" : lines.getFirst()).getFirst().split(";");
     if (!header[0].equals(HEADER) || header.length < 3) {
-      throw new VaultFailure("it has no header such as `" + HEADER + ";1.1;AES256`");
+      throw new VaultFailure("expected a header such as `" + HEADER + ";1.1;AES256`");
     }
     if (!header[2].strip().equals("AES256")) {
       throw new VaultFailure(
-          "it is encrypted with `" + header[2].strip() + "`; Ansible itself only knows AES256 today");
+          "it is encrypted with `" + header[2].strip() + "`, but only AES256 is supported");
     }
     try {
       var digits = HexFormat.of();
@@ -57,7 +57,7 @@ public final class VaultText {
       return new VaultText(header.length > 3 ? Optional.of(header[3].strip()) : Optional.empty(),
           digits.parseHex(parts[0]), digits.parseHex(parts[1]), digits.parseHex(parts[2]));
     } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-      throw new VaultFailure("it is damaged: lines are missing, or were changed");
+      throw new VaultFailure("the encrypted data is corrupt: lines are missing or were changed");
     }
   }
 
@@ -88,12 +88,12 @@ public final class VaultText {
   private static String text(byte[] padded) throws VaultFailure, BadPaddingException {
     int padding = padded.length == 0 ? 0 : padded[padded.length - 1];
     if (padding < 1 || padding > BLOCK_BYTES || padding > padded.length) {
-      throw new VaultFailure("it is damaged: its end is missing");
+      throw new VaultFailure("the encrypted data is truncated");
     }
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(padded, 0, padded.length - padding)).toString();
     } catch (CharacterCodingException e) {
-      throw new VaultFailure("what it holds isn't UTF-8");
+      throw new VaultFailure("the decrypted content isn't UTF-8");
     }
   }
 

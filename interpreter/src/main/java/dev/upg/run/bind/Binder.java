@@ -33,7 +33,7 @@ public final class Binder {
     if (inventory.isEmpty() && program.groups().values().stream().anyMatch(group -> group.declaration().min() > 0)) {
       var first = program.groups().values().iterator().next();
       diagnostics.add(Diagnostic.error(Code.NO_INVENTORY, "This playbook needs an inventory", first.span(),
-          "it needs nodes of this group").help("Give one with `-i FILE`, or try the playbook with `--practice`."));
+          "needs the nodes of this group").help("Pass one with `-i FILE`, or try the playbook with `--practice`."));
       return Optional.empty();
     }
     var nodes = inventory.map(given -> GroupBinder.bind(program, given, true, diagnostics));
@@ -65,7 +65,8 @@ public final class Binder {
             + Spelling.nearest(name, declared.keySet()).map(found -> "; did you mean `" + found + "`?").orElse(""))
             .note(declared.isEmpty()
                 ? "It has no parameters."
-                : "It has " + String.join(", ", declared.keySet().stream().map(known -> "`" + known + "`").toList())
+                : "Available parameters: "
+                    + String.join(", ", declared.keySet().stream().map(known -> "`" + known + "`").toList())
                     + "."));
         return;
       }
@@ -73,19 +74,20 @@ public final class Binder {
         values.put(name, TypedValue.of(Optional.ofNullable(given), parameter.type()));
       } catch (TypedValue.NotOfType e) {
         var shown = holdsSecret(parameter.type()) ? "<hidden>" : String.valueOf(given);
-        diagnostics.add(Diagnostic.error(Code.BAD_PARAMETER, "`" + shown + "` is no value for the parameter `" + name
-            + "`", parameter.span(), "its type is `" + parameter.type() + "`").note(e.getMessage()));
+        diagnostics
+            .add(Diagnostic.error(Code.BAD_PARAMETER, "Invalid value `" + shown + "` for the parameter `" + name + "`",
+                parameter.span(), "declared as `" + parameter.type() + "`").note(e.getMessage()));
       }
     });
     for (var parameter : declared.values()) {
       if (parameter.defaultValue().isEmpty() && !settings.containsKey(parameter.name())) {
         diagnostics.add(Diagnostic.error(Code.MISSING_PARAMETER, "The parameter `" + parameter.name()
-            + "` needs a value", parameter.span(), "its type is `" + parameter.type() + "`, and it has no default")
+            + "` needs a value", parameter.span(), "declared as `" + parameter.type() + "`, with no default")
             .help((holdsSecret(parameter.type())
-                ? "Put the line `" + parameter.name()
-                    + ": …` into a file that only you can read, and give that with `--set-file FILE`."
-                : "Give it with `--set " + parameter.name() + "=…`.")
-                + (parameter.doc().isBlank() ? "" : " It is: " + parameter.doc().strip())));
+                ? "Put `" + parameter.name()
+                    + ": …` in a file that only you can read, and pass it with `--set-file FILE`."
+                : "Set it with `--set " + parameter.name() + "=…`.")
+                + (parameter.doc().isBlank() ? "" : " Description: " + parameter.doc().strip())));
       }
     }
     return values;
@@ -118,8 +120,7 @@ public final class Binder {
           known.addAll(given.groups().keySet());
           given.nodes().forEach(node -> known.add(node.name()));
         });
-        diagnostics.add(Diagnostic.error(Code.UNKNOWN_LIMIT, "`--limit` names `" + wanted
-            + "`, which is no node or group of the inventory"
+        diagnostics.add(Diagnostic.error(Code.UNKNOWN_LIMIT, "Unknown node or group `" + wanted + "` in `--limit`"
             + Spelling.nearest(wanted, known).map(found -> "; did you mean `" + found + "`?").orElse(""))
             .help("`upg inventory -i FILE` lists them."));
       }

@@ -60,7 +60,7 @@ final class GroupBinder {
     if (nodes.size() < min || group.declaration().max().filter(max -> nodes.size() > max).isPresent()) {
       diagnostics.add(Diagnostic.error(Code.NODE_COUNT, "The group `" + found.name() + "` has " + nodes(nodes.size())
           + ", " + "expected " + count(group), nodes.isEmpty() ? inventory.file() : nodes.getLast().origin(),
-          nodes.isEmpty() ? "no node in this group" : "the last of them").related(group.span(), "required here"));
+          nodes.isEmpty() ? "this group is empty" : "the group's last node").related(group.span(), "required here"));
     }
     nodes.forEach(node -> used.put(node.name(), node));
     return nodes.stream().map(node -> node(node, group, found.name())).toList();
@@ -98,17 +98,18 @@ final class GroupBinder {
       } catch (TypedValue.Closed e) {
         if (opensVaults) {
           var value = given.filter(found -> reference(found).isEmpty());
-          diagnostics.add(Diagnostic.error(Code.BAD_NODE_VARIABLE, "The secret `" + source + "` can't be read",
+          diagnostics.add(Diagnostic.error(Code.BAD_NODE_VARIABLE, "Can't decrypt the secret `" + source + "`",
               value.map(Variable::origin).orElseGet(() -> node.closed().getLast().origin()), value.isPresent()
-                  ? "encrypted by Ansible Vault"
-                  : "it may be in this file, which Ansible Vault has encrypted")
+                  ? "encrypted with Ansible Vault"
+                  : "it may be in this vault-encrypted file")
               .related(wanted.span(), "required here").note(e.getMessage()));
         }
       } catch (TypedValue.NotOfType e) {
         if (told.add(node.name() + "/" + source)) {
           var found = given.orElseThrow();
-          var error = Diagnostic.error(Code.BAD_NODE_VARIABLE, "`" + source + "` of `" + node.name()
-              + "` is no `" + type + "`", found.origin(), e.getMessage()).related(wanted.span(), "declared here");
+          var error = Diagnostic.error(Code.BAD_NODE_VARIABLE,
+              "`" + source + "` of `" + node.name() + "` is not a valid `" + type + "`", found.origin(), e.getMessage())
+              .related(wanted.span(), "declared here");
           diagnostics.add(found.value().filter(Double.class::isInstance).isPresent() && isVersion(type)
               ? error.help("Write `" + quoted(source, found.origin()) + "`.")
               : error);
@@ -121,13 +122,13 @@ final class GroupBinder {
         var error = Diagnostic.error(Code.MISSING_NODE_VARIABLE,
             "`" + node.name() + "` has no variable `" + source + "`", node.origin(),
             "not set for this node" + Spelling.nearest(source, node.variables().keySet())
-                .map(near -> "; is `" + near + "` meant?").orElse(""))
+                .map(near -> "; did you mean `" + near + "`?").orElse(""))
             .related(wanted.span(), "required here")
-            .help("Set it on this line, or for all in `[" + groupName + ":vars]`.");
+            .help("Set it on this line, or for the whole group in `[" + groupName + ":vars]`.");
         diagnostics.add(node.closed().isEmpty()
             ? error
             : error.related(node.closed().getLast().origin(),
-                "if it is in this encrypted file: only a `secret` can be"));
+                "if it is in this encrypted file, declare it as a `secret`"));
       }
     }
     return new Value.NodeRef(node.name(), node.address().host(), node.become(), values);
@@ -148,7 +149,7 @@ final class GroupBinder {
   private Optional<Variable> encrypted(String name, List<VaultFile> files) throws TypedValue.Closed {
     for (var file : files.reversed()) {
       if (!opensVaults) {
-        throw new TypedValue.Closed("nobody is asked");
+        throw new TypedValue.Closed("this command doesn't decrypt vaults");
       }
       try {
         var found = file.find(name);

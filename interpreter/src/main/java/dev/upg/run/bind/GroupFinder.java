@@ -47,15 +47,16 @@ final class GroupFinder {
       return Optional.of(new Found(alike.getFirst(), inventory.groups().get(alike.getFirst())));
     }
     if (alike.size() > 1) {
-      diagnostics.add(Diagnostic.error(Code.MISSING_GROUP, "`" + name + "` may be "
-          + alike.stream().map(other -> "`" + other + "`").collect(Collectors.joining(" or ")) + " of the inventory",
-          group.span(), "which one isn't said").help("Say it: " + from(group, alike.getFirst()) + "."));
+      diagnostics.add(Diagnostic.error(Code.MISSING_GROUP, "`" + name + "` could mean "
+          + alike.stream().map(other -> "`" + other + "`").collect(Collectors.joining(" or ")) + " in the inventory",
+          group.span(), "ambiguous group name").help("Choose one: " + from(group, alike.getFirst()) + "."));
     } else if (group.declaration().min() > 0) {
       diagnostics.add(Diagnostic.error(Code.MISSING_GROUP, "The inventory has no group `" + name + "`",
           inventory.file(), Spelling.label(name, inventory.groups().keySet(), "not in this file"))
-          .related(group.span(), "wanted here, with " + GroupBinder.count(group))
-          .help("Add it: `[" + name + "]`, or say in the playbook what the inventory calls it: " + from(group, "NAME")
-              + "."));
+          .related(group.span(), "required here, with " + GroupBinder.count(group))
+          .help(
+              "Add `[" + name + "]` to the inventory, or name an existing group in the playbook: " + from(group, "NAME")
+                  + "."));
     }
     return Optional.empty();
   }
@@ -71,9 +72,9 @@ final class GroupFinder {
     if (!left.isEmpty()) {
       diagnostics.add(Diagnostic
           .warning(Code.MISSING_GROUP, "The inventory has both `" + group.name() + "` and `" + other
-              + "`", left.getFirst().origin(), "only in `" + other + "`: this playbook leaves it out")
-          .related(group.span(), "this is `" + group.name() + "`")
-          .help("Say which one is meant: " + from(group, group.name()) + " or " + from(group, other) + "."));
+              + "`", left.getFirst().origin(), "only in `" + other + "`, so this playbook skips it")
+          .related(group.span(), "this uses `" + group.name() + "`")
+          .help("Choose one: " + from(group, group.name()) + " or " + from(group, other) + "."));
     }
   }
 

@@ -77,7 +77,7 @@ final class TypedValue {
       return secret(vaulted, item);
     }
     if (type != Type.Simple.SECRET) {
-      throw new NotOfType("it is encrypted by Ansible Vault: declare it as `secret`, or write the value in clear");
+      throw new NotOfType("it is encrypted with Ansible Vault: declare it as `secret`, or store it in plain text");
     }
     try {
       return new Value.Secret(hideable(plain(vaulted.open())));
@@ -87,7 +87,7 @@ final class TypedValue {
   }
 
   private static NotOfType unsettable(Type type) {
-    return new NotOfType("a `" + type + "` can't be given from outside");
+    return new NotOfType("a `" + type + "` can't be set from the inventory or the command line");
   }
 
   private static Value simple(Object given, Type.Simple type) throws NotOfType {
@@ -120,7 +120,7 @@ final class TypedValue {
 
   private static String plain(Object given) throws NotOfType {
     if (given instanceof List || given instanceof Map) {
-      throw new NotOfType("expected a text, found a " + (given instanceof List ? "list" : "map"));
+      throw new NotOfType("expected a string, found a " + (given instanceof List ? "list" : "map"));
     }
     return given.toString();
   }
@@ -128,8 +128,8 @@ final class TypedValue {
   /** What upg could hide only by making every output unreadable isn't taken; no secret at all is. */
   private static String hideable(String secret) throws NotOfType {
     if (!secret.isEmpty() && secret.length() < SHORTEST_SECRET) {
-      throw new NotOfType("a secret has at least " + SHORTEST_SECRET
-          + " characters, or none: a shorter one can't be hidden in what commands print");
+      throw new NotOfType("a secret must be empty or at least " + SHORTEST_SECRET
+          + " characters long: a shorter one can't be masked in command output");
     }
     return secret;
   }
@@ -146,7 +146,7 @@ final class TypedValue {
     try {
       return Long.parseLong(text);
     } catch (NumberFormatException e) {
-      throw new NotOfType("expected a whole number");
+      throw new NotOfType("expected an integer");
     }
   }
 

@@ -21,7 +21,7 @@ final class WrittenList {
       return text.isEmpty() ? List.of() : new WrittenList(text).split();
     }
     if (!text.endsWith("]")) {
-      throw new TypedValue.NotOfType("the list begins with `[`, but has no `]` at its end");
+      throw new TypedValue.NotOfType("the list has no closing `]`");
     }
     var inner = text.substring(1, text.length() - 1).strip();
     return inner.isEmpty() ? List.of() : new WrittenList(inner).split();
@@ -40,11 +40,11 @@ final class WrittenList {
         item.append(c);
       }
       if (depth < 0) {
-        throw new TypedValue.NotOfType("there is a `]` without its `[`");
+        throw new TypedValue.NotOfType("unmatched `]`");
       }
     }
     if (depth > 0) {
-      throw new TypedValue.NotOfType("a `[` isn't closed");
+      throw new TypedValue.NotOfType("unclosed `[`");
     }
     end();
     return items;
@@ -54,7 +54,7 @@ final class WrittenList {
   private int quoted(int start) throws TypedValue.NotOfType {
     int end = text.indexOf(text.charAt(start), start + 1);
     if (end < 0) {
-      throw new TypedValue.NotOfType("a quote isn't closed");
+      throw new TypedValue.NotOfType("unclosed quote");
     }
     var rest = text.substring(end + 1).stripLeading();
     if (!rest.isEmpty() && rest.charAt(0) != ',') {
@@ -70,7 +70,7 @@ final class WrittenList {
   private void end() throws TypedValue.NotOfType {
     var found = quotedItem ? item.toString() : item.toString().strip();
     if (found.isEmpty() && !quotedItem) {
-      throw new TypedValue.NotOfType("item " + (items.size() + 1) + " is empty: write \"\" for an empty text");
+      throw new TypedValue.NotOfType("item " + (items.size() + 1) + " is empty: write \"\" for an empty string");
     }
     items.add(found);
     item.setLength(0);

@@ -225,7 +225,7 @@ final class Planner implements Interpreter {
     var holds = truth(guard.condition(), watched.frame());
     if (!holds.value() && holds.since().isEmpty()) {
       throw Failure.of(Failures.located(watched.facts(Failures.failed(Code.GUARD_BROKEN, guard.message().map(
-          message -> Evaluator.text(message, frame)).orElse("A guard doesn't hold"), guard.condition()
+          message -> Evaluator.text(message, frame)).orElse("A guard failed"), guard.condition()
               .span(),
           "condition is false")), frame));
     }
@@ -344,7 +344,7 @@ final class Planner implements Interpreter {
             polling.value().every(), polling.value().timeout(), polling.value().values(), holds, nudges, since),
         () -> holds.orElse(false) && since.isEmpty() || wait.repeating().isEmpty()
             ? Optional.<Value>empty()
-            : foresight.onWay(Optional.of(since.orElse("its condition is asked")),
+            : foresight.onWay(Optional.of(since.orElse("its condition is checked")),
                 () -> frame.run(wait.repeating().get().body())));
     return Optional.empty();
   }

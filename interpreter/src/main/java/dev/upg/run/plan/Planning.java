@@ -40,7 +40,7 @@ public final class Planning implements Stoppable {
       failure = Optional.of(failed.diagnostic());
     } catch (Stopped stopped) {
       failure = Optional
-          .of(Diagnostic.failed(Code.INTERRUPTED, "The plan was stopped", program.title(), "before its end"));
+          .of(Diagnostic.failed(Code.INTERRUPTED, "The plan was stopped", program.title(), "the plan is incomplete"));
     } catch (Unexpected unexpected) {
       // As things are now it would end here, but not in a way that the plan can be sure of.
       failure = Optional.empty();

@@ -113,7 +113,7 @@ class DolphindbConnectionTest {
     var connection = connect(Map.of());
     var failure = assertThrows(ServerFailure.class, () -> connection.run("hang", Duration.ofMillis(200)));
     assertEquals(Kind.END_UNKNOWN, failure.kind());
-    assertTrue(failure.getMessage().startsWith("no answer within"), failure::getMessage);
+    assertTrue(failure.getMessage().startsWith("timed out after"), failure::getMessage);
   }
 
   @Test

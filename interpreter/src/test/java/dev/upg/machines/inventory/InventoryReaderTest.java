@@ -135,8 +135,8 @@ class InventoryReaderTest {
 
   @Test
   void callsAMissingFileByItsName() {
-    assertEquals("error UPG1010 There is no file `nowhere/hosts.ini`"
-        + " | Name the inventory after `-i`; the path counts from the current folder.\n",
+    assertEquals("error UPG1010 File not found: `nowhere/hosts.ini`"
+        + " | Check the path after `-i`. It is relative to the current directory.\n",
         errors(Path.of("nowhere/hosts.ini")));
   }
 

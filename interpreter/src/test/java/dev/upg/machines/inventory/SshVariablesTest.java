@@ -59,22 +59,22 @@ final class SshVariablesTest {
         "a[1:8] ansible_ssh_args=-A\nb ansible_ssh_args=-A\nc ansible_ssh_args=-A\n"
             + "d ansible_password=x\ne ansible_password=x\n");
     var told = NodeProblems.of(InventoryReader.read(file, new Diagnostics()).orElseThrow().nodes());
-    assertEquals(List.of("The same for b, c", "The same for e"),
+    assertEquals(List.of("Also affects b, c", "Also affects e"),
         told.stream().map(one -> one.notes().getLast().text()).toList());
   }
 
   @Test
   void tellWhatCannotBeUsed() throws IOException {
-    assertEquals("error `ansible_ssh_common_args` can't be \"-o ProxyJump=gate db\" | `db` is no option of `ssh`",
+    assertEquals("error `ansible_ssh_common_args` can't be \"-o ProxyJump=gate db\" | `db` is not an `ssh` option",
         told(node("ansible_ssh_common_args: -o ProxyJump=gate db")));
     assertEquals("error `ansible_ssh_extra_args` can't be \"-o\" | `-o` has no value",
         told(node("ansible_ssh_extra_args: -o")));
-    assertEquals("error `ansible_ssh_extra_args` can't be \"-o 'User=x\" | a quote isn't closed",
+    assertEquals("error `ansible_ssh_extra_args` can't be \"-o 'User=x\" | unclosed quote",
         told(node("ansible_ssh_extra_args: \"-o 'User=x\"")));
-    assertEquals("warning `-A -L` of `ansible_ssh_args` has no effect here | set here, for Ansible",
+    assertEquals("warning `-A -L` in `ansible_ssh_args` is ignored | only Ansible uses this",
         told(node("ansible_ssh_args: -A -L 1:a:1 -p 23")));
     var template = node("ansible_ssh_common_args: -o ProxyJump={{ bastion }}");
-    assertEquals("warning `ansible_ssh_common_args` has no effect here | only Ansible can work this out",
+    assertEquals("warning upg ignores `ansible_ssh_common_args` | only Ansible can evaluate this",
         told(template));
     assertEquals(SshArguments.NONE, template.address().arguments());
   }

@@ -68,7 +68,7 @@ class VaultKeysTest {
     program("pass-client.sh", "[ \"$1 $2\" = '--vault-id prod' ] && cat " + SAMPLES + "/password-prod");
     assertEquals(Files.readString(SAMPLES.resolve("id.txt")), keys("prod@pass-client.sh").openUnattended(sample("id")));
     program("fails", "exit 3");
-    assertEquals("`" + folder + "/fails`, which prints the password, ended with status 3",
+    assertEquals("the password script `" + folder + "/fails` exited with status 3",
         assertThrows(VaultFailure.class, () -> keys("fails").openUnattended(sample("id"))).getMessage());
   }
 
@@ -79,7 +79,7 @@ class VaultKeysTest {
     assertEquals(List.of(), asked);
     assertEquals("0123456789abcdef", keys.open(sample("block")));
     assertEquals("", keys.open(sample("empty")));
-    assertEquals(List.of("Vault password: ", "That doesn't open it. Vault password: "), asked);
+    assertEquals(List.of("Vault password: ", "Wrong password. Vault password: "), asked);
   }
 
   @Test
@@ -99,7 +99,7 @@ class VaultKeysTest {
 
   private List<String> names(VaultFailure failure) {
     return List.of(failure.getMessage().split("; ")).stream().map(text -> text.replace("the password file `" + folder
-        + "/", "").replace("` isn't there", "")).toList();
+        + "/", "").replace("` doesn't exist", "")).toList();
   }
 
   private VaultKeys keys(String... given) {

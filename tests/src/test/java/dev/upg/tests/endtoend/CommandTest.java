@@ -77,7 +77,7 @@ class CommandTest {
   void wrongAndMissingParametersAreRefusedTogether() throws Exception {
     var upg = run("-i", inventory(), "--set", "version=abc", "--set", "assign_dealy=1h");
     assertEquals(2, upg.code(), upg.seen());
-    assertTrue(upg.seen().contains("`abc` is no value for the parameter `version`"), upg.seen());
+    assertTrue(upg.seen().contains("Invalid value `abc` for the parameter `version`"), upg.seen());
     assertTrue(upg.seen().contains("The parameter `archive` needs a value"), upg.seen());
     assertTrue(upg.seen().contains("did you mean `assign_delay`?"), upg.seen());
     assertFalse(Files.exists(folder.resolve(".upg")));
@@ -96,7 +96,7 @@ class CommandTest {
   void aNodeThatDoesNotExistIsRefused() throws Exception {
     var upg = run("--practice", "--limit", "replica-22");
     assertEquals(2, upg.code(), upg.seen());
-    assertTrue(upg.seen().contains("`--limit` names `replica-22`"), upg.seen());
+    assertTrue(upg.seen().contains("Unknown node or group `replica-22`"), upg.seen());
     assertTrue(upg.seen().contains("did you mean `replica-2`?"), upg.seen());
   }
 

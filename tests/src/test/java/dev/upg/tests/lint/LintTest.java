@@ -78,10 +78,11 @@ final class LintTest {
   }
 
   @Test
-  void eachPageSaysWhereItWasSeen() {
+  void eachPageSaysWhatToDoBeforeItsExample() {
     for (var code : Code.values()) {
-      if (code.id().startsWith("UPG7")) {
-        assertTrue(Golden.read(EXPLAIN.resolve(code.id() + ".md")).contains("\n## Seen in\n"), code.id());
+      if (code.id().matches("UPG[57].*")) {
+        var headings = Golden.read(EXPLAIN.resolve(code.id() + ".md")).lines().filter(line -> line.startsWith("## "));
+        assertEquals(List.of("## What to do now", "## Wrong"), headings.limit(2).toList(), code.id());
       }
     }
   }
