@@ -46,11 +46,31 @@ run_shell() {
     esac
     shift
   done
+  # The real shell responds to each line. The model saves processes: it responds at the end of the input, and after each `version`.
+  starts=true lines=
+  while IFS= read -r line || [ -n "$line" ]; do
+    lines="$lines$line
+"
+    [ "$line" != exit ] || break
+    if [ "$line" = version ]; then
+      sh "$0" respond "$metas" $starts false "$lines" </dev/null || exit
+      starts=false lines=
+    fi
+  done
+  if [ "$starts$lines" = false ]; then
+    echo "dsn exit with code 0"
+  else
+    respond "$metas" $starts true "$lines"
+  fi
+}
+
+# respond METAS STARTS EXITS LINES: a request belongs to its process, so each needs one of its own.
+respond() {
   read -r version commit <"$tools/VERSION"
   . "$practice/ask.sh"
   begin_command
-  take_input
-  ring shell "$version" "$commit" "$tools/config-shell.ini.$$" "$PWD" "$metas"
+  printf %s "$4" >"$request/in"
+  ring shell "$version" "$commit" "$tools/config-shell.ini.$$" "$PWD" "$1" "$2" "$3"
   answer
 }
 
@@ -107,6 +127,10 @@ case $1 in
 shell)
   shift
   run_shell "$@"
+  ;;
+respond)
+  shift
+  respond "$@"
   ;;
 start)
   check_role "$2"

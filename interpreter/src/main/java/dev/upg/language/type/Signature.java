@@ -12,6 +12,11 @@ public record Signature(String module, String name, Kind kind, List<Parameter> p
     parameters = List.copyOf(parameters);
   }
 
+  /** Whether a native function stands for a single {@code probe} command, whose result it returns. */
+  public boolean isOneProbe() {
+    return kind == Kind.PROBE && result == Type.Simple.COMMAND_RESULT;
+  }
+
   /** @param optional has a default */
   public record Parameter(String name, Type type, boolean optional) {}
 

@@ -20,6 +20,7 @@ public final class Natives {
     all.putAll(PackageNatives.all());
     all.putAll(HttpNatives.all());
     all.putAll(DolphindbNatives.all());
+    all.putAll(PegasusNatives.all());
     return Collections.unmodifiableMap(all);
   }
 }

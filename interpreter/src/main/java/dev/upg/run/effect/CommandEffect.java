@@ -132,7 +132,7 @@ public final class CommandEffect extends Effect<Failure> {
     var host = run.hosts().of(node());
     var command = new Command(request.text(), request.user().or(node()::become), request.directory(),
         request.environment(), request.stdin(), request.stdinFile(), dispatch.limit(request.timeout()),
-        attempt.flatMap(Attempt::job));
+        attempt.flatMap(Attempt::job), request.repl());
     var told = new ToldOutput((stream, line) -> dispatch.output(node().name(), stream, line));
     var listener = new OutputListener() {
       @Override

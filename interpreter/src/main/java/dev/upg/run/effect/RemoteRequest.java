@@ -1,6 +1,7 @@
 package dev.upg.run.effect;
 
 import dev.upg.language.value.Value;
+import dev.upg.machines.host.Repl;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,19 +15,19 @@ import java.util.Set;
  * @param text with values quoted for the shell
  * @param stdinFile a file of this machine that is sent instead of {@code stdin}
  * @param accept the exit codes that aren't failures
+ * @param repl of a probe whose program may stay open for the next one
  */
 public record RemoteRequest(Value.NodeRef node, String text, Optional<String> user,
     Optional<String> directory, Map<String, String> environment, Optional<String> stdin, Optional<Path> stdinFile,
-    Duration timeout, Set<Integer> accept) {
+    Duration timeout, Set<Integer> accept, Optional<Repl> repl) {
 
   /** A command with the inventory's user and nothing else. */
   public static RemoteRequest of(Value.NodeRef node, String text, Duration timeout) {
     return new RemoteRequest(node, text, Optional.empty(), Optional.empty(), Map.of(), Optional.empty(),
-        Optional.empty(), timeout, Set.of(0));
+        Optional.empty(), timeout, Set.of(0), Optional.empty());
   }
 
   public RemoteRequest withStdinFile(Path file) {
-    return new RemoteRequest(node, text, user, directory, environment, stdin, Optional.of(file), timeout,
-        accept);
+    return new RemoteRequest(node, text, user, directory, environment, stdin, Optional.of(file), timeout, accept, repl);
   }
 }

@@ -164,6 +164,10 @@ public final class Calls {
       frame.guards().forEach(Site.Guard::ask);
     }
     try {
+      if (function.signature().isOneProbe()) {
+        // It is journaled like the command, which is also where stored runs have the old values of their scopes.
+        return java.call(new NativeCall(arguments, frame, call.span(), onResume));
+      }
       var at = frame.at(place(function, frame));
       var lambda = lambda(function, call, frame);
       if (lambda.isPresent()) {

@@ -43,7 +43,8 @@ final class Commands {
         environment(command, frame),
         command.stdin().map(stdin -> textOrSecret(Evaluator.evaluate(stdin, frame))), Optional.empty(),
         command.timeout().map(timeout -> timeout(timeout, frame)).orElse(Limits.COMMAND),
-        command.accept().map(accept -> codes(Evaluator.evaluate(accept, frame), accept.span())).orElse(Set.of(0)));
+        command.accept().map(accept -> codes(Evaluator.evaluate(accept, frame), accept.span())).orElse(Set.of(0)),
+        Optional.empty());
   }
 
   private static Duration timeout(Expression expression, Frame frame) {

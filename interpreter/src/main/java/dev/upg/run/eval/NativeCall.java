@@ -85,4 +85,15 @@ public final class NativeCall {
     return context.interpreter()
         .traced(() -> context.effects().change(new CommandEffect(request), frame, at, OnResume.ASK)).value();
   }
+
+  /** Runs a command as {@code probe} does; for a function that returns its result. */
+  public Value look(RemoteRequest request) {
+    return frame.context().effects().look(new CommandEffect(request), frame, at);
+  }
+
+  /** The node that the loop takes after the current one. Empty for the last, outside of loops, and in a plan. */
+  public Optional<String> nextNode() {
+    return frame.node().flatMap(current -> frame.ledger().progress().left().stream()
+        .dropWhile(name -> !name.equals(current)).skip(1).findFirst());
+  }
 }

@@ -103,7 +103,8 @@ final class Calls {
         return withEachItem(function, Lists.of(arguments.getFirst()), arguments.get(i), at);
       }
       if (parameters.get(i).name().equals(TIMEOUT)) {
-        time = time.plus(Durations.of(arguments.get(i)));
+        var limit = Durations.of(arguments.get(i));
+        time = time.plus(function.signature().isOneProbe() ? around.probe(limit) : limit);
       }
     }
     return new Evaluated(computed(function, arguments).orElseGet(() -> Texts.unknown(at)), time);

@@ -319,12 +319,7 @@ final class Expressions {
     var limit = command.timeout().map(timeout -> evaluate(timeout, place))
         .orElseGet(() -> constant(new Value.Time(Limits.COMMAND)));
     var longest = Durations.of(limit.value());
-    // The wait's time is counted by the wait; a probe that it asks goes on beyond that so long at most.
-    boolean cut = place.around().inLook() && !command.changes();
-    var overrun = TimeBound.of(Limits.LAST_LOOK);
-    var within = cut && longest.known().filter(known -> known.compareTo(Limits.LAST_LOOK) <= 0).isEmpty()
-        ? overrun
-        : longest;
+    var within = command.changes() ? longest : place.around().probe(longest);
     return parts.plus(limit.time()).plus(command.changes() ? place.around().guards() : TimeBound.ZERO).plus(within);
   }
 }

@@ -1,6 +1,7 @@
 package dev.upg.run.worstcase;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.run.effect.Limits;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +23,13 @@ record Place(CheckedModule module, Map<String, AbstractValue> names, List<Abstra
    */
   record Around(boolean inLook, TimeBound guards) {
     static final Around NOTHING = new Around(false, TimeBound.ZERO);
+
+    /** A wait counts its own time, so a probe in its condition adds only what it may overrun. */
+    TimeBound probe(TimeBound timeout) {
+      return inLook && timeout.known().filter(known -> known.compareTo(Limits.LAST_LOOK) <= 0).isEmpty()
+          ? TimeBound.of(Limits.LAST_LOOK)
+          : timeout;
+    }
   }
 
   static Place of(CheckedModule module, Map<String, AbstractValue> names, Around around) {

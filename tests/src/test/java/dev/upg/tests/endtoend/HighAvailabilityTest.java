@@ -8,6 +8,7 @@ import dev.upg.practice.Measurement;
 import dev.upg.practice.pegasus.model.PegasusSnapshot;
 import dev.upg.practice.pegasus.model.PegasusSnapshot.LeaderState;
 import dev.upg.practice.pegasus.model.PegasusSnapshot.NodeState;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,9 +24,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One server, then all, then none left to do: three runs on one practice cluster. */
@@ -110,6 +114,36 @@ class HighAvailabilityTest {
     assertEquals(4, waited.size());
     assertEquals(List.of(),
         waited.stream().filter(node -> node.getValue().compareTo(Duration.ofSeconds(60)) > 0).toList());
+  }
+
+  @Test
+  void theNextServerGetsItsPackageWhileTheCurrentOneRecovers() {
+    assertEquals(List.of("replica-2 during replica-2"), uploads(limited));
+    assertEquals(List.of("replica-1 during replica-1", "replica-3 during replica-1", "replica-4 during replica-3",
+        "replica-5 during replica-4"), uploads(whole));
+  }
+
+  private static List<String> uploads(Upgrade.Result run) {
+    var uploads = new ArrayList<String>();
+    var current = "";
+    for (var event : run.events()) {
+      if (event instanceof RunEvent.NodeStarted started) {
+        current = started.node();
+      } else if (event instanceof RunEvent.CommandStarted command && command.text().startsWith("# send ")
+          && command.node().startsWith("replica-")) {
+        uploads.add(command.node() + " during " + current);
+      }
+    }
+    return uploads;
+  }
+
+  /** The banner names a file with the shell's process id. */
+  @Test
+  void oneAdminShellServesManyQueries() {
+    var queries = limited.events().stream().filter(RunEvent.CommandOutput.class::isInstance)
+        .map(event -> ((RunEvent.CommandOutput) event).line()).filter(line -> line.startsWith("The config file is"))
+        .collect(Collectors.groupingBy(line -> line, Collectors.counting()));
+    assertTrue(Collections.max(queries.values()) >= 10, queries::toString);
   }
 
   @Test

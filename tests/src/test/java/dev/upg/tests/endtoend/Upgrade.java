@@ -89,7 +89,7 @@ final class Upgrade implements AutoCloseable {
           .orElse("");
     }
 
-    /** The nodes in the order in which work on them began; of several times, the last: files are sent to all before. */
+    /** The nodes in the order in which work on them began; of several times, the last. */
     List<String> nodes() {
       var order = new LinkedHashSet<String>();
       events.stream().filter(RunEvent.NodeStarted.class::isInstance).map(event -> ((RunEvent.NodeStarted) event).node())

@@ -68,10 +68,13 @@ final class ProcessController implements AutoCloseable {
     var input = request.input();
     var lines = input.isEmpty() ? List.<String>of() : List.of(input.split("\n", -1));
     var complete = input.endsWith("\n") ? lines.subList(0, lines.size() - 1) : lines;
-    clock.sleepAtWork(SHELL_START);
+    boolean starts = Boolean.parseBoolean(words.get(6));
+    if (starts) {
+      clock.sleepAtWork(SHELL_START);
+    }
     var answer = shell
         .run(new ShellRequest(new ServerVersion(words.get(1), words.get(2)), words.get(3), Path.of(words.get(4)),
-            request.pid(), words.get(5), complete));
+            request.pid(), words.get(5), complete), starts, Boolean.parseBoolean(words.get(7)));
     request.write("out", answer.stdout());
     request.write("err", answer.stderr());
     request.answer(String.valueOf(answer.code()));

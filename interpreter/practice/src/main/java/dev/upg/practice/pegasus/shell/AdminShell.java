@@ -51,13 +51,20 @@ public final class AdminShell {
    * @throws InterruptedException when the caller's thread is interrupted because nobody waits for the answer any more
    */
   public ShellAnswer run(ShellRequest request) throws InterruptedException {
+    return run(request, true, true);
+  }
+
+  /** The same for some of the lines of a shell that stays open: it starts before the first, and exits after the last. */
+  public ShellAnswer run(ShellRequest request, boolean starts, boolean exits) throws InterruptedException {
     var metas = new MetaLink(model, clock, request.version(), request.metas());
     var console = new Console(request.directory());
     if (metas.unresolvable().isPresent()) {
       return new ShellAnswer("", "./run.sh: line 1: " + request.pid() + " Aborted                 ./pegasus_shell\n",
           ABORTED);
     }
-    banner(request, metas, console);
+    if (starts) {
+      banner(request, metas, console);
+    }
     for (var line : request.lines()) {
       var words = Words.split(line);
       if (words.isEmpty()) {
@@ -72,7 +79,9 @@ public final class AdminShell {
         execute(words.get(), request, metas, console);
       }
     }
-    console.line("dsn exit with code 0");
+    if (exits) {
+      console.line("dsn exit with code 0");
+    }
     return new ShellAnswer(console.outText(), console.errorText(), 0);
   }
 
@@ -112,6 +121,7 @@ public final class AdminShell {
     switch (words.getFirst()) {
       case "help" -> help(console);
       case "version" -> console.line("Pegasus Shell " + request.version());
+      case "escape_all" -> console.errorLine("Current escape_all: false.");
       case "use" -> {
         console.use(words.size() > 1 ? words.get(1) : "");
         console.errorLine("OK");

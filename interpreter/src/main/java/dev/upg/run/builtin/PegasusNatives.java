@@ -1,0 +1,40 @@
+package dev.upg.run.builtin;
+
+import dev.upg.language.value.Value;
+import dev.upg.machines.host.Repl;
+import dev.upg.machines.host.ShellQuote;
+import dev.upg.run.effect.RemoteRequest;
+import dev.upg.run.eval.NativeCall;
+import dev.upg.run.eval.NativeFunction;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The Pegasus modules. */
+final class PegasusNatives {
+  /**
+   * Without a terminal the admin shell prints no prompt. {@code escape_all} without an argument prints its state on stderr, and {@code version} flushes
+   * stdout. Source: {@code src/shell/main.cpp} and {@code src/shell/commands} of Pegasus 1.12.3, 2.0.0, 2.4.0 and 2.5.0.
+   */
+  private static final Repl ADMIN_SHELL = new Repl("escape_all\nversion\n", "Pegasus Shell \\S+ \\(.*\\).*$",
+      "Current escape_all: \\w+\\.$");
+  /** Commands that are known neither to prompt for input nor to print one of those lines. */
+  private static final Set<String> QUERIES = Set.of("app", "cluster_info", "get_meta_level", "ls", "nodes",
+      "remote_command", "server_info", "server_stat");
+
+  private PegasusNatives() {}
+
+  static Map<String, NativeFunction> all() {
+    return Map.of("pegasus._query", PegasusNatives::query, "pegasus_upgrade._next_node",
+        call -> Value.text(call.nextNode().orElse("")));
+  }
+
+  private static Value query(NativeCall call) {
+    var script = call.text(3);
+    boolean staysOpen = script.lines().allMatch(line -> QUERIES.contains(line.split(" ", 2)[0]));
+    return call.look(new RemoteRequest(call.node(0), "./run.sh shell --cluster " + ShellQuote.word(call.text(2)),
+        Optional.empty(), Optional.of(call.text(1)), Map.of(), Optional.of(script), Optional.empty(), call.duration(4),
+        Set.of(0), staysOpen ? Optional.of(ADMIN_SHELL) : Optional.empty()));
+  }
+}
