@@ -23,9 +23,9 @@ import java.util.Map;
 class DamagedPackageTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      pegasus   | high-availability simplified meta-servers collector       | tar.gz is damaged, it ends in the middle
-      dolphindb | gray-scale                                                | zip is damaged, it can't be unpacked
-      openmldb  | rolling-upgrade nameservers tablets apiserver taskmanager | tar.gz is damaged, it ends in the middle
+      pegasus   | high-availability simplified meta-servers collector       | tar.gz is damaged (it ends in the middle
+      dolphindb | gray-scale                                                | zip is damaged (it can't be unpacked
+      openmldb  | rolling-upgrade nameservers tablets apiserver taskmanager | tar.gz is damaged (it ends in the middle
       """)
   void isSeenBeforeAnythingIsChanged(String database, String playbooks, String title) throws IOException {
     var clock = Clock.leaping();
@@ -35,7 +35,7 @@ class DamagedPackageTest {
         var file = Path.of(System.getProperty("upg.root"), "playbooks", database, playbook + ".upg");
         var run = Upgrade.run(cluster, clock, file, Map.of(), event -> false);
         assertEquals(Outcome.FAILED, run.outcome(), playbook);
-        assertTrue(run.failure().title().startsWith("nothing was changed; first: "), run.failure()::toString);
+        assertTrue(run.failure().title().contains("nothing was changed"), run.failure()::toString);
         assertTrue(run.failure().title().contains(title), run.failure()::toString);
         assertEquals(List.of(), run.changes(), playbook);
       }

@@ -78,24 +78,24 @@ class DolphindbFaultsTest {
 
   @Test
   void aStepThatIsNotDocumentedHasToBeAccepted() throws Exception {
-    assertRefused(undocumentedStep.get(), "compatibility level 2 against 2.00.7.4");
+    assertRefused(undocumentedStep.get(), "compatibility level 2 with 2.00.7.4");
   }
 
   @Test
   void plugInsOfTheOldVersionAreSeenBeforeAnythingIsStopped() throws Exception {
-    assertRefused(oldPlugins.get(), "plugins.zip lacks plug-ins for 2.00.8.12 that are loaded: [mysql]");
+    assertRefused(oldPlugins.get(), "plugins.zip has no 2.00.8.12 version of these loaded plugins: [mysql]");
   }
 
   @Test
   void ofPlugInsThatAreLoadedSomethingHasToBeSaid() throws Exception {
-    assertRefused(noPlugins.get(), "plug-ins of other versions are loaded: [mysql 2.00.7]; give those for 2.00.8.12 as"
+    assertRefused(noPlugins.get(), "loaded plugins [mysql 2.00.7] don't match 2.00.8.12: pass new ones in"
         + " `plugin_archive`");
   }
 
   @Test
   void aDataNodeThatNeverStartsEndsTheRunAtItsHost() throws Exception {
     var end = neverStarts.get();
-    assertFailed(end, "node43 isn't alive and initialized within 2m");
+    assertFailed(end, "timed out after 2m waiting for node43 to come up and initialize");
     assertEquals("2.00.8.12", end.after().node("HActl43").version());
     assertEquals("2.00.7.4", end.after().node("node45").version());
   }
@@ -103,7 +103,7 @@ class DolphindbFaultsTest {
   @Test
   void aHostThatDoesNotComeUpIsRolledBackWhenThatWasAskedFor() throws Exception {
     var end = rolledBack.get();
-    assertFailed(end, "host-1 was rolled back to 2.00.7.4 and the cluster is whole");
+    assertFailed(end, "host-1 was rolled back to 2.00.7.4 and the cluster is healthy");
     assertTrue(end.after().healthy());
     assertTrue(end.after().nodes().stream().allMatch(node -> node.serves() && node.version().equals("2.00.7.4")),
         end.after()::toString);
@@ -112,14 +112,14 @@ class DolphindbFaultsTest {
   @Test
   void aControllerThatStaysOutEndsItsWait() throws Exception {
     var end = staysOut.get();
-    assertFailed(end, "HActl43 doesn't join the other controllers within 2m");
+    assertFailed(end, "timed out after 2m waiting for HActl43 to join the other controllers");
     assertEquals(1, end.after().node("HActl45").starts());
   }
 
   @Test
   void aChunkThatStaysInRecoveryEndsTheGate() throws Exception {
     var end = stuckChunk.get();
-    assertFailed(end, "not ready within 2m: chunks that are RECOVERING: 1");
+    assertFailed(end, "timed out after 2m waiting for a healthy cluster: chunks in RECOVERING state: 1");
     assertEquals(1, end.after().node("node45").starts());
   }
 
@@ -132,13 +132,13 @@ class DolphindbFaultsTest {
   @Test
   void aRecoveryThatIsGivenUpEndsTheGateEarly() throws Exception {
     assertFailed(recoveryFails.get(),
-        "this doesn't heal by itself: /stock/domain on node43: its recovery from node44 was"
-            + " given up after 5 attempts, fault recovery-fails of the practice cluster");
+        "recovery is stuck: /stock/domain on node43: recovery from node44 was"
+            + " aborted after 5 attempts, fault recovery-fails of the practice cluster");
   }
 
   @Test
   void nothingThatGetsBetterEndsTheGateEarly() throws Exception {
-    assertFailed(nothingGetsBetter.get(), "nothing has got better for 2m: chunks that are RECOVERING: 1");
+    assertFailed(nothingGetsBetter.get(), "recovery made no progress for 2m: chunks in RECOVERING state: 1");
   }
 
   @Test

@@ -25,8 +25,8 @@ class DolphindbOfflineFaultsTest {
   @CsvSource(delimiter = '|', value = {
       "2 | offline | corrupt-package | DolphinDB_Linux64_V2.00.8.12.zip is damaged",
       "2 | offline | old-license | the license of controller1 allows versions up to 2.00.7, not 2.00.8.12",
-      "2 | offline | old-plugins | plugins.zip lacks plug-ins for 2.00.8.12 that are loaded: [mysql]",
-      "1 | single-node | old-plugins | plugins.zip lacks plug-ins for 2.00.8.12 that are loaded: [mysql]",
+      "2 | offline | old-plugins | plugins.zip has no 2.00.8.12 version of these loaded plugins: [mysql]",
+      "1 | single-node | old-plugins | plugins.zip has no 2.00.8.12 version of these loaded plugins: [mysql]",
       "1 | single-node | corrupt-package | DolphinDB_Linux64_V2.00.8.12.zip is damaged",
       "1 | single-node | old-license | the license of local8848 allows versions up to 2.00.7, not 2.00.8.12"})
   void isSeenBeforeAnythingIsStopped(int hosts, String playbook, String fault, String title) throws IOException {
@@ -38,11 +38,11 @@ class DolphindbOfflineFaultsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
-      "2 | offline | never-starts=node2 | node2 isn't alive and initialized within 2m",
-      "2 | offline | never-starts=controller1 | the controller on host-1 has ended since it was started",
-      "2 | offline | stays-out | the controllers don't agree on a leader within 2m",
-      "2 | offline | stuck-chunk | not ready within 2m: chunks that are RECOVERING: 1",
-      "1 | single-node | never-starts | the node on single-1 has ended since it was started"})
+      "2 | offline | never-starts=node2 | timed out after 2m waiting for node2 to come up and initialize",
+      "2 | offline | never-starts=controller1 | the controller on host-1 exited after starting",
+      "2 | offline | stays-out | timed out after 2m waiting for the controllers to elect a leader",
+      "2 | offline | stuck-chunk | timed out after 2m waiting for a healthy cluster: chunks in RECOVERING state: 1",
+      "1 | single-node | never-starts | the node on single-1 exited after starting"})
   void endsTheRun(int hosts, String playbook, String fault, String title) throws IOException {
     try (var upgrade = new DolphindbUpgrade(hosts, fault)) {
       assertFails(upgrade, playbook, title);
@@ -65,7 +65,7 @@ class DolphindbOfflineFaultsTest {
     try (var upgrade = new DolphindbUpgrade(2, "slow-data-node=node2", "old-license")) {
       upgrade.run("offline.upg", Map.of("outage", "refuse"));
       assertEquals(List.of("the fault `slow-data-node=node2` didn't strike: its node was never restarted",
-          "the fault `old-license` didn't strike: nobody asked for the license"), upgrade.remarks());
+          "the fault `old-license` didn't strike: the license was never checked"), upgrade.remarks());
     }
   }
 

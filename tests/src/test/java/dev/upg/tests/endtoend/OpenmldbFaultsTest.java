@@ -81,7 +81,7 @@ class OpenmldbFaultsTest {
   void anOperationThatFailsIsRepairedAndToldAtTheEnd() throws Exception {
     assertDone(operationFails.get());
     assertDone(recoveryFails.get());
-    assertSaid(recoveryFails.get(), "failed, and repaired since: op");
+    assertSaid(recoveryFails.get(), "operations failed, but their partitions have recovered: op");
   }
 
   @Test
@@ -96,20 +96,21 @@ class OpenmldbFaultsTest {
   @Test
   void recoveryWaitsForSnapshots() throws Exception {
     assertDone(snapshots.get());
-    assertSaid(snapshots.get(), "make snapshots, as each night from 23:00 on");
+    assertSaid(snapshots.get(), "waiting for snapshots on");
   }
 
   @Test
   void aTabletThatNeverRegistersEndsTheRunAndItsLeadersStayWhereTheyServe() throws Exception {
     var end = neverRegisters.get();
-    assertFailed(end, "the tablet tablet-2 isn't up within 2m: the nameserver holds it for kOffline");
+    assertFailed(end,
+        "timed out after 2m waiting for tablet tablet-2 to come up: the nameserver reports it as kOffline");
     assertTrue(end.run().note("NOT put back").startsWith("cluster.leaders_away"), end.run()::toString);
   }
 
   @Test
   void aTabletThatDoesNotComeUpIsRolledBackWhenThatWasAskedFor() throws Exception {
     var end = rolledBack.get();
-    assertFailed(end, "the tablet tablet-2 was rolled back to 0.8.5 and is up");
+    assertFailed(end, "tablet tablet-2 was rolled back to 0.8.5 and is up");
     assertEquals("0.8.5", end.tablet().version());
     assertTrue(end.tablet().running());
     assertAsBefore(end);
@@ -146,7 +147,8 @@ class OpenmldbFaultsTest {
 
   @Test
   void copiesThatDoNotFitAreRefusedBeforeAnythingIsChanged() throws Exception {
-    assertFailed(tight.get(), "demo_db.user_single 0 have their only copy on tablet-2");
+    assertFailed(tight.get(),
+        "not enough memory to replicate the single-replica partitions on tablet-2 (demo_db.user_single 0)");
     assertEquals(List.of(), tight.get().run().changes());
   }
 

@@ -79,7 +79,7 @@ class OpenmldbUpgradeTest {
   @Test
   void aTableThatIsNotThereIsSeenBeforeAnythingIsChanged() {
     assertEquals(
-        "nothing was changed; first: SHOW TABLE STATUS doesn't list demo.trans: write what `grows` names as DB.TABLE",
+        "preflight failed, nothing was changed: SHOW TABLE STATUS doesn't list demo.trans: use the form DB.TABLE in `grows`",
         unlisted.failure().title());
     assertEquals(List.of(), unlisted.changes());
   }
@@ -96,7 +96,7 @@ class OpenmldbUpgradeTest {
 
   @Test
   void aComponentGoesBackToWhatWasThereBefore() {
-    assertTrue(nothing.failure().title().startsWith("taskmanager-1 has nothing to go back to"), nothing::toString);
+    assertTrue(nothing.failure().title().startsWith("taskmanager-1 has no previous version"), nothing::toString);
     assertEquals(Outcome.SUCCEEDED, back.outcome(), back::toString);
     assertEquals("0.8.5", afterBack.servers().stream().filter(one -> one.name().equals("apiserver-1")).findFirst()
         .orElseThrow().version());
@@ -118,9 +118,9 @@ class OpenmldbUpgradeTest {
   @Test
   void aPersonIsAskedBeforeTheFirstLeaderIsChangedAndAtTheEnd() {
     assertEquals(List.of(
-        "have the applications stopped writing? Leaders are changed from now on, and no write gets lost only if there"
-            + " are none [0.8.5, 0.9.2, 0.8.5]",
-        "do the applications write again? [0.9.2, 0.9.2, 0.9.2]"), questions);
+        "have the applications stopped writing? Leaders move next, which can lose in-flight writes"
+            + " [0.8.5, 0.9.2, 0.8.5]",
+        "have the applications resumed writing? [0.9.2, 0.9.2, 0.9.2]"), questions);
   }
 
   @Test

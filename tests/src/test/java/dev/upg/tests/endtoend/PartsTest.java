@@ -156,7 +156,7 @@ class PartsTest {
 
   @Test
   void roomIsWantedOnTheCollectorToo() throws IOException {
-    var little = "collector-1 has less than 1000TiB free below ";
+    var little = "collector-1 has less than 1000TiB free in ";
     try (var upgrade = new Upgrade(PLAYBOOKS.resolve("collector.upg"), PracticeShape.USUAL)) {
       var alone = upgrade.run(Map.of("room", "1000TiB"));
       assertTrue(alone.failure().title().startsWith("nothing was changed; first: " + little), alone::toString);

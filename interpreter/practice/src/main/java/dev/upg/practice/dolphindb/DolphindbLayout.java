@@ -30,7 +30,7 @@ public record DolphindbLayout(Release from, Release to, Form form) {
   public static DolphindbLayout of(PracticeShape shape) {
     if (shape.tools().isPresent()) {
       throw new IllegalArgumentException(
-          "`--practice-tools` has no meaning for DolphinDB: it has no tools of their own");
+          "`--practice-tools` doesn't apply to DolphinDB: it has no separate tools package");
     }
     var step = Release.ALL.asked(shape, Release.V2_00_7_4);
     return new DolphindbLayout(step.from(), step.to(), Form.of(shape));

@@ -103,9 +103,9 @@ public final class DolphindbPractice extends HostedCluster {
     var lost = new LinkedHashMap<String, Duration>();
     snapshot().missing().forEach(id -> lost.put("row " + id, Duration.ofSeconds(1)));
     return List.of(
-        new Measurement("longest-pause", "longest time in which no write was acknowledged",
+        new Measurement("longest-pause", "longest write outage",
             Map.of("writer", writer.get().longestPause())),
-        new Measurement("lost-writes", "seconds of acknowledged writes that are gone, a row each", lost));
+        new Measurement("lost-writes", "acknowledged writes lost (one row per second)", lost));
   }
 
   @Override

@@ -8,21 +8,21 @@ import java.util.stream.Stream;
 
 /** What can be made to go wrong. Where a fault takes a node, it's the first one that it can take when none is named. */
 enum Fault implements FaultKind {
-  NEVER_STARTS("never-starts", Takes.NODE, "with the new version this node ends as soon as it is started"), STAYS_OUT(
+  NEVER_STARTS("never-starts", Takes.NODE, "on the new version, this node exits at startup"), STAYS_OUT(
       "stays-out", Takes.CONTROLLER,
-      "with the new version this controller never becomes ready"), SLOW_DATA_NODE("slow-data-node", Takes.STORE,
-          "after its restart this node replays its redo log for 5 minutes"), STUCK_CHUNK("stuck-chunk", Takes.NOTHING,
-              "a chunk stays RECOVERING once the first data node was restarted"), RECOVERY_FAILS("recovery-fails",
+      "on the new version, this controller never becomes ready"), SLOW_DATA_NODE("slow-data-node", Takes.STORE,
+          "after a restart, this node replays its redo log for 5 minutes"), STUCK_CHUNK("stuck-chunk", Takes.NOTHING,
+              "a chunk is stuck in RECOVERING after the first data node restarts"), RECOVERY_FAILS("recovery-fails",
                   Takes.NOTHING,
-                  "the recovery of a chunk is given up after five attempts once the first data node was restarted"), CORRUPT_PACKAGE(
-                      "corrupt-package", Takes.NOTHING, "the package is only half of it"), OLD_PLUGINS("old-plugins",
+                  "after the first data node restarts, a chunk's recovery fails five times and is aborted"), CORRUPT_PACKAGE(
+                      "corrupt-package", Takes.NOTHING, "the package is truncated"), OLD_PLUGINS("old-plugins",
                           Takes.NOTHING,
-                          "the plug-ins for the new version are those of the old one"), OLD_LICENSE("old-license",
-                              Takes.NOTHING, "the license allows no version above 2.00.7"), RESTARTS_DATA_NODES(
+                          "the plugin archive contains the old version's plugins"), OLD_LICENSE("old-license",
+                              Takes.NOTHING, "the license only covers versions up to 2.00.7"), RESTARTS_DATA_NODES(
                                   "restarts-data-nodes", Takes.NOTHING,
-                                  "the leader starts a data node again that is down for 2 s, even one that was stopped"), ELECTION(
+                                  "the leader restarts any data node that is down for 2 s, even one stopped on purpose"), ELECTION(
                                       "election",
-                                      Takes.NOTHING, "the leader loses its lead while the first data node is stopped");
+                                      Takes.NOTHING, "the leader steps down while the first data node is stopped");
 
   private enum Takes {
     NOTHING, NODE, CONTROLLER, STORE
@@ -54,8 +54,8 @@ enum Fault implements FaultKind {
       case NEVER_STARTS, STAYS_OUT -> "its node was never started with the new version";
       case SLOW_DATA_NODE -> "its node was never restarted";
       case STUCK_CHUNK, RECOVERY_FAILS -> "no data node was restarted";
-      case ELECTION -> "no data node was stopped while a controller led";
-      case OLD_LICENSE -> "nobody asked for the license";
+      case ELECTION -> "no data node was stopped while there was a leader";
+      case OLD_LICENSE -> "the license was never checked";
       case CORRUPT_PACKAGE, OLD_PLUGINS, RESTARTS_DATA_NODES -> "";
     };
   }
@@ -64,7 +64,7 @@ enum Fault implements FaultKind {
   FaultArgument argument(DolphindbLayout layout) {
     if (!suits(layout.form())) {
       throw new IllegalArgumentException(
-          "The fault `" + word + "` has no meaning for the " + layout.description());
+          "The fault `" + word + "` doesn't apply to the " + layout.description());
     }
     var stores = layout.stores();
     return switch (takes) {

@@ -45,7 +45,7 @@ public record OpenmldbLayout(Release from, Release to) {
     }
     if (shape.tools().isPresent()) {
       throw new IllegalArgumentException(
-          "`--practice-tools` has no meaning for OpenMLDB: its tools are those of each component's release");
+          "`--practice-tools` doesn't apply to OpenMLDB: its tools come with each release");
     }
     var step = Release.ALL.asked(shape, Release.V0_8_5);
     return new OpenmldbLayout(step.from(), step.to());

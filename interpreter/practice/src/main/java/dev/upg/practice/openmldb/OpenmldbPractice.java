@@ -93,10 +93,10 @@ public final class OpenmldbPractice extends HostedCluster {
       model.lostRows().forEach((id, rows) -> lost.put(name(id), Duration.ofSeconds(rows)));
       var without = new TreeMap<String, Duration>();
       model.withoutLeader().forEach((id, time) -> without.put(name(id), time));
-      return List.of(new Measurement("without-leader", "partitions without a leader that serves", without),
-          new Measurement("acknowledged-writes", "seconds of acknowledged writes, a row each and partition",
+      return List.of(new Measurement("without-leader", "partitions without a serving leader", without),
+          new Measurement("acknowledged-writes", "acknowledged writes (one row per second and partition)",
               Map.of("all", Duration.ofSeconds(model.acknowledgedRows()))),
-          new Measurement("lost-writes", "seconds of acknowledged writes that are gone, a row each", lost));
+          new Measurement("lost-writes", "acknowledged writes lost (one row per second)", lost));
     }
   }
 
@@ -121,7 +121,7 @@ public final class OpenmldbPractice extends HostedCluster {
   public List<String> remarks() {
     synchronized (model) {
       return model.job().filter(Job::hasDied).isPresent()
-          ? Stream.concat(faults.idle().stream(), Stream.of("a job died with the taskmanager that ran it")).toList()
+          ? Stream.concat(faults.idle().stream(), Stream.of("a job was killed when its taskmanager stopped")).toList()
           : faults.idle();
     }
   }

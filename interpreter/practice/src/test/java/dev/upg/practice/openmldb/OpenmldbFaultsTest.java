@@ -41,10 +41,10 @@ class OpenmldbFaultsTest {
     var all = Arrays.stream(Fault.values()).map(fault -> fault.told().name()).toArray(String[]::new);
     var idle = faults(all).idle();
     assertEquals(Arrays.stream(Fault.values()).filter(fault -> !fault.occasion().isEmpty()).count(), idle.size());
-    assertTrue(idle.contains("the fault `returns-empty=tablet-2` didn't strike: it was never started again"));
+    assertTrue(idle.contains("the fault `returns-empty=tablet-2` didn't strike: it was never restarted"));
     assertTrue(
-        idle.contains("the fault `op-fails=kReAddReplicaNoSendOP` didn't strike: there was no such operation"));
-    assertTrue(idle.contains("the fault `nameserver-failover` didn't strike: there was no operation"));
+        idle.contains("the fault `op-fails=kReAddReplicaNoSendOP` didn't strike: no such operation ran"));
+    assertTrue(idle.contains("the fault `nameserver-failover` didn't strike: no operation ran"));
   }
 
   @Test
