@@ -16,6 +16,6 @@
       <error message="cut: its process ended before it" type="cut"></error>
     </testcase>
     <system-out>Not known:
-The evidence of process 1 ends before the process did, or with its death: what was at work then has no end here.</system-out>
+The event log of process 1 stops early, so work in progress at that point has no result.</system-out>
   </testsuite>
 </testsuites>

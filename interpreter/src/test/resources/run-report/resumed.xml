@@ -12,7 +12,7 @@
       <system-out>1 time it failed or was cut, then it was made (2 in all)</system-out>
     </testcase>
     <system-out>Not known:
-1 line of the evidence can't be read: cut when upg died or the disk was full, or changed since.
-The evidence of process 1 ends before the process did, or with its death: what was at work then has no end here.</system-out>
+1 line of the event log can't be read: upg died, the disk was full, or the file was edited.
+The event log of process 1 stops early, so work in progress at that point has no result.</system-out>
   </testsuite>
 </testsuites>

@@ -8,6 +8,6 @@
     <testcase name="the whole run" classname="run" time="0.000"/>
     <testcase name="the node as a whole" classname="kv-1" time="0.000"/>
     <system-out>Not known:
-There is no evidence of this run: commands, waits, versions and times aren't known. The upg that ran it didn't keep any, or it was taken away. `run.log` has what was printed.</system-out>
+This run has no event log, so commands, waits, versions and timings are unknown. It was deleted or never written. See `run.log` for the output.</system-out>
   </testsuite>
 </testsuites>

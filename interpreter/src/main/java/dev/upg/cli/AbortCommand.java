@@ -4,11 +4,11 @@ import picocli.CommandLine.Command;
 
 /** {@code upg abort}. */
 @Command(name = "abort", customSynopsis = "upg abort [RUN] [options]", description = {
-    "Restore the settings that a run changed and left, and do nothing else.",
+    "Restore a run's temporary settings and abandon the run.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n", sortOptions = false, footer = {"",
         "Examples:", "  upg abort", "  upg abort 20261121-0203", "",
-        "Exit status: 0 everything is restored, 3 not everything, 2 refused,",
-        "4 when another process works on the run, or another run holds the cluster."})
+        "Exit status: 0 all settings restored, 2 not started, 3 some not restored,",
+        "4 the run or the cluster is locked by another process."})
 final class AbortCommand extends ContinueCommand {
   AbortCommand(Environment environment, Parts parts) {
     super(environment, parts, true);

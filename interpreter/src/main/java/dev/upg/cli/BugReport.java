@@ -19,9 +19,9 @@ final class BugReport {
       bug.printStackTrace(new PrintWriter(trace, true));
       var file = Files.createTempFile("upg-bug-", ".txt");
       Files.writeString(file, VersionCommand.details() + "\n" + trace);
-      err.println("upg: The report is in " + file + "; please send it along when you tell us.");
+      err.println("upg: Details are in " + file + ". Please attach that file to your bug report.");
     } catch (IOException e) {
-      err.println("upg: The report couldn't be written (" + e.getMessage() + ").");
+      err.println("upg: Can't save the details (" + e.getMessage() + ").");
     }
     err.flush();
     return Exit.BUG;

@@ -31,8 +31,8 @@ final class ChangedFiles {
     this.directory = directory;
     var top = Path.of(git("rev-parse", "--show-toplevel").strip());
     if (run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}").code != 0) {
-      throw new Refusal("git knows no revision `" + revision
-          + "` here\nIn CI fetch it first: `git fetch origin main`, or check out with the whole history.");
+      throw new Refusal("Unknown git revision `" + revision
+          + "`\nIn CI, fetch it first (`git fetch origin main`) or check out the full history.");
     }
     var paths = git("-c", "diff.relative=false", "diff", "--name-only", "-z", revision, "--")
         + git("ls-files", "-z", "--others", "--exclude-standard", "--full-name", "--", top.toString());
@@ -77,7 +77,7 @@ final class ChangedFiles {
   private String git(String... arguments) throws IOException, Refusal {
     var answer = run(arguments);
     if (answer.code != 0) {
-      throw new Refusal("git can't tell what changed: " + answer.err.strip());
+      throw new Refusal("git can't list the changed files: " + answer.err.strip());
     }
     return answer.out;
   }
@@ -105,8 +105,8 @@ final class ChangedFiles {
     try {
       return builder.start();
     } catch (IOException e) {
-      throw new Refusal("`--changed-since` asks git, which can't be started: " + FileErrors.reason(e)
-          + "\nInstall git, or name the files.");
+      throw new Refusal("`--changed-since` requires git, which failed to start: " + FileErrors.reason(e)
+          + "\nInstall git, or list the files to check.");
     }
   }
 }

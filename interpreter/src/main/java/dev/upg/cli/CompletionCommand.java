@@ -12,7 +12,7 @@ import java.util.function.Supplier;
     "Generate a shell completion script.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "Options:%n", footer = {"", "Examples:",
         "  upg completion bash > ~/.local/share/bash-completion/completions/upg",
-        "  upg completion zsh > ~/.zfunc/_upg     a folder of zsh's $fpath",
+        "  upg completion zsh > ~/.zfunc/_upg     any directory in $fpath",
         "  upg completion fish > ~/.config/fish/completions/upg.fish"})
 final class CompletionCommand implements Callable<Integer> {
   enum Shell { bash, zsh, fish }

@@ -26,16 +26,20 @@ abstract class ContinueCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
 
-  @Parameters(arity = "0..1", paramLabel = "RUN", description = "The run's name, or its beginning; the latest when left out.")
+  @Parameters(arity = "0..1", paramLabel = "RUN", description = "Run name or a unique prefix (default: the latest "
+      + "run).")
   private Optional<String> run = Optional.empty();
 
-  @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Value of a secret parameter: secrets aren't kept.")
+  @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Set a secret parameter again; secrets are "
+      + "never stored.")
   private List<String> settings = List.of();
 
-  @Option(names = "--set-file", paramLabel = "FILE", description = "A file with values of secret parameters, YAML or JSON, instead of --set; nobody sees it in a list of processes.")
+  @Option(names = "--set-file", paramLabel = "FILE", description = "Read secret parameters from a YAML or JSON "
+      + "file. Unlike --set, this keeps them out of the process list.")
   private Optional<Path> settingsFile = Optional.empty();
 
-  @Option(names = "--accept-changes", description = "Continue although playbook, inventory or parameters changed, or other runs changed the nodes.")
+  @Option(names = "--accept-changes", description = "Continue even if the playbook, inventory or parameters have "
+      + "changed, or another run has changed the nodes.")
   private boolean acceptChanges;
 
   @Mixin
@@ -81,8 +85,8 @@ abstract class ContinueCommand implements Callable<Integer> {
     var options = StoredOptions.options(continuation.contents().opened().facts(), given, like);
     var gone = options.inventories().stream().filter(file -> !Files.exists(environment.resolve(file))).findFirst();
     if (gone.isPresent()) {
-      return environment.refuse("The inventory `" + gone.get() + "`, which the run began with, isn't there any more: "
-          + "put it back where it was");
+      return environment.refuse("The run's inventory `" + gone.get()
+          + "` no longer exists. Restore it and try again.");
     }
     return CommandLineRun
         .of(environment, options, parts, Optional.of(continuation), Optional.empty(), policy.isDetached()).execute();

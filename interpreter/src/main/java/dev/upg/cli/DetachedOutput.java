@@ -33,17 +33,17 @@ final class DetachedOutput extends Writer {
     long process = ProcessHandle.current().pid();
     try {
       target.write("""
-          Run %1$s continues in the background, as process %2$d.
-            upg show %1$s --follow   follows it
-            kill %2$d   stops it as Ctrl-C does
-          It can't ask anything: a question or a failure stops it, and `upg resume %1$s` continues.
+          Run %1$s continues in the background as process %2$d.
+            Follow it:  upg show %1$s --follow
+            Stop it:    kill %2$d   (same as Ctrl-C)
+          It can't prompt, so it stops at a question or a failure. Continue with `upg resume %1$s`.
           """.formatted(name, process) + BEGUN);
       target.close();
       // On its descriptor, too, nobody reads any more.
       new FileOutputStream(FileDescriptor.err).close();
       target = Files.newBufferedWriter(folder.output());
     } catch (IOException e) {
-      throw new UncheckedIOException("the output of the run can't be written", e);
+      throw new UncheckedIOException("can't write the run's output", e);
     }
   }
 

@@ -18,17 +18,18 @@ import java.util.stream.Stream;
 
 /** {@code upg doc}. */
 @Command(name = "doc", customSynopsis = "upg doc [MODULE[.FUNCTION]]", description = {
-    "Show what the standard library has.",
+    "Show the standard library's documentation.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "Options:%n", footer = {
         "", "Examples:", "  upg doc                       list the modules",
         "  upg doc pegasus               one module",
         "  upg doc pegasus.meta_level    one function, scope or record",
-        "  upg doc foreach               a statement of the language"})
+        "  upg doc foreach               a language statement"})
 final class DocCommand implements Callable<Integer> {
   private final Environment environment;
   private final Supplier<List<ModuleSignature>> library;
 
-  @Parameters(arity = "0..1", paramLabel = "MODULE[.FUNCTION]", description = "What to show; without it, the modules.")
+  @Parameters(arity = "0..1", paramLabel = "MODULE[.FUNCTION]", description = "What to show (default: a list of "
+      + "modules).")
   private Optional<String> subject;
 
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
@@ -65,9 +66,9 @@ final class DocCommand implements Callable<Integer> {
     var moduleName = dot < 0 ? wanted : wanted.substring(0, dot);
     var module = find(modules, moduleName);
     if (module.isEmpty()) {
-      return environment.refuse("There is no module `" + moduleName + "` in the library"
+      return environment.refuse("Unknown module `" + moduleName + "`"
           + Suggestion.of(moduleName, modules.stream().map(ModuleSignature::name).toList())
-          + "\n`upg doc` lists the modules.");
+          + "\nRun `upg doc` to list the modules.");
     }
     return member(module.get(), wanted.substring(dot + 1));
   }
@@ -75,9 +76,9 @@ final class DocCommand implements Callable<Integer> {
   private int member(ModuleSignature module, String name) {
     var found = members(module).filter(member -> member.name().equals(name)).toList();
     if (found.isEmpty()) {
-      return environment.refuse("There is no `" + name + "` in `" + module.name() + "`"
-          + Suggestion.of(name, members(module).map(FunctionSignature::name).distinct().toList()) + "\n`upg doc "
-          + module.name() + "` lists what there is.");
+      return environment.refuse("`" + name + "` is not defined in module `" + module.name() + "`"
+          + Suggestion.of(name, members(module).map(FunctionSignature::name).distinct().toList()) + "\nRun `upg doc "
+          + module.name() + "` to list its contents.");
     }
     for (var member : found) {
       out().println(member.text());
@@ -88,8 +89,8 @@ final class DocCommand implements Callable<Integer> {
       out().println();
     }
     out().println("In module " + module.name() + (BuiltInModules.ALL.contains(module.name())
-        ? ", which is there without `use`."
-        : ": write `use " + module.name() + "` at the top of the playbook."));
+        ? ", which is available without `use`."
+        : ": add `use " + module.name() + "` at the top of the playbook."));
     return Exit.FINE;
   }
 

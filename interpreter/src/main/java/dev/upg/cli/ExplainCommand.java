@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 final class ExplainCommand implements Callable<Integer> {
   private final Environment environment;
 
-  @Parameters(arity = "0..1", paramLabel = "CODE", description = "A code as messages show it, a keyword or a setting; without one, all codes are listed.")
+  @Parameters(arity = "0..1", paramLabel = "CODE", description = "An error code, keyword or setting (default: list "
+      + "all codes).")
   private Optional<String> code;
 
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
@@ -38,9 +39,9 @@ final class ExplainCommand implements Callable<Integer> {
     var found = Code.of(wanted.strip()).flatMap(CodePages::page).map(CodePages::readable)
         .or(() -> Reference.about(wanted));
     if (found.isEmpty()) {
-      return environment.refuse("There is no code `" + wanted + "`"
+      return environment.refuse("Unknown code `" + wanted + "`"
           + Suggestion.of(wanted, Stream.concat(Arrays.stream(Code.values()).map(Code::id), Reference.words()).toList())
-          + "\n`upg explain` lists all.");
+          + "\nRun `upg explain` to list all codes.");
     }
     environment.out().println(found.get());
     return Exit.FINE;

@@ -35,22 +35,22 @@ final class FailurePrompt implements FailurePolicy {
   @Override
   public Decision decide(Matter matter) throws InterruptedException {
     if (!isForeground.getAsBoolean()) {
-      tell.accept("Can't ask while this runs in the background.");
+      tell.accept("Can't prompt while running in the background.");
       return Decision.STOP;
     }
     var words = words(matter);
+    var choices = Suggestion.oneOf(words);
     explain(matter);
     while (true) {
-      var answer = person.ask(words.subList(0, words.size() - 1).stream().reduce((a, b) -> a + ", " + b).orElseThrow()
-          + " or " + words.getLast() + "? ").map(text -> text.strip().toLowerCase(Locale.ROOT));
+      var answer = person.ask(choices + "? ").map(text -> text.strip().toLowerCase(Locale.ROOT));
       if (answer.isEmpty()) {
         return Decision.STOP;
       }
       var meant = words.stream().filter(word -> !answer.get().isEmpty() && word.startsWith(answer.get())).toList();
       if (meant.size() != 1) {
         tell.accept(meant.isEmpty()
-            ? "Please type one of the words."
-            : "Is it " + String.join(" or ", meant) + "? Please type more of the word.");
+            ? "Type " + choices + "."
+            : "Did you mean " + Suggestion.oneOf(meant) + "? Type the whole word.");
         continue;
       }
       switch (meant.getFirst()) {
@@ -87,11 +87,11 @@ final class FailurePrompt implements FailurePolicy {
     tell.accept("");
     tell.accept("  retry  run this statement again; completed commands are not repeated");
     if (matter.canSkip()) {
-      tell.accept("  skip   skip it and continue (asks for a reason)");
+      tell.accept("  skip   skip and continue (asks for a reason)");
     }
     matter.node().map(Value.NodeRef::name).ifPresent(node -> tell.accept("  shell  open a shell on " + node
         + ", then return here"));
-    tell.accept("  stop   restore settings and stop; `upg resume` continues");
+    tell.accept("  stop   restore settings and stop; continue later with `upg resume`");
   }
 
   /** Empty: not skipped after all. */

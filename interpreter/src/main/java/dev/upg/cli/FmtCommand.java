@@ -18,24 +18,24 @@ import java.util.concurrent.Callable;
 
 /** {@code upg fmt}. */
 @Command(name = "fmt", customSynopsis = "upg fmt FILE… [options]", description = {
-    "Format .upg files. Their meaning and comments stay the same.",
+    "Format .upg files.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n", sortOptions = false, footer = {"",
-        "Examples:", "  upg fmt playbooks           all of a folder",
+        "Examples:", "  upg fmt playbooks           every file in a directory",
         "  upg fmt --check playbooks   only list files that aren't formatted",
         "  upg fmt - < restart.upg     from stdin to stdout", "",
-        "A file with syntax errors is left as it is, and the errors are shown as by `upg lint`.", "",
-        "Exit status: 0 done, 1 a file has errors or, with --check, isn't formatted,",
-        "2 wrong command line."})
+        "Files with syntax errors are reported and left unchanged.", "",
+        "Exit status: 0 success, 1 syntax errors or (with --check) unformatted files,",
+        "2 usage error."})
 final class FmtCommand implements Callable<Integer> {
   private final Environment environment;
 
   @Mixin
   private Targets targets;
 
-  @Option(names = "--check", description = "Write nothing; name the files that would change, and exit with 1 if there are any.")
+  @Option(names = "--check", description = "Only list the files that would change; exit with 1 if there are any.")
   private boolean check;
 
-  @Option(names = "--diff", description = "Write nothing; show what would change.")
+  @Option(names = "--diff", description = "Print a diff instead of changing the files.")
   private boolean diff;
 
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
@@ -102,13 +102,13 @@ final class FmtCommand implements Callable<Integer> {
       return true;
     } catch (IOException e) {
       failed++;
-      environment.err().println("upg: `" + path + "` can't be written and is as it was: " + FileErrors.reason(e));
+      environment.err().println("upg: Can't write `" + path + "` (left unchanged): " + FileErrors.reason(e));
       return false;
     }
   }
 
   private String count(int files) {
     var count = (check ? "would change " : "changed ") + changed + " of " + files + (files == 1 ? " file" : " files");
-    return failed > 0 ? count + ", " + failed + " left alone" : count;
+    return failed > 0 ? count + ", " + failed + " skipped" : count;
   }
 }

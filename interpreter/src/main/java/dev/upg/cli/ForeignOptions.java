@@ -6,20 +6,20 @@ import java.util.Optional;
 /** What people type who know `ansible-playbook` and other tools, and what upg has for it. */
 final class ForeignOptions {
   private static final String PLAN = "`upg plan` shows what a run would do";
-  private static final String SET = "write `--set NAME=VALUE`, or `--set-file FILE`";
-  private static final String BATCH = "the playbook says how many nodes go at once: `foreach … batch 3`";
-  private static final String BECOME = "write `remote node as \"root\" …` in the playbook, or set `ansible_become=true` in the inventory";
-  private static final String PASSWORD = "`sudo` must work without a password: `NOPASSWD:` in the sudoers of the node";
+  private static final String SET = "use `--set NAME=VALUE` or `--set-file FILE`";
+  private static final String BATCH = "set the number of parallel nodes in the playbook: `foreach … batch 3`";
+  private static final String BECOME = "use `remote node as \"root\" …` in the playbook, or set `ansible_become=true` in the inventory";
+  private static final String PASSWORD = "`sudo` must work without a password: add `NOPASSWD:` to the node's sudoers";
   private static final String USER = "set `ansible_user` in the inventory, or `User` in ~/.ssh/config";
   private static final String KEY = "set `ansible_ssh_private_key_file` in the inventory, or `IdentityFile` in ~/.ssh/config";
-  private static final String TAGS = "playbooks have no tags: use a parameter, or one playbook for each purpose";
+  private static final String TAGS = "playbooks have no tags: use a parameter or separate playbooks";
   private static final String RESUME = "`upg resume` continues a failed run where it stopped";
 
   /** Options of ansible-core 2.17 by its page on `ansible-playbook`, and usual names of the same elsewhere. */
   private static final Map<String, String> OPTIONS = Map.ofEntries(Map.entry("--check", PLAN), Map.entry("-C", PLAN),
       Map.entry("--dry-run", PLAN), Map.entry("--dryrun", PLAN), Map.entry("-n", PLAN), Map.entry("--diff", PLAN),
       Map.entry("-D", PLAN), Map.entry("--list-tasks", PLAN), Map.entry("--extra-vars", SET), Map.entry("-e", SET),
-      Map.entry("--var", SET), Map.entry("-l", "write `--limit`"), Map.entry("--forks", BATCH), Map.entry("-f", BATCH),
+      Map.entry("--var", SET), Map.entry("-l", "use `--limit`"), Map.entry("--forks", BATCH), Map.entry("-f", BATCH),
       Map.entry("--become", BECOME), Map.entry("-b", BECOME), Map.entry("--become-user", BECOME),
       Map.entry("--ask-become-pass", PASSWORD), Map.entry("-K", PASSWORD), Map.entry("--user", USER),
       Map.entry("-u", USER), Map.entry("--private-key", KEY), Map.entry("--key-file", KEY), Map.entry("--tags", TAGS),

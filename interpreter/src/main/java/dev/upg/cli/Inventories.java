@@ -42,7 +42,7 @@ final class Inventories {
       Diagnostics diagnostics) {
     if (files.contains(Path.of(""))) {
       diagnostics.add(Diagnostic.error(Code.UNREADABLE_FILE, "`-i` has an empty file name")
-          .help("Check for an unset shell variable. For all files of this folder use `-i .`."));
+          .help("Check for an unset shell variable. To read every file in this directory, use `-i .`."));
       return Optional.empty();
     }
     return files.isEmpty()

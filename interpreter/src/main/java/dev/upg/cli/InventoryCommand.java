@@ -29,7 +29,7 @@ import java.util.concurrent.Callable;
 
 /** {@code upg inventory}. */
 @Command(name = "inventory", customSynopsis = "upg inventory -i FILE [PLAYBOOK] [options]", description = {
-    "Show what an inventory says about each node, and where.",
+    "Show each node's address, groups and variables.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n", sortOptions = false, footer = {"",
         "Examples:", "  upg inventory -i hosts.yml",
         "  upg inventory -i hosts.yml playbooks/pegasus/high-availability.upg"})
@@ -43,11 +43,13 @@ final class InventoryCommand implements Callable<Integer> {
   private final Parts parts;
   private final Playbooks playbooks;
 
-  @Parameters(arity = "0..1", paramLabel = "PLAYBOOK", description = "Check the inventory against its inventory block.")
+  @Parameters(arity = "0..1", paramLabel = "PLAYBOOK", description = "Also check the inventory against this "
+      + "playbook.")
   private Optional<Path> playbook = Optional.empty();
 
   @Option(names = {"-i",
-      "--inventory"}, required = true, paramLabel = "FILE", description = "Inventory in Ansible's format (INI or YAML); may be repeated.")
+      "--inventory"}, required = true, paramLabel = "FILE", description = "Ansible inventory (INI or YAML); may be "
+          + "repeated.")
   private List<Path> inventories = List.of();
 
   @Mixin
@@ -98,7 +100,7 @@ final class InventoryCommand implements Callable<Integer> {
       return environment.refuse("`" + playbook.get() + "` is a module; only a playbook has an inventory block");
     }
     if (!refused && playbook.isPresent()) {
-      environment.err().println("The inventory has what `" + playbook.get() + "` wants.");
+      environment.err().println("The inventory meets the requirements of `" + playbook.get() + "`.");
     }
     return refused ? Exit.REFUSED : Exit.FINE;
   }
@@ -108,7 +110,7 @@ final class InventoryCommand implements Callable<Integer> {
     NodeProblems.of(nodes).stream().map(Diagnostic::asWarning).forEach(diagnostics::add);
     nodes.stream().flatMap(node -> node.closed().stream())
         .forEach(file -> diagnostics.add(Diagnostic.warning(Code.BAD_NODE_VARIABLE,
-            "The variables of an encrypted file aren't shown", file.origin(), "encrypted by Ansible Vault").note(
+            "Variables in an encrypted file aren't shown", file.origin(), "encrypted by Ansible Vault").note(
                 file
                     .reason())));
   }

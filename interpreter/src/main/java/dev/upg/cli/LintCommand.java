@@ -38,11 +38,11 @@ import java.util.stream.Stream;
     "Check playbooks and modules without touching any host.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n", sortOptions = false, footer = {"",
         "Examples:", "  upg lint playbooks/pegasus/high-availability.upg",
-        "  upg lint playbooks          all of a folder",
+        "  upg lint playbooks          every file in a directory",
         "  upg lint --format concise playbooks",
         "  upg lint -i inventory.yml my-upgrade.upg", "  upg lint --profile strict --strict playbooks",
-        "  upg lint --diff playbooks   what --fix would change", "",
-        "Exit status: 0 no errors, 1 errors, 2 wrong command line."})
+        "  upg lint --diff playbooks   preview what --fix would change", "",
+        "Exit status: 0 no errors, 1 errors, 2 usage error."})
 final class LintCommand implements Callable<Integer> {
   private final Environment environment;
   private final Playbooks playbooks;
@@ -56,7 +56,8 @@ final class LintCommand implements Callable<Integer> {
   @Mixin
   private Targets targets = new Targets();
 
-  @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default), concise: one line each, or for programs and CI: json, sarif, junit, github, gitlab, checkstyle.")
+  @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default), concise (one line per "
+      + "problem), json, sarif, junit, github, gitlab or checkstyle.")
   private LintFormat format = LintFormat.text;
 
   @Option(names = "--color", paramLabel = "WHEN", description = "auto (the default), always or never.")
@@ -98,14 +99,14 @@ final class LintCommand implements Callable<Integer> {
 
   private int lint(Set<Path> files) throws IOException, Refusal {
     if (files.contains(Targets.STDIN) && (options.fix() || options.diff())) {
-      throw new Refusal("stdin can't be fixed in place\nGive `--fix` and `--diff` the names of files.");
+      throw new Refusal("stdin can't be fixed in place\n`--fix` and `--diff` require file names.");
     }
     var diagnostics = new Diagnostics();
     var config = config(diagnostics);
     var profile = options.profile().flatMap(Profile::of);
     if (options.profile().isPresent() && profile.isEmpty()) {
-      return environment.refuse("There is no profile `" + options.profile().get()
-          + "`; there are essential, standard and strict");
+      return environment.refuse("Unknown profile `" + options.profile().get()
+          + "`; expected essential, standard or strict");
     }
     Map<Path, Inventory> inventories = options.inventories().isEmpty()
         ? Map.of()
@@ -157,7 +158,8 @@ final class LintCommand implements Callable<Integer> {
         out.printf("%s  %-24s %-9s  %-7s  %s%n", rule.code().id(), rule.code().word(), rule.profile().word(),
             rule.severity().word(), title);
       }
-      out.println("\n`upg explain RULE` tells more of one. The profile is the least strict one that has the rule.");
+      out.println(
+          "\nEach rule is enabled in the profile shown and in stricter ones. Run `upg explain RULE` for details.");
     }
   }
 

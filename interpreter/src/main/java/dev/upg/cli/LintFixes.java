@@ -54,7 +54,7 @@ final class LintFixes {
       Replacement.write(environment.resolve(path), text);
       return true;
     } catch (IOException e) {
-      environment.err().println("upg: `" + path + "` can't be written and is as it was: " + FileErrors.reason(e));
+      environment.err().println("upg: Can't write `" + path + "` (left unchanged): " + FileErrors.reason(e));
       return false;
     }
   }

@@ -8,26 +8,28 @@ import java.util.Optional;
 
 /** The options of {@code upg lint} that are about rules. */
 final class LintOptions {
-  @Option(names = "--profile", paramLabel = "PROFILE", description = "How strict: essential, standard (the default) or strict.")
+  @Option(names = "--profile", paramLabel = "PROFILE", description = "Rule set: essential, standard (the default) "
+      + "or strict.")
   private String profile;
 
-  @Option(names = "--strict", description = "Exit status 1 for warnings, too.")
+  @Option(names = "--strict", description = "Exit with 1 if there are any warnings.")
   private boolean strict;
 
-  @Option(names = "--max-warnings", paramLabel = "N", description = "Exit status 1 for more warnings than this.")
+  @Option(names = "--max-warnings", paramLabel = "N", description = "Exit with 1 if there are more than N warnings.")
   private Integer maxWarnings;
 
   @Option(names = {"-i",
-      "--inventory"}, paramLabel = "FILE", description = "Adds what only an inventory can tell; may be given several times.")
+      "--inventory"}, paramLabel = "FILE", description = "Also check against this inventory; may be repeated.")
   private List<Path> inventories = List.of();
 
-  @Option(names = "--config", paramLabel = "FILE", description = "Settings instead of the nearest .upg-lint.yml.")
+  @Option(names = "--config", paramLabel = "FILE", description = "Read settings from FILE instead of the nearest "
+      + ".upg-lint.yml.")
   private Path config;
 
   @Option(names = "--fix", description = "Fix what is safe to fix; report the rest.")
   private boolean fix;
 
-  @Option(names = "--diff", description = "Only show what --fix would change; exit status 1 when there is something.")
+  @Option(names = "--diff", description = "Only show what --fix would change; exit with 1 if there are changes.")
   private boolean diff;
 
   @Option(names = "--rules", description = "List the rules.")

@@ -11,12 +11,12 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 /** {@code upg man}, for those who make packages: the pages of {@code man}, one for upg and one for each command. */
-@Command(name = "man", hidden = true, customSynopsis = "upg man FOLDER", description = "Write the pages of man.")
+@Command(name = "man", hidden = true, customSynopsis = "upg man DIRECTORY", description = "Generate the man pages.")
 final class ManCommand implements Callable<Integer> {
   private final Environment environment;
   private final Supplier<Parts> parts;
 
-  @Parameters(paramLabel = "FOLDER", description = "Where they are written to.")
+  @Parameters(paramLabel = "DIRECTORY", description = "Output directory.")
   private Path folder;
 
   ManCommand(Environment environment, Supplier<Parts> parts) {
@@ -38,7 +38,7 @@ final class ManCommand implements Callable<Integer> {
         }
       }
     } catch (IOException e) {
-      return environment.refuse("`" + folder + "` can't be written: " + FileErrors.reason(e));
+      return environment.refuse("Can't write to `" + folder + "`: " + FileErrors.reason(e));
     }
     return Exit.FINE;
   }

@@ -18,18 +18,18 @@ import java.util.concurrent.Callable;
 
 /** {@code upg new}. */
 @Command(name = "new", customSynopsis = "upg new NAME", description = {
-    "Write a playbook to begin with, and an inventory to go with it.",
+    "Create a starter playbook and inventory.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "Options:%n", footer = {"", "Examples:",
         "  upg new restart               restart.upg and restart.ini",
-        "  upg new upgrades/kv.upg       in a folder, which is made where it's missing", "",
-        "Files that exist are left as they are.", "",
-        "Exit status: 0 written, 2 not written."})
+        "  upg new upgrades/kv.upg       creates the directory if needed", "",
+        "Existing files are never overwritten.", "",
+        "Exit status: 0 created, 2 not created."})
 final class NewCommand implements Callable<Integer> {
   private static final String SUFFIX = ".upg";
 
   private final Environment environment;
 
-  @Parameters(arity = "1", paramLabel = "NAME", description = "What to call the two files.")
+  @Parameters(arity = "1", paramLabel = "NAME", description = "Base name of the two files.")
   private String name;
 
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
@@ -45,7 +45,7 @@ final class NewCommand implements Callable<Integer> {
     var title = stem.substring(stem.lastIndexOf('/') + 1);
     if (title.isBlank() || title.equals(".") || title.equals("..")
         || title.codePoints().anyMatch(Character::isISOControl)) {
-      return environment.refuse("`" + name + "` names no file\nWrite a name such as `upg new restart`.");
+      return environment.refuse("`" + name + "` is not a valid file name\nExample: `upg new restart`.");
     }
     Path playbook;
     Path inventory;
@@ -53,7 +53,7 @@ final class NewCommand implements Callable<Integer> {
       playbook = Path.of(stem + SUFFIX);
       inventory = Path.of(stem + ".ini");
     } catch (InvalidPathException e) {
-      return environment.refuse("`" + name + "` can't be the name of a file here: " + e.getReason());
+      return environment.refuse("`" + name + "` is not a valid file name: " + e.getReason());
     }
     for (var file : List.of(playbook, inventory)) {
       if (Files.exists(environment.resolve(file))) {
@@ -62,7 +62,7 @@ final class NewCommand implements Callable<Integer> {
     }
     for (var folder = playbook.getParent(); folder != null; folder = folder.getParent()) {
       if (Files.exists(environment.resolve(folder)) && !Files.isDirectory(environment.resolve(folder))) {
-        return environment.refuse("`" + playbook + "` can't be written: `" + folder + "` is no folder");
+        return environment.refuse("Can't write `" + playbook + "`: `" + folder + "` is not a directory");
       }
     }
     return write(title, playbook, inventory);
@@ -75,25 +75,25 @@ final class NewCommand implements Callable<Integer> {
       write(playbook, template("playbook.upg").replace("@TITLE@", escaped(title)));
       write(inventory, template("inventory.ini"));
     } catch (IOException e) {
-      return environment.refuse("`" + playbook + "` can't be written: " + FileErrors.reason(e)
-          + "\nLook at the folder and its permissions.");
+      return environment.refuse("Can't write `" + playbook + "`: " + FileErrors.reason(e)
+          + "\nCheck the directory and its permissions.");
     }
     var words = ShellQuote.word(playbook.toString());
-    environment.out().println("Written: " + playbook + ", " + inventory);
+    environment.out().println("Created " + playbook + " and " + inventory);
     environment.out().println("""
 
         Check it:    upg lint %s
         Run it:      upg run %s -i %s
 
-        It runs on this machine and changes nothing. Put your servers into the inventory,
-        and what to ask and to change into the playbook; `upg doc` lists what there is."""
+        The example runs on this machine and changes nothing. Add your servers to the inventory
+        and your checks and commands to the playbook. Run `upg doc` to browse the library."""
         .formatted(words, words, ShellQuote.word(inventory.toString())));
     return Exit.FINE;
   }
 
   private int exists(Path file) {
     return environment
-        .refuse("`" + file + "` exists already; nothing was written\nChoose another name, or move it away.");
+        .refuse("`" + file + "` already exists; nothing was written\nChoose another name, or move the file.");
   }
 
   private void write(Path file, String text) throws IOException {

@@ -31,20 +31,21 @@ record NodeShell(Map<String, HostAddress> addresses, Optional<Path> sshConfig, b
     var command = command(node);
     tell.accept("$ " + String.join(" ", command));
     if (practice) {
-      tell.accept("A practice host shows no prompt; type commands, and `exit` at the end.");
+      tell.accept("Practice hosts show no prompt. Type commands, then `exit` to return.");
     }
     node.become()
-        .ifPresent(user -> tell.accept("The run itself works as " + user + " there: `sudo -u " + user + " …`."));
+        .ifPresent(user -> tell.accept("The run executes commands as " + user + " on this node: use `sudo -u " + user
+            + " …`."));
     busy.accept(true);
     try {
       int code = run(command);
       busy.accept(false);
       tell.accept(
-          "The shell on " + node.name() + " is left" + (code == 0 ? "." : "; its exit status was " + code + "."));
+          "The shell on " + node.name() + " exited" + (code == 0 ? "." : " with status " + code + "."));
     } catch (IOException e) {
       busy.accept(false);
-      tell.accept("`" + command.getFirst() + "` can't be started here (" + FileErrors.reason(e)
-          + "). Use another terminal: the line above, then come back.");
+      tell.accept("Can't start `" + command.getFirst() + "` (" + FileErrors.reason(e)
+          + "). Run the command above in another terminal, then return here.");
     }
   }
 

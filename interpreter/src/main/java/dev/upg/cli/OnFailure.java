@@ -41,7 +41,7 @@ record OnFailure(int retries, boolean asks) {
         return new OnFailure(0, false);
       }
       if (!text.matches(RETRY)) {
-        throw new TypeConversionException("wants ask, stop or retry=N with N from 1 to 99, not `" + text + "`");
+        throw new TypeConversionException("expects ask, stop or retry=N (N from 1 to 99), found `" + text + "`");
       }
       return new OnFailure(Integer.parseInt(text.substring("retry=".length())), true);
     }

@@ -42,7 +42,7 @@ final class PassphrasePrompt implements PassphraseSource, Questions {
       return Optional.of(given.get(keyFile).clone());
     }
     var answer = typed(
-        (attempt == 1 ? "" : "That one doesn't open the key. ") + "Passphrase of " + keyFile + ": ");
+        (attempt == 1 ? "" : "Wrong passphrase. ") + "Passphrase for " + keyFile + ": ");
     answer.ifPresent(passphrase -> given.put(keyFile, passphrase.clone()));
     return answer;
   }
@@ -60,7 +60,7 @@ final class PassphrasePrompt implements PassphraseSource, Questions {
     if (!again && answers.containsKey(question)) {
       return Optional.of(answers.get(question).clone());
     }
-    var answer = typed((again ? "That wasn't right. " : "") + question);
+    var answer = typed((again ? "Incorrect, try again. " : "") + question);
     if (OF_A_KEY.matcher(question).matches()) {
       answer.ifPresent(secret -> answers.put(question, secret.clone()));
     }

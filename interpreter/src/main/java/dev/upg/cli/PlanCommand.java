@@ -12,13 +12,13 @@ import picocli.CommandLine.Option;
 
 /** {@code upg plan}: its command line. {@link PlanSession} does the work. */
 @Command(name = "plan", customSynopsis = "upg plan PLAYBOOK [options]", description = {
-    "Show what a run would do to the cluster as it is now. Read-only: only probes run.",
+    "Preview a run against the live cluster. Read-only: only probes run.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n", sortOptions = false, footer = {"",
         "Examples:", "  upg plan upgrade.upg -i hosts.yml --set version=2.5.0",
         "  upg plan playbooks/pegasus/high-availability.upg --practice",
         "  upg plan upgrade.upg -i hosts.yml --out tonight.upgplan", "  upg run tonight.upgplan", "",
-        "≈ marks the state as of now, which may change during the run.", "",
-        "Exit status: 0, 1 the run would fail, 2 refused."})
+        "≈ marks current state that may change during the run.", "",
+        "Exit status: 0 success, 1 the run would fail, 2 invalid input."})
 final class PlanCommand implements Callable<Integer> {
   private final Environment environment;
   private final Parts parts;
@@ -26,13 +26,14 @@ final class PlanCommand implements Callable<Integer> {
   @Mixin
   private RunArguments arguments;
 
-  @Option(names = "--out", paramLabel = "FILE", description = "Write the plan, too: `upg run FILE` then does this and nothing else.")
+  @Option(names = "--out", paramLabel = "FILE", description = "Save the plan. `upg run FILE` runs it only if it is "
+      + "still up to date.")
   private Optional<Path> out = Optional.empty();
 
-  @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json: one object.")
+  @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json.")
   private Format format = Format.text;
 
-  @Option(names = {"-v", "--verbose"}, description = "Show commands whole, as they would be sent.")
+  @Option(names = {"-v", "--verbose"}, description = "Show commands in full, as they would be sent.")
   private boolean verbose;
 
   @Option(names = "--color", paramLabel = "WHEN", description = "auto (the default), always or never.")

@@ -55,11 +55,12 @@ final class PlanSession {
   int execute() {
     if (out.isPresent() && options.practice().isPresent()) {
       return environment
-          .refuse("A plan for a practice cluster can't be run later: leave `--out` out, or plan for a real one");
+          .refuse("A plan for a practice cluster can't be saved: remove `--out`, or plan against a real cluster");
     }
     if (out.filter(file -> !file.toString().endsWith(PlanFile.SUFFIX)).isPresent()) {
       return environment
-          .refuse("A plan's name ends with `" + PlanFile.SUFFIX + "`: `" + out.get() + PlanFile.SUFFIX + "`");
+          .refuse("A plan's file name must end in `" + PlanFile.SUFFIX + "`: use `" + out.get() + PlanFile.SUFFIX
+              + "`");
     }
     return preparation.execute(this::plan);
   }
@@ -83,7 +84,7 @@ final class PlanSession {
       }
       return foreseen.failure().isPresent() ? Exit.PROBLEMS : Exit.FINE;
     } catch (IOException e) {
-      return environment.refuse("The plan can't be written: " + FileErrors.reason(e));
+      return environment.refuse("Can't save the plan: " + FileErrors.reason(e));
     }
   }
 
@@ -98,8 +99,8 @@ final class PlanSession {
     foreseen.failure().ifPresent(failure -> text.println(new Renderer(environment.isColoured(options.policy().colour(),
         environment.outIsTerminal())).render(failure)));
     summary(bound, foreseen).forEach(text::println);
-    out.filter(file -> foreseen.failure().isEmpty()).ifPresent(file -> text.println("Written to " + file
-        + ": `upg run " + file + "` does exactly this."));
+    out.filter(file -> foreseen.failure().isEmpty()).ifPresent(file -> text.println("Saved to " + file
+        + ". To run exactly this plan: `upg run " + file + "`"));
     text.flush();
   }
 
@@ -115,13 +116,13 @@ final class PlanSession {
         block -> block.kind() == Block.Kind.LOOP && !block.facts().get("nodes").isEmpty()).map(
             block -> block.facts().get("at once") + " (" + block.title() + ")")
         .distinct().toList();
-    lines.add("at once      " + (loops.isEmpty() ? "no loop over nodes" : String.join("; ", loops)));
-    lines.add("last time    " + lastTime(bound));
+    lines.add("batch size   " + (loops.isEmpty() ? "no loop over nodes" : String.join("; ", loops)));
+    lines.add("last run     " + lastTime(bound));
     var longest = WorstCase.of(bound, parts.natives()).whole();
-    lines.add("at most      " + TimeText.of(longest.fixed()) + ", when each wait takes all its time" + (longest.terms()
-        .isEmpty() ? "" : "; more where only the run can count"));
+    lines.add("worst case   " + TimeText.of(longest.fixed()) + " if everything runs to its timeout"
+        + (longest.terms().isEmpty() ? "" : ", plus loops whose length is only known at run time"));
     if (plan.all().anyMatch(item -> item.since().isPresent())) {
-      lines.add("≈            as of now; may change during the run");
+      lines.add("≈            current state; may change during the run");
     }
     lines.add(foreseen.failure().isPresent() ? "The run would fail. Nothing was changed." : "Nothing was changed.");
     return lines;
@@ -135,9 +136,9 @@ final class PlanSession {
               .facts().get("title")))
           .findFirst().map(record -> TimeText.of(Duration.between(record.opened().at(), record
               .last())) + ", run " + record.folder().name())
-          .orElse("not known: no run of it succeeded in this folder yet");
+          .orElse("no successful run of this playbook in this directory");
     } catch (IOException e) {
-      return "not known: " + FileErrors.reason(e);
+      return "unknown: " + FileErrors.reason(e);
     }
   }
 

@@ -17,25 +17,27 @@ final class PolicyArguments {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
-  @Option(names = {"-y", "--yes"}, description = "Answer yes to all questions of the playbook.")
+  @Option(names = {"-y", "--yes"}, description = "Answer yes to the playbook's confirmation prompts.")
   private boolean yes;
 
-  @Option(names = "--on-failure", paramLabel = "ask|stop|retry=N", converter = OnFailure.Converter.class, description = "What to do when a statement fails: ask (the default; without a terminal it stops), stop, or retry=N: retry N times, 10 seconds apart, then ask.")
+  @Option(names = "--on-failure", paramLabel = "ask|stop|retry=N", converter = OnFailure.Converter.class, description = "What to do when a step fails: ask (the default; stops if there is no terminal), stop, or retry=N (retry N "
+      + "times, 10 seconds apart, then ask).")
   private OnFailure onFailure = OnFailure.ASK;
 
-  @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json: one event per line.")
+  @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json (one event per line).")
   private Format format = Format.text;
 
-  @Option(names = {"-v", "--verbose"}, description = "Show probes, too; -vv: and the output of commands.")
+  @Option(names = {"-v", "--verbose"}, description = "Also show probes; -vv adds command output.")
   private boolean[] verbose = {};
 
-  @Option(names = "--detach", description = "Run without the terminal, also after it is closed.")
+  @Option(names = "--detach", description = "Run in the background, even after the terminal is closed.")
   private boolean detach;
 
   @Option(names = Detachment.OPTION, hidden = true)
   private boolean detached;
 
-  @Option(names = "--take-over", paramLabel = "RUN", description = "Take the cluster lock from this run; `unknown` if the lock can't be read. May be repeated.")
+  @Option(names = "--take-over", paramLabel = "RUN", description = "Take over the cluster lock from RUN; use "
+      + "`unknown` if the lock can't be read. May be repeated.")
   private List<String> takeOver = List.of();
 
   @Mixin
@@ -47,7 +49,7 @@ final class PolicyArguments {
   RunPolicy policy(Environment environment) {
     if (takeOver.stream().anyMatch(String::isBlank)) {
       throw new ParameterException(spec.commandLine(),
-          "`--take-over` expects the name of a run; check for an unset shell variable");
+          "`--take-over` expects a run name; check for an unset shell variable");
     }
     return new RunPolicy(yes, onFailure, format, verbose.length, colour, takeOver, notify.targets(environment));
   }
@@ -69,7 +71,9 @@ final class PolicyArguments {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    @Option(names = "--notify", paramLabel = "[FORM=]URL", description = "Tell a webhook of start, nodes done, questions, failures and end. FORM: json (the default), slack, dingtalk, feishu or wecom. May be repeated. Else UPG_NOTIFY, with blanks between.")
+    @Option(names = "--notify", paramLabel = "[TYPE=]URL", description = "Send progress, prompts and failures to a "
+        + "webhook. TYPE is json (the default), slack, dingtalk, feishu or wecom. May be repeated. "
+        + "Default: UPG_NOTIFY (space-separated).")
     private List<String> given = List.of();
 
     List<Target> targets(Environment environment) {
@@ -86,7 +90,7 @@ final class PolicyArguments {
         return Target.of(text);
       } catch (IllegalArgumentException e) {
         throw new ParameterException(spec.commandLine(), (given.isEmpty() ? VARIABLE : "`--notify`")
-            + " wants URL or FORM=URL: " + e.getMessage());
+            + " expects URL or TYPE=URL: " + e.getMessage());
       }
     }
   }

@@ -46,7 +46,7 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
     if (compilation.program().isEmpty()) {
       return compilation.diagnostics().isEmpty()
           ? environment.refuse("`" + options.playbook()
-              + "` is a module; only a playbook can be run, it begins with `playbook \"…\"`")
+              + "` is a module and can't be run; a playbook starts with `playbook \"…\"`")
           : Exit.REFUSED;
     }
     var program = compilation.program().get();
@@ -107,9 +107,9 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
     for (var name : options.settings().keySet()) {
       var parameter = program.declaredParameters().get(name);
       if (parameter != null && SecretVariables.holdsSecret(parameter.type())) {
-        environment.err().println("upg: warning: `--set " + name + "=…` shows the secret to everybody on this machine"
-            + " (`ps`), and to your shell's history.\nupg: Put the line `" + name
-            + ": …` into a file that only you can read, and give that with `--set-file FILE`.");
+        environment.err().println("upg: warning: `--set " + name
+            + "=…` exposes the secret in the process list and your shell history.\nupg: Put `" + name
+            + ": …` in a file that only you can read, and pass it with `--set-file FILE`.");
         environment.err().flush();
       }
     }
@@ -120,11 +120,10 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
     var found = environment.resolve(file);
     if (Files.isDirectory(found) || !Files.isReadable(found)) {
       diagnostics.add(Diagnostic
-          .error(Code.UNREADABLE_FILE, "`" + file + "`, given by `--ssh-config`, "
-              + (Files.isDirectory(found)
-                  ? "is a folder"
-                  : "can't be read: " + (Files.exists(found) ? "no permission" : "there is no such file")))
-          .help("Name an OpenSSH configuration, or leave the option out to use ~/.ssh/config."));
+          .error(Code.UNREADABLE_FILE, "The `--ssh-config` file `" + file + "` " + (Files.isDirectory(found)
+              ? "is a directory"
+              : "can't be read: " + (Files.exists(found) ? "permission denied" : "no such file")))
+          .help("Pass an OpenSSH configuration file, or omit the option to use ~/.ssh/config."));
     }
   }
 

@@ -25,7 +25,7 @@ final class Question implements Confirmation {
       return true;
     }
     if (person.isEmpty()) {
-      throw new CannotAsk("Nobody can answer: stdin isn't a terminal; `--yes` answers yes to all questions");
+      throw new CannotAsk("can't prompt: stdin is not a terminal");
     }
     return isYes(person.get().ask(question + " [y/N] "));
   }

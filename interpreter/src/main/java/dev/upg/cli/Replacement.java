@@ -19,7 +19,7 @@ final class Replacement {
     // What a link points to is replaced, not the link.
     var real = file.toRealPath();
     if (!Files.isWritable(real)) {
-      throw new IOException("no permission to write");
+      throw new IOException("permission denied");
     }
     var next = Files.createTempFile(real.getParent(), ".upg-", ".part");
     try {

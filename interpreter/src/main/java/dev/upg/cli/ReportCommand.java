@@ -24,10 +24,10 @@ import java.util.concurrent.Callable;
 
 /** {@code upg report}: what became of a run, for those who weren't there. */
 @Command(name = "report", customSynopsis = "upg report [RUN] [--format FORMAT] [--out FILE]", description = {
-    "Make a report of a run: a self-contained HTML page, JSON or JUnit.",
+    "Generate a run report: a self-contained HTML page, JSON or JUnit.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n", footer = {"", "Examples:",
         "  upg report", "  upg report 20261121-0203 --out upgrade.html", "  upg report --format junit --out -", "",
-        "Exit status: 0 when the report is made, however the run ended."})
+        "Exit status: 0 if the report was written, even for a failed run."})
 final class ReportCommand implements Callable<Integer> {
   private static final Path STDOUT = Path.of("-");
 
@@ -35,14 +35,16 @@ final class ReportCommand implements Callable<Integer> {
 
   enum Form { html, json, junit }
 
-  @Parameters(arity = "0..1", paramLabel = "RUN", description = "The run's name, or its beginning; the latest when left out.")
+  @Parameters(arity = "0..1", paramLabel = "RUN", description = "Run name or a unique prefix (default: the latest "
+      + "run).")
   private Optional<String> run = Optional.empty();
 
   @Option(names = "--format", paramLabel = "FORMAT", description = "html (the default), json or junit.")
   private Form format = Form.html;
 
   @Option(names = {"-o",
-      "--out"}, paramLabel = "FILE", description = "Where to write it; - is stdout. Without it a file in the run's folder, which only you can read.")
+      "--out"}, paramLabel = "FILE", description = "Output file, or - for stdout (default: a file in the run "
+          + "directory that only you can read).")
   private Optional<Path> out = Optional.empty();
 
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
@@ -64,7 +66,7 @@ final class ReportCommand implements Callable<Integer> {
     try {
       evidence = EvidenceReader.read(found.folder().evidence());
     } catch (IOException e) {
-      return environment.refuse("The evidence of run " + found.folder().name() + " can't be read: "
+      return environment.refuse("Can't read the event log of run " + found.folder().name() + ": "
           + FileErrors.reason(e));
     }
     var report = RunReport.of(found.folder().name(), found.record(), found.damage(), evidence, Instant
@@ -80,8 +82,8 @@ final class ReportCommand implements Callable<Integer> {
       }
       write(report, file);
     } catch (IOException e) {
-      return environment.refuse("The report can't be written to `" + file + "`: " + FileErrors.reason(e)
-          + "\nupg: Say where else: `--out FILE`.");
+      return environment.refuse("Can't write the report to `" + file + "`: " + FileErrors.reason(e)
+          + "\nupg: Choose another location with `--out FILE`.");
     }
     environment.out().println(out.orElseGet(() -> environment.directory().relativize(file)));
     return Exit.FINE;
@@ -91,7 +93,7 @@ final class ReportCommand implements Callable<Integer> {
     try (var writer = new PrintWriter(Files.newBufferedWriter(file))) {
       write(report, writer);
       if (writer.checkError()) {
-        throw new IOException("it can't be written to its end; is the disk full?");
+        throw new IOException("incomplete write; is the disk full?");
       }
     }
   }

@@ -9,9 +9,10 @@ import picocli.CommandLine.Option;
     "Completed commands are not repeated; preconditions are checked again.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n", sortOptions = false, footer = {"",
         "Examples:", "  upg resume", "  upg resume 20261121-0203", "",
-        "Exit status: as of `upg run`; 4 when another process works on the run, or another run holds the cluster."})
+        "Exit status: same as `upg run`; 4 also if another process is using the run."})
 final class ResumeCommand extends ContinueCommand {
-  @Option(names = "--rerun", description = "If a failed check still fails, repeat all commands of its node without asking.")
+  @Option(names = "--rerun", description = "If a failed check still fails, repeat all commands for that node "
+      + "without asking.")
   private boolean rerun;
 
   ResumeCommand(Environment environment, Parts parts) {

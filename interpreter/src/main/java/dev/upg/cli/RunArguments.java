@@ -23,26 +23,29 @@ final class RunArguments {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
-  @Parameters(paramLabel = "PLAYBOOK", description = "The .upg file.")
+  @Parameters(paramLabel = "PLAYBOOK", description = "The playbook (.upg file).")
   private Path playbook;
 
   @Option(names = {"-i",
-      "--inventory"}, paramLabel = "FILE", description = "Inventory in Ansible's format (INI or YAML); may be repeated.")
+      "--inventory"}, paramLabel = "FILE", description = "Ansible inventory (INI or YAML); may be repeated.")
   private List<Path> inventories = List.of();
 
-  @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Value of a parameter; may be repeated. A list: 'a, b', or '[a, \"b, c\"]' where an item has a comma or is empty.")
+  @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Set a parameter; may be repeated. "
+      + "Write a list as 'a, b', or as '[a, \"b, c\"]' if an item is empty or contains a comma.")
   private List<String> settings = List.of();
 
-  @Option(names = "--set-file", paramLabel = "FILE", description = "Values of parameters, YAML or JSON; --set wins.")
+  @Option(names = "--set-file", paramLabel = "FILE", description = "Read parameters from a YAML or JSON file; --set "
+      + "takes precedence.")
   private Optional<Path> settingsFile = Optional.empty();
 
-  @Option(names = "--limit", paramLabel = "NODES[,NODES...]", description = "Loops (foreach) take only these nodes or groups, with commas between; commands outside of loops aren't limited.")
+  @Option(names = "--limit", paramLabel = "NODES[,NODES...]", description = "Limit foreach loops to these nodes or "
+      + "groups. Commands outside loops still run.")
   private List<String> limit = List.of();
 
   @Mixin
   private PracticeArguments practice;
 
-  @Option(names = "--ssh-config", paramLabel = "FILE", description = "OpenSSH configuration instead of ~/.ssh/config.")
+  @Option(names = "--ssh-config", paramLabel = "FILE", description = "Overrides ~/.ssh/config.")
   private Optional<Path> sshConfig = Optional.empty();
 
   @Mixin
@@ -68,7 +71,8 @@ final class RunArguments {
   RunOptions planned(PlanFile plan, RunOptions given) {
     if (!given.inventories().isEmpty() || !given.limit().isEmpty() || given.practice().isPresent()
         || given.sshConfig().isPresent()) {
-      throw wrong("A plan has its inventory, parameters and limit: give only what is secret, by `--set-file`");
+      throw wrong("A saved plan already includes its inventory, parameters and limit; pass only secrets, with "
+          + "`--set-file`");
     }
     return StoredOptions.options(plan.facts(), given.settings(), given);
   }
@@ -79,7 +83,7 @@ final class RunArguments {
     for (var setting : settings) {
       int equals = setting.indexOf('=');
       if (equals <= 0) {
-        throw wrong.apply("`--set` wants NAME=VALUE, not `" + setting + "`");
+        throw wrong.apply("`--set` expects NAME=VALUE, found `" + setting + "`");
       }
       result.put(setting.substring(0, equals).strip(), setting.substring(equals + 1));
     }

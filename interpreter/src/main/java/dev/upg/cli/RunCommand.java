@@ -21,12 +21,12 @@ import picocli.CommandLine.Spec;
         "  upg run upgrade.upg -i hosts.yml --limit replica-1,replica-2",
         "  upg run upgrade.upg --practice --fault never-starts=replica-3",
         "  upg run upgrade.upg --practice --practice-from 2.0 --practice-to 2.4", "",
-        "Errors that `upg lint` finds are shown first. At a terminal you decide whether",
-        "to run anyway; elsewhere, and with --yes, it runs.", "",
-        "The first Ctrl-C finishes running commands, restores settings and ends; the second",
-        "one ends commands, too. Below .upg/runs a log keeps all commands and outputs.", "",
-        "Exit status: 0 succeeded, 2 refused and nothing run, 3 failed or stopped:",
-        "`upg resume` continues; 4 another run holds the cluster, 1 a practice run failed,", "70 a bug in upg."})
+        "Lint errors are shown first. In a terminal, upg asks whether to run anyway;",
+        "without a terminal, or with --yes, it continues.", "",
+        "Ctrl-C lets running commands finish, restores settings and stops. Press it",
+        "again to kill running commands. Commands and output are logged in .upg/runs.", "",
+        "Exit status: 0 success, 1 a practice run failed, 2 not started,",
+        "3 failed or stopped (continue with `upg resume`),", "4 another run holds the cluster lock, 70 a bug in upg."})
 final class RunCommand implements Callable<Integer> {
   private final Environment environment;
   private final Parts parts;
@@ -62,7 +62,7 @@ final class RunCommand implements Callable<Integer> {
     try {
       plan = PlanFile.read(environment.resolve(options.playbook()));
     } catch (IOException e) {
-      return environment.refuse("`" + options.playbook() + "` can't be run: " + FileErrors.reason(e));
+      return environment.refuse("Can't run `" + options.playbook() + "`: " + FileErrors.reason(e));
     }
     return CommandLineRun.of(environment, arguments.planned(plan, options), parts, Optional.empty(), Optional.of(plan),
         policy.isDetached()).execute();

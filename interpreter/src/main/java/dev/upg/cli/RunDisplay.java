@@ -70,7 +70,7 @@ sealed interface RunDisplay {
 
   private static void warnOfLog(RunLog log, Environment environment) {
     log.failure().ifPresent(e -> {
-      environment.err().println("upg: The log isn't complete: " + FileErrors.reason(e));
+      environment.err().println("upg: The log is incomplete: " + FileErrors.reason(e));
       environment.err().flush();
     });
   }

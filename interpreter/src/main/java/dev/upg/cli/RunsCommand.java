@@ -23,10 +23,10 @@ import java.util.concurrent.Callable;
 
 /** {@code upg runs}. */
 @Command(name = "runs", customSynopsis = "upg runs [--prune DAYS | --format FORMAT]", description = {
-    "List the runs started in this folder, newest first.",
+    "List the runs started in this directory, newest first.",
     ""}, optionListHeading = "Options:%n", footer = {"", "Examples:", "  upg runs", "  upg runs --format json",
         "  upg runs --prune 30", "",
-        "A run that can be resumed is never deleted: `upg abort RUN` ends it first."})
+        "Resumable runs are never deleted: run `upg abort RUN` first."})
 final class RunsCommand implements Callable<Integer> {
   private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
@@ -35,10 +35,11 @@ final class RunsCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
 
-  @Option(names = "--prune", paramLabel = "DAYS", description = "Delete the runs, with their logs, that are over for at least so many days.")
+  @Option(names = "--prune", paramLabel = "DAYS", description = "Delete runs, and their logs, that finished at "
+      + "least DAYS days ago.")
   private Optional<Integer> prune = Optional.empty();
 
-  @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json: one object a line, a line a run.")
+  @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json (one run per line).")
   private Format format = Format.text;
 
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
@@ -51,11 +52,11 @@ final class RunsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (prune.filter(days -> days < 0).isPresent()) {
-      throw new ParameterException(spec.commandLine(), "`--prune` wants a number of days, 0 or more");
+      throw new ParameterException(spec.commandLine(), "`--prune` expects a number of days, 0 or more");
     }
     if (prune.isPresent() && format == Format.json) {
       throw new ParameterException(spec.commandLine(),
-          "`--prune` tells what it deletes as text: leave out `--format json`");
+          "`--prune` can't be combined with `--format json`");
     }
     var earlier = new EarlierRuns(environment.directory());
     List<EarlierRuns.Found> runs;
@@ -69,7 +70,7 @@ final class RunsCommand implements Callable<Integer> {
       return Exit.FINE;
     }
     if (runs.isEmpty()) {
-      environment.out().println("no runs here");
+      environment.out().println("no runs in this directory");
     }
     if (prune.isPresent()) {
       var before = Instant.now().minus(Duration.ofDays(prune.get()));
@@ -79,7 +80,7 @@ final class RunsCommand implements Callable<Integer> {
         prune(run);
       }
       if (old.isEmpty() && !runs.isEmpty()) {
-        environment.out().println("no run is that old");
+        environment.out().println("no runs old enough to delete");
       }
     } else {
       for (var run : runs) {
@@ -115,7 +116,7 @@ final class RunsCommand implements Callable<Integer> {
     if (record.state() == RunRecord.State.RUNNING || !isOver) {
       environment.out().println("kept     " + run.folder().name() + ": " + state(record) + (isOver
           ? ""
-          : "; `" + record.abort() + "` ends it"));
+          : "; run `" + record.abort() + "` first"));
       return;
     }
     run.folder().delete();

@@ -60,13 +60,13 @@ final class SettingsFile {
       var opened = new SourceFile(file.name(), keys.open(VaultText.parse(file.text())), true);
       var values = new SettingsFile(opened, keys, wrong).values();
       if (wrong.hasErrors()) {
-        throw new VaultFailure("it holds no mapping of names to values: look with `ansible-vault view " + file.name()
-            + "`");
+        throw new VaultFailure("expected a mapping of names to values; check it with `ansible-vault view "
+            + file.name() + "`");
       }
       values.replaceAll((name, value) -> Vaulted.all(value));
       return values;
     } catch (VaultFailure e) {
-      diagnostics.add(Diagnostic.error(Code.BAD_PARAMETER, "`" + file.name() + "` can't be read", new Span(file, 0,
+      diagnostics.add(Diagnostic.error(Code.BAD_PARAMETER, "Can't read `" + file.name() + "`", new Span(file, 0,
           VaultText.HEADER.length()), "encrypted by Ansible Vault").note(e.getMessage()));
       return Map.of();
     }
@@ -82,23 +82,23 @@ final class SettingsFile {
           boolean again = result.containsKey(name);
           result.put(name, value(entry.getValueNode()));
           if (again) {
-            report("`" + name + "` is set twice", entry.getKeyNode().getStartMark(), "here again");
+            report("`" + name + "` is set twice", entry.getKeyNode().getStartMark(), "set again here");
           }
         }
       } else if (root != null) {
-        report("A file of parameters maps names to values", root.getStartMark(), "write `name: value`");
+        report("A parameter file must map names to values", root.getStartMark(), "expected `name: value`");
       }
     } catch (MarkedYAMLException e) {
-      report("This isn't YAML or JSON", e.getProblemMark(), e.getProblem());
+      report("Invalid YAML or JSON", e.getProblemMark(), e.getProblem());
     } catch (ReaderException e) {
-      report("This isn't YAML or JSON", Math.min(e.getPosition(), file.text().length()), "a control character");
+      report("Invalid YAML or JSON", Math.min(e.getPosition(), file.text().length()), "a control character");
     }
     return result;
   }
 
   private Object value(Node node) {
     if (node.isTwoStepsConstruction()) {
-      report("A value holds itself", node.getStartMark(), "an alias inside its own anchor");
+      report("A value contains itself", node.getStartMark(), "an alias inside its own anchor");
       return null;
     }
     return switch (node) {

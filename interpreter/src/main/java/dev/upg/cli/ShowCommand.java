@@ -29,7 +29,7 @@ import java.util.concurrent.Callable;
     "Show what a run did, what is unfinished, and how to continue.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n", footer = {"", "Examples:",
         "  upg show", "  upg show 20261121-0203", "  upg show 20261121-0203 --follow", "  upg show --format json", "",
-        "Exit status: 0; with --follow as the run's own, 0 or 3."})
+        "Exit status: 0; with --follow, the run's own status (0 or 3)."})
 final class ShowCommand implements Callable<Integer> {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(300);
 
@@ -41,13 +41,14 @@ final class ShowCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
 
-  @Parameters(arity = "0..1", paramLabel = "RUN", description = "The run's name, or its beginning; the latest when left out.")
+  @Parameters(arity = "0..1", paramLabel = "RUN", description = "Run name or a unique prefix (default: the latest "
+      + "run).")
   private Optional<String> run = Optional.empty();
 
-  @Option(names = {"-f", "--follow"}, description = "Follow a running run to its end.")
+  @Option(names = {"-f", "--follow"}, description = "Follow an active run until it finishes.")
   private boolean follow;
 
-  @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json: one object.")
+  @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json.")
   private Format format = Format.text;
 
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
@@ -60,7 +61,7 @@ final class ShowCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     if (follow && format == Format.json) {
-      throw new ParameterException(spec.commandLine(), "`--follow` shows text: leave out `--format json`");
+      throw new ParameterException(spec.commandLine(), "`--follow` can't be combined with `--format json`");
     }
     EarlierRuns.Found found;
     try {
@@ -118,7 +119,7 @@ final class ShowCommand implements Callable<Integer> {
     looked = size;
     var waits = RunRecord.of(folder).waits();
     waits.filter(question -> !waits.equals(asked)).ifPresent(question -> {
-      environment.out().println("waits for an answer: " + Cells.oneLine(question));
+      environment.out().println("waiting for an answer: " + Cells.oneLine(question));
       environment.out().flush();
     });
     asked = waits;

@@ -39,7 +39,7 @@ final class Signals implements AutoCloseable {
         former.put(signal, before);
       }
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this Java has no signals", e);
+      throw new IllegalStateException("this JVM doesn't support signals", e);
     }
   }
 
@@ -53,7 +53,7 @@ final class Signals implements AutoCloseable {
       return signal.getClass().getMethod("handle", signal.getClass(), Class.forName("sun.misc.SignalHandler"))
           .invoke(null, signal, handler);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this Java has no signals", e);
+      throw new IllegalStateException("this JVM doesn't support signals", e);
     }
   }
 }

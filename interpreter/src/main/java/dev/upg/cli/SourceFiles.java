@@ -37,7 +37,7 @@ final class SourceFiles {
     } catch (IOException e) {
       diagnostics.add(e instanceof NoSuchFileException && !leadsNowhere(path)
           ? missing(file, path)
-          : unreadable(file, leadsNowhere(path) ? "it is a link that leads nowhere" : FileErrors.reason(e)));
+          : unreadable(file, leadsNowhere(path) ? "broken symbolic link" : FileErrors.reason(e)));
       return Optional.empty();
     }
   }
@@ -58,17 +58,17 @@ final class SourceFiles {
     try (var beside = Files.list(path.toAbsolutePath().getParent())) {
       beside.filter(Files::isRegularFile).forEach(one -> names.add(one.getFileName().toString()));
     } catch (IOException e) {
-      return unreadable(file, "there is no such folder");
+      return unreadable(file, "no such directory");
     }
     var name = path.getFileName().toString();
     var near = names.contains(name + SUFFIX) ? Optional.of(name + SUFFIX) : Spelling.nearest(name, names);
-    var error = Diagnostic.error(Code.UNREADABLE_FILE, "There is no file `" + file + "`");
+    var error = Diagnostic.error(Code.UNREADABLE_FILE, "File `" + file + "` not found");
     return near.map(found -> error.help("Did you mean `" + file.resolveSibling(found) + "`?"))
-        .orElseGet(() -> error.help("Check the path; it is relative to the current folder."));
+        .orElseGet(() -> error.help("Check the path; it is relative to the current directory."));
   }
 
   private static Diagnostic unreadable(Path file, String why) {
-    return Diagnostic.error(Code.UNREADABLE_FILE, "`" + file + "` can't be read: " + why)
+    return Diagnostic.error(Code.UNREADABLE_FILE, "Can't read `" + file + "`: " + why)
         .help("Check its path and permissions.");
   }
 

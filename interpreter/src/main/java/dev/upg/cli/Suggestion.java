@@ -12,4 +12,9 @@ final class Suggestion {
   static String of(String typed, Collection<String> names) {
     return Spelling.nearest(typed, names).map(name -> "; did you mean `" + name + "`?").orElse("");
   }
+
+  /** {@code a, b or c}. */
+  static String oneOf(Iterable<String> choices) {
+    return String.join(", ", choices).replaceFirst(", ([^,]*)$", " or $1");
+  }
 }

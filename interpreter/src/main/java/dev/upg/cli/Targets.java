@@ -32,10 +32,12 @@ final class Targets {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
-  @Parameters(arity = "0..*", paramLabel = "FILE", description = "A .upg file, a folder for all below it, a quoted pattern such as 'playbooks/**/*.upg', or - for stdin.")
+  @Parameters(arity = "0..*", paramLabel = "FILE", description = "A .upg file, a directory (searched recursively), "
+      + "a quoted glob such as 'playbooks/**/*.upg', or - for stdin.")
   private List<Path> paths = List.of();
 
-  @Option(names = "--changed-since", paramLabel = "REV", description = "Only files that differ from this revision of git, and what uses them; without FILE those below this folder.")
+  @Option(names = "--changed-since", paramLabel = "REV", description = "Only process files changed since this git "
+      + "revision, and files that use them. FILE defaults to the current directory.")
   private String revision;
 
   /**
@@ -51,7 +53,7 @@ final class Targets {
       throw new Refusal("`-` can't be combined with other files or `--changed-since`");
     }
     if (paths.stream().anyMatch(path -> path.toString().isEmpty())) {
-      throw new Refusal("A file name is empty\nFor all files of this folder write `.`.");
+      throw new Refusal("Empty file name\nUse `.` for every file in this directory.");
     }
     var files = new LinkedHashSet<Path>();
     var known = new HashSet<Path>();
@@ -78,11 +80,11 @@ final class Targets {
     try {
       return files(path, environment);
     } catch (FileSystemException e) {
-      throw new Refusal("`" + e.getFile() + "` can't be read: " + FileErrors.reason(e)
-          + "\nLook at its permissions, or name the files beside it.");
+      throw new Refusal("Can't read `" + e.getFile() + "`: " + FileErrors.reason(e)
+          + "\nCheck its permissions, or list the other files explicitly.");
     } catch (PatternSyntaxException e) {
-      throw new Refusal("`" + path + "` is no pattern for files: " + e.getDescription()
-          + "\n`*` stands for a part of a name, `**/` for folders, `[ab]` and `{one,other}` for either.");
+      throw new Refusal("Invalid file pattern `" + path + "`: " + e.getDescription()
+          + "\n`*` matches part of a name, `**/` any directories, `[ab]` and `{one,other}` alternatives.");
     }
   }
 
@@ -102,7 +104,7 @@ final class Targets {
     }
     var below = SourceFiles.below(path, environment.directory());
     if (below.isEmpty()) {
-      throw new Refusal("There is no .upg file below `" + (path.toString().isEmpty() ? "." : path) + "`");
+      throw new Refusal("No .upg files found in `" + (path.toString().isEmpty() ? "." : path) + "`");
     }
     return below;
   }
@@ -121,7 +123,7 @@ final class Targets {
         ? SourceFiles.below(root, directory).stream().filter(matcher::matches).toList()
         : List.<Path>of();
     if (found.isEmpty()) {
-      throw new Refusal("No .upg file is named like `" + pattern + "`");
+      throw new Refusal("No .upg files match `" + pattern + "`");
     }
     return found;
   }

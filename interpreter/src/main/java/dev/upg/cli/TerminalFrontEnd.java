@@ -145,8 +145,8 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
     @Override
     public void ended() {
       display.finish(log);
-      evidence.failure().ifPresent(e -> error("The evidence isn't complete: " + FileErrors.reason(e)
-          + ". `upg report` will be incomplete; the run wasn't affected."));
+      evidence.failure().ifPresent(e -> error("The event log is incomplete: " + FileErrors.reason(e)
+          + ". `upg report` will have gaps; the run wasn't affected."));
       notices.close();
       notices.complaints().forEach(complaint -> error(complaint + ". The run wasn't affected."));
     }

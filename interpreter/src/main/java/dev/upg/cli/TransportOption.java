@@ -5,7 +5,8 @@ import picocli.CommandLine.Option;
 
 /** By what hosts are reached. */
 final class TransportOption {
-  @Option(names = "--transport", paramLabel = "TRANSPORT", description = "sshj (the default), or openssh: this machine's `ssh`, for security keys, GSSAPI, ProxyCommand, certificates and all else that its configuration can say.")
+  @Option(names = "--transport", paramLabel = "TRANSPORT", description = "sshj (built in, the default) or openssh "
+      + "(the system's `ssh`, for security keys, GSSAPI, ProxyCommand, certificates and other OpenSSH features).")
   private Optional<Transport> given = Optional.empty();
 
   Optional<Transport> given() {

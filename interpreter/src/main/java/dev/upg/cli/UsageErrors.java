@@ -36,18 +36,19 @@ final class UsageErrors implements IParameterExceptionHandler {
 
   private static String unmatched(String argument, CommandLine command) {
     if (argument.startsWith("-")) {
-      return "There is no option `" + argument + "`" + otherOption(argument, command);
+      return "Unknown option `" + argument + "`" + otherOption(argument, command);
     }
     var commands = new ArrayList<>(command.getSubcommands().keySet());
     if (!commands.isEmpty()) {
       return argument.endsWith(".upg")
-          ? "`" + argument + "` isn't a command; write `upg run " + argument + "`"
-          : "There is no command `" + argument + "`" + ForeignOptions.command(argument)
-              .map(own -> "; did you mean `" + own + "`?").orElseGet(() -> Suggestion.of(argument, commands));
+          ? "`" + argument + "` isn't a command; did you mean `upg run " + argument + "`?"
+          : "Unknown command `" + argument + "`"
+              + ForeignOptions.command(argument).map(own -> "; did you mean `" + own + "`?")
+                  .orElseGet(() -> Suggestion.of(argument, commands));
     }
     return argument.indexOf('=') > 0 && takesParameters(command)
-        ? "`" + argument + "` isn't an option; write `--set " + argument + "`"
-        : "`" + argument + "` is one argument too many";
+        ? "`" + argument + "` isn't an option; did you mean `--set " + argument + "`?"
+        : "Unexpected argument `" + argument + "`";
   }
 
   private static String otherOption(String argument, CommandLine command) {
@@ -70,7 +71,7 @@ final class UsageErrors implements IParameterExceptionHandler {
     var names = missing.stream().map(UsageErrors::name).collect(Collectors.joining(" and "));
     // The same exception stands for an option that isn't there and for one without its value.
     return missing.getFirst().isOption() && !problem.getMessage().startsWith("Missing required option")
-        ? names + " wants a value, " + missing.getFirst().paramLabel()
+        ? names + " requires a value (" + missing.getFirst().paramLabel() + ")"
         : names + " is missing";
   }
 
@@ -80,10 +81,13 @@ final class UsageErrors implements IParameterExceptionHandler {
       return problem.getMessage();
     }
     var candidates = argument.completionCandidates();
+    var types = List.of(argument.auxiliaryTypes());
     var wanted = candidates != null
-        ? String.join(" or ", candidates)
-        : List.of(argument.auxiliaryTypes()).contains(Double.class) ? "a number" : argument.paramLabel();
-    return name(argument) + " can't be `" + problem.getValue() + "`: expected " + wanted;
+        ? Suggestion.oneOf(candidates)
+        : types.contains(Double.class)
+            ? "a number"
+            : types.contains(Integer.class) ? "an integer" : argument.paramLabel();
+    return "Invalid value for " + name(argument) + ": expected " + wanted + ", found `" + problem.getValue() + "`";
   }
 
   private static String name(ArgSpec argument) {

@@ -10,10 +10,12 @@ import java.util.stream.Stream;
 
 /** The passwords of what Ansible Vault has encrypted in an inventory, beside those that Ansible's settings name. */
 final class VaultOptions {
-  @Option(names = "--vault-password-file", paramLabel = "FILE", description = "File with the password of Ansible Vault, or a program that prints it; may be repeated.")
+  @Option(names = "--vault-password-file", paramLabel = "FILE", description = "Ansible Vault password file, or a "
+      + "program that prints the password; may be repeated.")
   private List<String> files = List.of();
 
-  @Option(names = "--vault-id", paramLabel = "ID@FILE", description = "The same for the vault id ID; may be repeated.")
+  @Option(names = "--vault-id", paramLabel = "ID@FILE", description = "Password file for a specific vault ID; may "
+      + "be repeated.")
   private List<String> ids = List.of();
 
   /** Each {@code ID@FILE}, in the order in which Ansible tries them. */

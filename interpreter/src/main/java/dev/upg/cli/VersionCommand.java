@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 /** {@code upg version}. */
 @Command(name = "version", customSynopsis = "upg version [--verbose]", description = {"Show the version.",
     ""}, optionListHeading = "Options:%n", footer = {"", "Examples:", "  upg version",
-        "  upg version --verbose      what it was built from, libraries, Java"})
+        "  upg version --verbose      with build details"})
 final class VersionCommand implements Callable<Integer> {
   private final Environment environment;
 
   @Option(names = {"-v",
-      "--verbose"}, description = "Show what it was built from, its libraries, Java and the system, too.")
+      "--verbose"}, description = "Also show the commit, libraries, Java version and OS.")
   private boolean verbose;
 
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
@@ -72,7 +72,7 @@ final class VersionCommand implements Callable<Integer> {
     private static String built(Path home) {
       var file = home.resolve(FILE);
       if (!Files.isRegularFile(file)) {
-        return "from unknown sources (there is no " + file + ")";
+        return "from unknown sources (" + file + " not found)";
       }
       var known = new Properties();
       try (var reader = Files.newBufferedReader(file)) {
@@ -81,8 +81,8 @@ final class VersionCommand implements Callable<Integer> {
         return "from unknown sources (" + file + " can't be read: " + e.getMessage() + ")";
       }
       return "from commit " + known.getProperty("commit", "unknown")
-          + (known.getProperty("changed", "").equals("yes") ? ", with changes that aren't in it" : "") + ", "
-          + known.getProperty("date", "date unknown") + ", by Java " + known.getProperty("java", "unknown");
+          + (known.getProperty("changed", "").equals("yes") ? " plus uncommitted changes" : "") + ", "
+          + known.getProperty("date", "date unknown") + ", with Java " + known.getProperty("java", "unknown");
     }
 
     /** The folder of the jar, or of the classes. */

@@ -70,7 +70,8 @@ final class AcceptedChangesTest extends CommandsInFolder {
     write("a.upg", PLAYBOOK.replace("{\n  lib",
         "{\n  lib.note(node, \"first\", folder)\n  lib.note(node, \"zero\", folder)\n  lib"));
     var refused = run("resume");
-    assertTrue(refused.err().contains("line 10 was `lib.note(node, \"zero\", folder)`, is `lib.note(node, \"first\""),
+    assertTrue(
+        refused.err().contains("line 10 was `lib.note(node, \"zero\", folder)`, is now `lib.note(node, \"first\""),
         refused.err());
     assertEquals(Exit.FINE, run("resume", "--accept-changes").code());
     assertEquals("web-1 one, web-1 zero, web-1 first, web-2 first, web-2 zero, web-2 one", log());

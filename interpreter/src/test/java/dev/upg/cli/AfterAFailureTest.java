@@ -73,7 +73,7 @@ final class AfterAFailureTest extends CommandsInFolder {
     var kept = run("resume");
     assertEquals(Exit.STOPPED, kept.code());
     assertEquals(1, starts());
-    assertTrue(kept.out().contains("= not repeated: a: ./start.sh ended with exit status 0 at "), kept.out());
+    assertTrue(kept.out().contains("= not repeated: a: ./start.sh exited with status 0 at "), kept.out());
     assertTrue(kept.out().contains("upg resume --rerun"), kept.out());
     assertEquals(Exit.FINE, run("resume", "--rerun").code());
     assertEquals(2, starts());
@@ -88,8 +88,8 @@ final class AfterAFailureTest extends CommandsInFolder {
     assertEquals(1, starts());
     var yes = new Session(folder).answering("y").run("resume");
     assertEquals(Exit.FINE, yes.code(), yes.toString());
-    assertTrue(yes.out().contains("a: ./start.sh ended with exit status 0 at "), yes.out());
-    assertTrue(yes.out().contains("Since then this still fails: up(node)"), yes.out());
+    assertTrue(yes.out().contains("a: ./start.sh exited with status 0 at "), yes.out());
+    assertTrue(yes.out().contains("This check still fails: up(node)"), yes.out());
     assertEquals(2, starts());
   }
 

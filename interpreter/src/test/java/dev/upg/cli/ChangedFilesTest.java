@@ -64,7 +64,7 @@ class ChangedFilesTest {
   void whyGitCannotTell() throws IOException {
     var unknown = lint(folder, "--changed-since", "--output=x");
     assertEquals(2, unknown.code());
-    assertTrue(unknown.err().startsWith("upg: git knows no revision `--output=x` here\n"), unknown.err());
+    assertTrue(unknown.err().startsWith("upg: Unknown git revision `--output=x`\n"), unknown.err());
     assertEquals("", unknown.out());
     var outside = Files.createDirectories(folder.resolve(".git/empty"));
     assertEquals(2, lint(outside, "--changed-since", "HEAD").code());

@@ -65,13 +65,13 @@ final class ControlMachineTest {
       Files.write(filler, new byte[84 * 1024]);
       var full = upg("run", "../a.upg", "-i", "../hosts.ini");
       assertEquals(Exit.STOPPED, full.code(), full.toString());
-      assertTrue(full.out().contains("The journal can't be written: No space left on device"), full.out());
-      assertTrue(full.out().contains("so this change was not made"), full.out());
+      assertTrue(full.out().contains("Can't write the journal: No space left on device"), full.out());
+      assertTrue(full.out().contains("this change was not made"), full.out());
       assertEquals("leave", log().getLast());
       assertFalse(log().contains("web-8"), log().toString());
       Files.delete(filler);
       var shown = upg("show").out();
-      assertTrue(shown.contains("state        failed: The journal can't be written: No space left"), shown);
+      assertTrue(shown.contains("state        failed: Can't write the journal: No space left"), shown);
       var resumed = upg("resume");
       assertEquals(Exit.FINE, resumed.code(), resumed.toString());
       assertEquals(IntStream.rangeClosed(1, 8).mapToObj(i -> "web-" + i).toList(),
@@ -105,7 +105,7 @@ final class ControlMachineTest {
               + "/.upg/runs/*/journal.reserve; head -c 200000 /dev/zero > " + home + "/more; echo enter"));
       var full = upg("run", "../a.upg", "-i", "../hosts.ini");
       assertEquals(Exit.STOPPED, full.code(), full.toString());
-      assertTrue(full.err().contains("upg: The end of the run can't be written into its journal: "), full.err());
+      assertTrue(full.err().contains("upg: Can't write the run's result to its journal: "), full.err());
     });
   }
 
@@ -136,7 +136,7 @@ final class ControlMachineTest {
     assertTrue(upg("show").out().contains("state        succeeded"), upg("show").out());
     assertEquals(2, RunFolder.all(home).size());
     assertTrue(upg("resume").err().contains("Run " + RunFolder.all(home).getFirst().name()
-        + " can't be resumed: it succeeded"));
+        + " can't be resumed: it already succeeded"));
   }
 
   /** It has the cluster's lock, and nothing in its journal that anybody could go on with. */
@@ -144,7 +144,7 @@ final class ControlMachineTest {
   void whoDiedBeforeItsFirstEntryKeepsNobodyOut() throws Exception {
     assertEquals(KILLED, mortal("-Dupg.death=1", "-Dupg.death.when=before", "run", "../a.upg", "-i", "../hosts.ini")
         .waitFor());
-    assertTrue(upg("resume").err().contains("No run was started here"), upg("resume").err());
+    assertTrue(upg("resume").err().contains("No runs found"), upg("resume").err());
     var again = upg("run", "../a.upg", "-i", "../hosts.ini");
     assertEquals(Exit.FINE, again.code(), again.toString());
     assertEquals(10, log().size(), log().toString());
@@ -156,7 +156,7 @@ final class ControlMachineTest {
     assertEquals(Exit.FINE, upg("run", "../a.upg", "-i", "../hosts.ini").code());
     int entries = JournalFile.read(RunFolder.all(home).getFirst().journal()).entries().size() - 1;
     assertEquals(KILLED, mortal("-Dupg.death=" + entries, "run", "../a.upg", "-i", "../hosts.ini").waitFor());
-    assertTrue(upg("resume").err().contains("can't be resumed: it succeeded"), upg("resume").err());
+    assertTrue(upg("resume").err().contains("can't be resumed: it already succeeded"), upg("resume").err());
     var again = upg("run", "../a.upg", "-i", "../hosts.ini");
     assertEquals(Exit.FINE, again.code(), again.toString());
   }
@@ -174,8 +174,8 @@ final class ControlMachineTest {
       var refused = upg(command);
       assertEquals(Exit.HELD, refused.code(), "as its help says");
       var run = RunFolder.all(home).getFirst().name();
-      assertEquals("upg: Another process works on run " + run + ": `upg show " + run
-          + "` tells which, and how to stop it\n", refused.err());
+      assertEquals("upg: Another process is using run " + run + ". Run `upg show " + run
+          + "` to see which one and how to stop it.\n", refused.err());
     }
     Files.delete(folder.resolve("wait"));
     assertEquals(Exit.FINE, first.waitFor());

@@ -79,7 +79,7 @@ final class DetachTest {
       }
       terminal.signal("KILL");
       terminal.end();
-      while (!runLog().contains("stop asked by the terminal was closed")) {
+      while (!runLog().contains("stop requested: the terminal was closed")) {
         TimeUnit.MILLISECONDS.sleep(20);
       }
       Files.createFile(folder.resolve("go"));

@@ -174,7 +174,7 @@ final class DrainedServersTest extends ServersInFolders {
     write("a/joined", "");
     var resumed = run("resume", "--set-file", "secret.yml");
     assertEquals(Exit.STOPPED, resumed.code(), resumed.toString());
-    assertTrue(resumed.out().contains("The old value on `a` isn't known"), resumed.out());
+    assertTrue(resumed.out().contains("The original value on `a` is unknown"), resumed.out());
     assertTrue(read("a/conf").startsWith("mode=ro"));
   }
 
@@ -221,7 +221,7 @@ final class DrainedServersTest extends ServersInFolders {
     write("a/weight", "1\n");
     var resumed = run("resume");
     assertEquals(Exit.STOPPED, resumed.code());
-    assertFalse(resumed.out().contains("isn't known"), resumed.out());
+    assertFalse(resumed.out().contains("is unknown"), resumed.out());
     assertEquals("100", read("a/weight"));
   }
 

@@ -94,10 +94,10 @@ final class HalfDoneRunsTest {
     var taken = run("run", "b.upg", "-i", "hosts.ini", "--take-over", latest());
     Files.createFile(folder.resolve("go"));
     assertEquals(Exit.FINE, taken.code(), taken.toString());
-    assertFalse(taken.err().contains("half a minute"), taken.err());
-    assertTrue(taken.err().contains("which the cluster is taken from, left: half done: web-1; still set: quiet()"),
+    assertFalse(taken.err().contains("notice the takeover"), taken.err());
+    assertTrue(taken.err().contains("which left behind: unfinished: web-1; still set: quiet()"),
         taken.err());
-    assertEquals(1, taken.err().split("which the cluster is taken from", -1).length - 1, taken.err());
+    assertEquals(1, taken.err().split("Taking over from run", -1).length - 1, taken.err());
   }
 
   @Test

@@ -137,7 +137,7 @@ class InventoryCommandTest {
     assertTrue(shown.out().contains("address    none: `ansible_connection` can't be \"winrm\"\n"), shown.out());
     assertTrue(shown.err().contains("warning[UPG6005]"), shown.err());
     var unused = run("inventory", "-i", "all.ini", "b.upg");
-    assertEquals("The inventory has what `b.upg` wants.\n", unused.err());
+    assertEquals("The inventory meets the requirements of `b.upg`.\n", unused.err());
     assertEquals(Exit.FINE, run("lint", "-i", "all.ini", "b.upg").code());
     Files.writeString(folder.resolve("b.upg"), Files.readString(folder.resolve("b.upg")).replace("web", "reports"));
     var wanted = run("inventory", "-i", "all.ini", "b.upg");

@@ -148,7 +148,7 @@ class LintCommandTest {
     Files.createDirectory(folder.resolve("empty"));
     var result = new Session(folder).run("lint", "empty");
     assertEquals(Exit.REFUSED, result.code());
-    assertEquals("upg: There is no .upg file below `empty`\n", result.err());
+    assertEquals("upg: No .upg files found in `empty`\n", result.err());
   }
 
   private void write(String name, String text) throws IOException {

@@ -64,7 +64,7 @@ final class LockTest {
     assertEquals(Exit.HELD, new Session(folder).answering("no").run("run", "b.upg", "-i", "hosts.ini").code());
     var taken = new Session(folder).answering("yes").run("run", "b.upg", "-i", "hosts.ini");
     assertEquals(Exit.FINE, taken.code(), taken.toString());
-    assertTrue(taken.out().contains("Take the cluster from run "), taken.out());
+    assertTrue(taken.out().contains("Take over the cluster lock from run "), taken.out());
     Files.createFile(folder.resolve("mended"));
     assertEquals(Exit.FINE, run("resume", run("runs").out().lines().filter(line -> line.contains("failed")).findFirst()
         .orElseThrow().split(" ")[0], "--accept-changes").code(), "the first one can still go on");
@@ -79,11 +79,12 @@ final class LockTest {
         Files.writeString(lock, Files.readString(lock).replaceFirst("run=.*", "run=20261128-021500-77b0")
             .replaceFirst("user=.*", "user=bo").replaceFirst("host=.*", "host=control-2"));
       }
-      first.readUntil("the cluster's lock was taken over by run 20261128-021500-77b0 of bo@control-2, says `web-1`)");
+      first.readUntil(
+          "the cluster lock was taken over by run 20261128-021500-77b0 (bo@control-2), according to `web-1`)");
       Files.createFile(folder.resolve("go"));
       assertEquals(Exit.STOPPED, first.end(), first.seen());
       assertTrue(first.seen().contains("UPG9020") && first.seen().contains("NOT restored"), first.seen());
-      assertTrue(first.seen().contains("restore nothing by hand") && !first.seen().contains("or by hand"),
+      assertTrue(first.seen().contains("don't restore settings manually") && !first.seen().contains("or restore them"),
           first.seen());
       assertEquals("enter\n", Files.readString(folder.resolve("log")));
     }

@@ -26,7 +26,7 @@ class NewCommandTest {
   void whatIsWrittenChecksAndRuns(String name, String stem) throws IOException {
     var made = new Session(folder).run("new", name);
     assertEquals(Exit.FINE, made.code(), made.err());
-    assertTrue(made.out().startsWith("Written: " + stem + ".upg, " + stem + ".ini\n"), made.out());
+    assertTrue(made.out().startsWith("Created " + stem + ".upg and " + stem + ".ini\n"), made.out());
     var lint = new Session(folder).run("lint", "--format", "concise", stem + ".upg");
     assertEquals("no problems in 1 file\n", lint.out());
     assertEquals(Exit.FINE, lint.code());
@@ -38,13 +38,13 @@ class NewCommandTest {
   @Test
   void tellsWhatToDoNextInWordsForAShell() {
     assertEquals("""
-        Written: my store.upg, my store.ini
+        Created my store.upg and my store.ini
 
         Check it:    upg lint 'my store.upg'
         Run it:      upg run 'my store.upg' -i 'my store.ini'
 
-        It runs on this machine and changes nothing. Put your servers into the inventory,
-        and what to ask and to change into the playbook; `upg doc` lists what there is.
+        The example runs on this machine and changes nothing. Add your servers to the inventory
+        and your checks and commands to the playbook. Run `upg doc` to browse the library.
         """, new Session(folder).run("new", "my store").out());
   }
 
@@ -54,8 +54,8 @@ class NewCommandTest {
     Files.writeString(folder.resolve(existing), "mine\n");
     var result = new Session(folder).run("new", "kv");
     assertEquals(Exit.REFUSED, result.code());
-    assertEquals("upg: `" + existing + "` exists already; nothing was written\n"
-        + "Choose another name, or move it away.\n", result.err());
+    assertEquals("upg: `" + existing + "` already exists; nothing was written\n"
+        + "Choose another name, or move the file.\n", result.err());
     assertEquals("mine\n", Files.readString(folder.resolve(existing)));
     try (var files = Files.list(folder)) {
       assertEquals(1, files.count());
@@ -67,7 +67,7 @@ class NewCommandTest {
   void aNameThatIsNoneIsRefused(String name) {
     var result = new Session(folder).run("new", name);
     assertEquals(Exit.REFUSED, result.code(), result.out());
-    assertTrue(result.err().startsWith("upg: `" + name + "` names no file\n"), result.err());
+    assertTrue(result.err().startsWith("upg: `" + name + "` is not a valid file name\n"), result.err());
   }
 
   @Test
@@ -75,6 +75,6 @@ class NewCommandTest {
     Files.writeString(folder.resolve("file"), "");
     var result = new Session(folder).run("new", "file/kv");
     assertEquals(Exit.REFUSED, result.code());
-    assertEquals("upg: `file/kv.upg` can't be written: `file` is no folder\n", result.err());
+    assertEquals("upg: Can't write `file/kv.upg`: `file` is not a directory\n", result.err());
   }
 }

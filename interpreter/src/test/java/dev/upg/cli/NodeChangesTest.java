@@ -16,16 +16,16 @@ final class NodeChangesTest {
 
   @Test
   void aNewNameAtTheSameAddressIsTheSameMachine() {
-    assertEquals(List.of("node a is now called b (10.0.0.1), and counts as a new node"), told(Map.of("node a",
+    assertEquals(List.of("node a was renamed to b (10.0.0.1) and counts as a new node"), told(Map.of("node a",
         "10.0.0.1 {}"), Map.of("node b", "10.0.0.1 {}")));
-    assertEquals(List.of("node a is gone", "node b is new"), told(Map.of("node a", "localhost {}"), Map.of("node b",
+    assertEquals(List.of("node a was removed", "node b is new"), told(Map.of("node a", "localhost {}"), Map.of("node b",
         "localhost {}")), "all nodes of this machine have that address");
   }
 
   @Test
   void aNewAddressAndNewVariablesAreTwoThings() {
-    assertEquals(List.of("node a has a new address: it was `10.0.0.1`, is `10.0.0.2:2222`",
-        "node a was `{home=/srv}`, is `{home=/opt}`"),
+    assertEquals(List.of("node a has a new address: was `10.0.0.1`, is now `10.0.0.2:2222`",
+        "node a was `{home=/srv}`, is now `{home=/opt}`"),
         told(Map.of("node a", "10.0.0.1 {home=/srv}"), Map.of("node a",
             "10.0.0.2:2222 {home=/opt}")));
   }

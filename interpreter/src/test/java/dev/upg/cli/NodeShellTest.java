@@ -30,7 +30,7 @@ final class NodeShellTest {
   void theTerminalIsTheShellsWhileItIsOpen() throws InterruptedException {
     shell("/bin/false", HostAddress.ofLocalMachine()).open(NODE);
     assertEquals(
-        List.of("$ /bin/false", "busy true", "busy false", "The shell on web-1 is left; its exit status was 1."),
+        List.of("$ /bin/false", "busy true", "busy false", "The shell on web-1 exited with status 1."),
         told);
   }
 
@@ -38,7 +38,7 @@ final class NodeShellTest {
   void aShellThatIsMissingIsTold() throws InterruptedException {
     shell("/no/shell", HostAddress.ofLocalMachine()).open(NODE);
     assertEquals(List.of("$ /no/shell", "busy true", "busy false"), told.subList(0, 3));
-    assertEquals(true, told.getLast().startsWith("`/no/shell` can't be started here ("), told.getLast());
+    assertEquals(true, told.getLast().startsWith("Can't start `/no/shell` ("), told.getLast());
   }
 
   private NodeShell shell(String own, HostAddress address) {

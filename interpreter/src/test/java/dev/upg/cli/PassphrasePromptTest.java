@@ -33,7 +33,7 @@ class PassphrasePromptTest {
     assertArrayEquals("wrong".toCharArray(), prompt.passphrase(KEY, 1).orElseThrow());
     assertArrayEquals("right".toCharArray(), prompt.passphrase(KEY, 2).orElseThrow());
     assertArrayEquals("right".toCharArray(), prompt.passphrase(KEY, 1).orElseThrow());
-    assertEquals(List.of("Passphrase of keys/id: ", "That one doesn't open the key. Passphrase of keys/id: "), asked);
+    assertEquals(List.of("Passphrase for keys/id: ", "Wrong passphrase. Passphrase for keys/id: "), asked);
   }
 
   @Test
@@ -47,7 +47,8 @@ class PassphrasePromptTest {
     prompt.tell("Confirm user presence for key ED25519-SK");
     assertThrows(java.util.NoSuchElementException.class, () -> prompt.answer(code, false));
     assertEquals(
-        List.of(ofKey, "That wasn't right. " + ofKey, code, "Confirm user presence for key ED25519-SK\n", code), asked);
+        List.of(ofKey, "Incorrect, try again. " + ofKey, code, "Confirm user presence for key ED25519-SK\n", code),
+        asked);
   }
 
   @Test
@@ -67,6 +68,6 @@ class PassphrasePromptTest {
       return new char[0];
     }), view::ask, view::answered);
     waiting.passphrase(KEY, 1);
-    assertTrue(out.toString().endsWith("Passphrase of keys/id: "), out.toString());
+    assertTrue(out.toString().endsWith("Passphrase for keys/id: "), out.toString());
   }
 }

@@ -96,7 +96,7 @@ class ProcessTest {
     assertTrue(result.toString()
         .startsWith("upg: This is a bug in upg, not in your playbook: IllegalStateException: no such state\n"));
     assertFalse(result.toString().contains("\tat "));
-    var file = Path.of(result.toString().replaceAll("(?s).*report is in (\\S+);.*", "$1"));
+    var file = Path.of(result.toString().replaceAll("(?s).*Details are in (\\S+)\\. Please.*", "$1"));
     assertTrue(Files.readString(file).contains("aBugIsReportedWithoutATrace"));
     Files.delete(file);
   }

@@ -47,7 +47,7 @@ final class RepeatedWorkTest extends ServersInFolders {
     var kept = run("resume");
     assertEquals(Exit.STOPPED, kept.code());
     assertEquals("stop start", log("a"));
-    assertTrue(kept.out().contains("= not repeated: a: ./db start ended"), kept.out());
+    assertTrue(kept.out().contains("= not repeated: a: ./db start exited"), kept.out());
     write("a/joined", "");
     write("b/joined", "");
     assertEquals(Exit.FINE, run("resume", "--rerun").code());
@@ -189,7 +189,7 @@ final class RepeatedWorkTest extends ServersInFolders {
         """);
     var blocked = run("resume");
     assertEquals(Exit.STOPPED, blocked.code());
-    assertTrue(blocked.out().contains("Fix the nodes that are named above first"), blocked.out());
+    assertTrue(blocked.out().contains("Fix the nodes listed above"), blocked.out());
     assertEquals("start", log("b"));
     write("a/up", "");
     assertEquals(Exit.FINE, run("resume").code());

@@ -57,11 +57,11 @@ final class ResumeCommandTest extends CommandsInFolder {
     write("mended", "");
     var result = run("resume");
     assertEquals(Exit.FINE, result.code(), result.toString());
-    assertTrue(result.out().contains("Resuming an earlier run; already done: web-1; in progress: web-2"), result.out());
+    assertTrue(result.out().contains("Resuming; already done: web-1; web-2 was in progress"), result.out());
     assertTrue(result.out().contains("web-1  done    1 → 2\n"), result.out());
     assertEquals("enter web-1 web-2 leave enter leave", log());
     assertTrue(run("runs").out().contains("  succeeded  "));
-    assertTrue(run("resume").err().contains("can't be resumed: it succeeded"));
+    assertTrue(run("resume").err().contains("can't be resumed: it already succeeded"));
   }
 
   @Test
@@ -104,14 +104,14 @@ final class ResumeCommandTest extends CommandsInFolder {
     write("hosts.ini", "[web]\nweb-2 ansible_connection=local\n");
     var alone = run("abort", "--accept-changes", "--yes");
     assertEquals(Exit.STOPPED, alone.code());
-    assertTrue(alone.out().contains("drained(node) of web-1"), alone.out());
+    assertTrue(alone.out().contains("drained(node) on web-1"), alone.out());
     assertTrue(alone.out().contains("  web-2  nothing to restore"), alone.out());
     assertTrue(alone.out().contains("web-2: not touched"), alone.out());
     assertTrue(run("show").out().contains("still set    drained(node)"), run("show").out());
     assertEquals(Exit.STOPPED, new Session(folder).answering("n").run("abort", "--accept-changes").code());
     var settled = new Session(folder).answering("y").run("abort", "--accept-changes");
     assertEquals(Exit.FINE, settled.code(), settled.toString());
-    assertTrue(settled.out().contains("Was it restored by hand"), settled.out());
+    assertTrue(settled.out().contains("Was it restored manually"), settled.out());
     assertTrue(run("runs").out().contains("  aborted  "), run("runs").out());
   }
 
@@ -122,13 +122,13 @@ final class ResumeCommandTest extends CommandsInFolder {
     var refused = run("resume");
     assertEquals(Exit.REFUSED, refused.code());
     assertTrue(refused.err().contains(
-        "\n  group web was `web-1 web-2`, is `web-1 web-3`\n  node web-2 is gone; it was half done\n  node web-3 is new\n"),
+        "\n  group web was `web-1 web-2`, is now `web-1 web-3`\n  node web-2 was removed; it was unfinished\n  node web-3 is new\n"),
         refused.err());
     var resumed = run("resume", "--accept-changes");
     assertEquals(Exit.FINE, resumed.code());
-    assertTrue(resumed.out().contains("web-2 is gone: it is no longer in the inventory's group, and was half done"),
+    assertTrue(resumed.out().contains("web-2 was removed from its inventory group; it was unfinished"),
         resumed.out());
-    assertTrue(resumed.out().contains("web-3 is new: the run didn't have it before"), resumed
+    assertTrue(resumed.out().contains("web-3 was added since the run started"), resumed
         .out());
     assertTrue(log().endsWith("enter web-3 leave"), log());
   }
@@ -157,16 +157,18 @@ final class ResumeCommandTest extends CommandsInFolder {
     Files.move(folder.resolve("hosts.ini"), folder.resolve("elsewhere.ini"));
     var refused = run("resume");
     assertEquals(Exit.REFUSED, refused.code());
-    assertEquals("upg: The inventory `hosts.ini`, which the run began with, isn't there any more: put it back where it "
-        + "was\n", refused.err());
+    assertEquals("upg: The run's inventory `hosts.ini` no longer exists. "
+        + "Restore it and try again.\n", refused.err());
   }
 
   @Test
   void aRunThatIsNotThereIsToldSo() {
     var result = run("resume", "2020");
     assertEquals(Exit.REFUSED, result.code());
-    assertTrue(result.err().contains("There is no run `2020` here: `upg runs` shows the runs of this folder"), result
-        .err());
+    assertTrue(
+        result.err().contains("Run `2020` not found; `upg runs` lists the runs started in the current directory"),
+        result
+            .err());
   }
 
   @Test
@@ -178,7 +180,7 @@ final class ResumeCommandTest extends CommandsInFolder {
     Files.writeString(journal, Files.readString(journal).replaceFirst("web-1", "web-9"));
     var result = run("resume");
     assertEquals(Exit.REFUSED, result.code());
-    assertTrue(result.err().contains("isn't as it was written: the run.log beside it says what was done"),
+    assertTrue(result.err().contains("is corrupt. Check run.log in the same directory"),
         result.err());
     assertFalse(run("runs").out().contains("failed"));
   }
@@ -206,7 +208,7 @@ final class ResumeCommandTest extends CommandsInFolder {
     Files.delete(folder.resolve("up-web-2"));
     var failed = run("resume");
     assertEquals(Exit.STOPPED, failed.code(), failed.toString());
-    assertTrue(failed.out().contains("already done: web-1; in progress: web-2"), failed.out());
+    assertTrue(failed.out().contains("already done: web-1; web-2 was in progress"), failed.out());
     var resumed = run("resume");
     assertEquals(Exit.FINE, resumed.code(), resumed.toString());
     assertEquals("web-1 web-2 web-2", log());

@@ -46,7 +46,7 @@ final class ResumedSecretsTest extends CommandsInFolder {
     var refused = run("resume");
     assertEquals(Exit.REFUSED, refused.code());
     assertTrue(refused.err().contains(
-        "\n  one of the secret parameters keys, more, token has another value: mistyped, or changed since\n"),
+        "\n  one of the secret parameters keys, more, token has a different value (mistyped or rotated?)\n"),
         refused.err());
     write("secrets.yml", "token: open-sesame\nkeys: [key-1, key-2]\nmore: {a: key-4}\nold: before\n");
     assertEquals(Exit.REFUSED, run("resume").code());
@@ -63,7 +63,7 @@ final class ResumedSecretsTest extends CommandsInFolder {
     write("secrets.yml", "token: open-sesame\nother: sesame\n");
     var refused = run("resume");
     assertTrue(refused.err().contains("parameter other is new"), refused.err());
-    assertFalse(refused.err().contains("another value"), refused.err());
+    assertFalse(refused.err().contains("different value"), refused.err());
   }
 
   @Test

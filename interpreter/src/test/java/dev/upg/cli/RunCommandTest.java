@@ -155,7 +155,7 @@ class RunCommandTest {
     write("values.yml", "- version\n");
     var list = run("run", "a.upg", "-i", "hosts.ini", "--set-file", "values.yml");
     assertEquals(Exit.REFUSED, list.code());
-    assertTrue(list.err().contains("maps names to values"), list.err());
+    assertTrue(list.err().contains("must map names to values"), list.err());
     write("values.yml", "version: [\n");
     var broken = run("run", "a.upg", "-i", "hosts.ini", "--set-file", "values.yml");
     assertEquals(Exit.REFUSED, broken.code());
@@ -206,7 +206,7 @@ class RunCommandTest {
     write(".upg", "a file");
     var result = run("run", "a.upg", "-i", "hosts.ini", "--set", "version=1");
     assertEquals(Exit.REFUSED, result.code());
-    assertTrue(result.err().startsWith("upg: The journal and log of the run can't be written below"), result.err());
+    assertTrue(result.err().startsWith("upg: Can't write the run's journal and log in"), result.err());
     assertEquals("", result.out());
   }
 
@@ -214,7 +214,7 @@ class RunCommandTest {
   void anSshConfigurationThatCannotBeReadIsRefused() throws IOException {
     var missing = run("run", "a.upg", "-i", "hosts.ini", "--set", "version=1", "--ssh-config", "nofile");
     assertEquals(Exit.REFUSED, missing.code());
-    assertTrue(missing.err().contains("`nofile`, given by `--ssh-config`, can't be read: there is no such file"),
+    assertTrue(missing.err().contains("The `--ssh-config` file `nofile` can't be read: no such file"),
         missing.err());
     assertFalse(Files.exists(folder.resolve(".upg")));
     write("config", "User nobody\n");
@@ -225,7 +225,7 @@ class RunCommandTest {
   @Test
   void aLimitIsToldBeforeAnythingElse() throws IOException {
     var text = run("run", "a.upg", "-i", "hosts.ini", "--set", "version=1", "--limit", "web-2");
-    assertTrue(text.out().startsWith("Greet\nLoops are limited to web-2; commands outside of loops aren't.\n\n"),
+    assertTrue(text.out().startsWith("Greet\nLoops are limited to web-2; commands outside loops still run.\n\n"),
         text.out());
     assertTrue(log().contains("--limit web-2: of loops"), log());
     var json = run("run", "a.upg", "-i", "hosts.ini", "--set", "version=1", "--limit", "web-2", "--format", "json");

@@ -114,7 +114,7 @@ final class ShownRunsTest extends CommandsInFolder {
     for (var command : List.of("show", "resume", "abort", "report")) {
       var refused = run(command, "");
       assertEquals(Exit.REFUSED, refused.code(), refused.toString());
-      assertTrue(refused.err().contains("The run's name is empty"), refused.err());
+      assertTrue(refused.err().contains("The run name is empty"), refused.err());
     }
     assertEquals(Exit.REFUSED, run("show", " ").code());
   }
@@ -128,7 +128,7 @@ final class ShownRunsTest extends CommandsInFolder {
       journal.keep(new Entry.Ended(AT, "succeeded", ""));
     });
     var page = run("show").out();
-    assertTrue(page.contains("the journal lacks its last records"), page);
+    assertTrue(page.contains("the journal's last records are missing"), page);
     assertTrue(page.contains("still set    nothing"), page);
     assertTrue(run("show", "--format", "json").out().contains("\"incomplete\":true"));
   }
@@ -165,7 +165,7 @@ final class ShownRunsTest extends CommandsInFolder {
       journal.keep(new Entry.Began(AT, "run", "ops", "control", 1));
       journal.keep(new Entry.Moment(AT, Entry.Moment.STOPPING, "Ctrl-C"));
       var page = run("show").out();
-      assertTrue(page.contains("running: it is stopping, last update"), page);
+      assertTrue(page.contains("running: stopping, last update"), page);
       assertTrue(page.contains(": also kills running commands, like a second Ctrl-C"), page);
     }
     assertFalse(run("show").out().contains("stopping"));
@@ -211,7 +211,7 @@ final class ShownRunsTest extends CommandsInFolder {
     });
     var page = run("show").out();
     assertFalse(page.contains("upg resume"), page);
-    assertTrue(page.contains("./kv restart: not known whether it was carried out\n"), page);
+    assertTrue(page.contains("./kv restart: result unknown\n"), page);
     assertTrue(page.contains("./kv restart: never started\n"), page);
   }
 

@@ -59,8 +59,8 @@ final class TakenOverTest extends CommandsInFolder {
     assertEquals(Exit.FINE, run.code(), run.toString());
     var hint = run.out().lines().findFirst().orElseThrow();
     assertTrue(hint.startsWith("{\"version\":1,\"event\":\"hint\",\"at\":\""), hint);
-    assertTrue(hint.contains("\"text\":\"Run " + first.name() + ", which the cluster is taken from, left: half done: "
-        + "web-1; still set: quiet() (on web-1)\\nWhat it has set stays set: "), hint);
+    assertTrue(hint.contains("\"text\":\"Taking over from run " + first.name() + ", which left behind: unfinished: "
+        + "web-1; still set: quiet() (on web-1)\\nIts temporary settings will not be restored"), hint);
     assertTrue(run.out().lines().skip(1).allMatch(line -> line.startsWith("{\"event\":\"")), run.out());
   }
 

@@ -63,7 +63,7 @@ final class TakenRunTest extends CommandsInFolder {
     var refused = run("resume");
     assertEquals(Exit.REFUSED, refused.code(), refused.toString());
     assertTrue(refused.err().contains("Other runs changed this cluster after run " + first + " started:\n  run "
-        + second + " of "), refused.err());
+        + second + " by "), refused.err());
     assertTrue(refused.err().contains(" (kv upgrade: to=3, folder=" + folder + ") changed n1, n2, n3, "), refused
         .err());
     assertTrue(refused.err().contains("`--accept-changes`"), refused.err());
@@ -89,7 +89,7 @@ final class TakenRunTest extends CommandsInFolder {
   void whatIsAcceptedIsStillTold() throws IOException {
     var resumed = run("resume", "--accept-changes");
     assertEquals(Exit.FINE, resumed.code(), resumed.toString());
-    assertTrue(resumed.err().contains("run " + second + " of "), resumed.err());
+    assertTrue(resumed.err().contains("run " + second + " by "), resumed.err());
     assertEquals("3 2 2", versions());
   }
 

@@ -49,7 +49,8 @@ class VaultTest {
   @Test
   void whoeverNeedsNoSecretNeedsNoPassword() {
     assertTrue(run("run", "plain.upg", "-i", "hosts.yml").out().contains("/srv"));
-    assertEquals("The inventory has what `plain.upg` wants.\n", run("inventory", "-i", "hosts.yml", "plain.upg").err());
+    assertEquals("The inventory meets the requirements of `plain.upg`.\n",
+        run("inventory", "-i", "hosts.yml", "plain.upg").err());
   }
 
   /** As Ansible recommends it: "Keep vaulted variables safely visible". */
@@ -115,7 +116,7 @@ class VaultTest {
         """);
     var file = folder.resolve("group_vars/all/vault.yml").toString();
     var refused = run("run", "b.upg", "--set-file", file);
-    assertTrue(refused.err().contains("can't be read") && refused.err().contains("--vault-password-file"),
+    assertTrue(refused.err().contains("Can't read") && refused.err().contains("--vault-password-file"),
         refused.err());
     var opened = run("run", "b.upg", "--set-file", file, "--vault-password-file", PASSWORD.toString());
     assertTrue(opened.err().contains("` for the parameter `port`") && !opened.err().contains("7100"), opened

@@ -13,4 +13,23 @@ public record Note(String name, String text) {
   public static Note help(String text) {
     return new Note("help", text);
   }
+
+  /** How a note's name is shown to people. The name itself is fixed: it is in JSON output and in stored runs. */
+  public static String label(String name) {
+    return switch (name) {
+      case "put back" -> "restored";
+      case "NOT put back" -> "NOT restored";
+      case "not finished" -> "unfinished";
+      case "looked" -> "checked";
+      case "last held" -> "last passed";
+      case "written in" -> "location";
+      case "known" -> "details";
+      case "reads" -> "contents";
+      default -> name;
+    };
+  }
+
+  public String label() {
+    return label(name);
+  }
 }

@@ -112,9 +112,9 @@ public final class Renderer {
   }
 
   private void notes(StringBuilder text, List<Note> notes, int gutter) {
-    int width = notes.stream().mapToInt(note -> Columns.width(Columns.clean(note.name()))).max().orElse(0);
+    int width = notes.stream().mapToInt(note -> Columns.width(Columns.clean(note.label()))).max().orElse(0);
     for (var note : notes) {
-      var name = Columns.clean(note.name()) + ":";
+      var name = Columns.clean(note.label()) + ":";
       var indent = " ".repeat(gutter + 1);
       var lines = note.text().split("\n", -1);
       text.append(indent).append(paint(BLUE, "=")).append(' ').append(paint(BOLD, name))

@@ -186,8 +186,8 @@ public final class CommandEffect extends Effect<Failure> {
 
     private static Failure noExitCode(RemoteRequest request, HostFailure failure, Site site, Span at) {
       var label = switch (failure) {
-        case HostFailure.TimedOut e -> "longer than its timeout";
-        case HostFailure.KilledBySignal e -> "ended by signal " + e.signal();
+        case HostFailure.TimedOut e -> "exceeded its timeout";
+        case HostFailure.KilledBySignal e -> "received signal " + e.signal();
         default -> failure.getMessage();
       };
       var error = HostError.of(failure, request.node().name());

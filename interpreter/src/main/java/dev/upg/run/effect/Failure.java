@@ -122,7 +122,7 @@ public final class Failure extends RuntimeException {
     });
     for (var note : diagnostic.notes()) {
       if (!NOT_FOR_RESCUE.contains(note.name()) && !lines.getFirst().endsWith(": " + note.text())) {
-        lines.add(note.name() + ": " + note.text().replace("\n", "\n  "));
+        lines.add(note.label() + ": " + note.text().replace("\n", "\n  "));
       }
     }
     return String.join("\n", lines);
@@ -147,6 +147,6 @@ public final class Failure extends RuntimeException {
     }
     related.addAll(diagnostic.related());
     return new Diagnostic(diagnostic.severity(), diagnostic.code(), diagnostic.title(),
-        Optional.of(new Label(calls.getLast(), "while this ran")), related, diagnostic.notes());
+        Optional.of(new Label(calls.getLast(), "in this call")), related, diagnostic.notes());
   }
 }

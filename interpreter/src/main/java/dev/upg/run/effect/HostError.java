@@ -19,7 +19,7 @@ public record HostError(Code code, String title) {
       case HostFailure.ConnectionLost e ->
         new HostError(Code.CONNECTION_LOST, "The connection to `" + node + "` was lost");
       case HostFailure.EndUnknown e ->
-        new HostError(Code.CONNECTION_LOST, "Unknown result of a command on `" + node + "`");
+        new HostError(Code.CONNECTION_LOST, "The result of a command on `" + node + "` is unknown");
       case HostFailure.TimedOut e ->
         new HostError(Code.COMMAND_TIMED_OUT, "A command timed out on `" + node + "`");
       case HostFailure.KilledBySignal e ->

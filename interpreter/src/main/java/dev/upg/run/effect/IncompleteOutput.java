@@ -12,19 +12,19 @@ import java.util.Optional;
 /** Output of a command of which some is missing: whoever reads it is told so, and never takes the rest for all of it. */
 public final class IncompleteOutput {
   /** The output of a change is a file there before it is sent. */
-  private static final String FULL = "the disk with the login user's home folder may be full";
+  private static final String FULL = "the disk holding the login user's home directory may be full";
 
   private IncompleteOutput() {}
 
   /** @param result the fields of a command's result */
   public static Failure used(Map<String, Value> result, String node, Span at) {
     if (isTooLong(result.get("stdout").show()) || isTooLong(result.get("stderr").show())) {
-      return Failure.of(Diagnostic.failed(Code.BAD_VALUE, "The output is too long to be used", at,
+      return Failure.of(Diagnostic.failed(Code.BAD_VALUE, "The output is too large to use", at,
           "the limit is " + CommandResult.KEPT_CHARACTERS / (1024 * 1024) + " million characters").help(
-              "Let the command print less: use `grep`, `tail` or `wc -l` on `" + node + "`."));
+              "Reduce the output with `grep`, `tail` or `wc -l` on `" + node + "`."));
     }
-    return Failure.of(Diagnostic.failed(Code.BAD_VALUE, "Some of the output of `" + node + "` is missing", at, FULL)
-        .help("Make room there (`df -h ~`), then `upg resume`."));
+    return Failure.of(Diagnostic.failed(Code.BAD_VALUE, "Some of the output from `" + node + "` is missing", at, FULL)
+        .help("Free some space on the node (`df -h ~`), then run `upg resume`."));
   }
 
   /** What the log says where the output ends; empty when all of it is there, or the log has more than the result. */

@@ -112,7 +112,7 @@ public final class LiveEffects implements Effects {
       });
     }
     if (!site.shielded() && !ledger.isWhole()) {
-      throw Failure.of(Diagnostic.failed(Code.JOURNAL, ledger.writeError(), at, "so this change was not made")
+      throw Failure.of(Diagnostic.failed(Code.JOURNAL, ledger.writeError(), at, "this change was not made")
           .help("Free some space on this machine's disk, then run `upg resume`."));
     }
   }
@@ -174,9 +174,9 @@ public final class LiveEffects implements Effects {
     return ledger.isAborting()
         ? new Stopped()
         : Failure.of(Diagnostic.failed(Code.LEAVE_FAILED,
-            "The old value on `" + effect.node().name()
-                + "` isn't known: it contains a secret, so it isn't in the journal",
-            at, "can't be read again while the scope is in force").help(
-                "Restore it by hand, then `upg abort` at a terminal, which asks about it."));
+            "The original value on `" + effect.node().name()
+                + "` is unknown: it contains a secret, so it wasn't saved in the journal",
+            at, "can't be read again while the temporary setting is in place").help(
+                "Restore it manually, then run `upg abort` in a terminal to confirm."));
   }
 }

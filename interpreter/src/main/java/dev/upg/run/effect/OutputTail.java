@@ -45,7 +45,7 @@ final class OutputTail {
       return diagnostic;
     }
     long before = count.get(stream) - last.get(stream).size();
-    var cut = before == 0 ? "" : "… " + before + " lines before\n";
+    var cut = before == 0 ? "" : "… " + before + " earlier lines omitted\n";
     return diagnostic.with(new Note(name, cut + String.join("\n", lines)));
   }
 }

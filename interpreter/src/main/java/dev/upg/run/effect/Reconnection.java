@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** The way back to a node whose connection broke: a job there goes on by itself, and its end is waited for; a probe is asked again. */
 public final class Reconnection {
-  public static final String LOST = "It was started, and its folder on the machine is gone.";
+  public static final String LOST = "It started, but its job directory on the node is gone.";
   /** A minute in all, within the command's own timeout: what a switch, or a firewall, needs to come back. */
   private static final List<Duration> PAUSES = Stream.of(0, 1, 3, 6, 10, 20, 20).map(Duration::ofSeconds).toList();
 
@@ -46,7 +46,7 @@ public final class Reconnection {
     try {
       return host.execute(command, unrepeated);
     } catch (HostFailure.ConnectionLost lost) {
-      say("Connection lost; the command continues on the node, waiting for its result");
+      say("Connection lost; the command continues on the node. Waiting for its result");
       return overAnother(lost, start, command.timeout(), () -> {
         unrepeated.beginsAnew();
         return switch (host.attach(attempt.job().orElseThrow(), command.timeout(), unrepeated)) {
@@ -66,7 +66,7 @@ public final class Reconnection {
     try {
       return host.execute(command, listener);
     } catch (HostFailure.ConnectionLost lost) {
-      say("Connection lost; asking again");
+      say("Connection lost; retrying");
       return overAnother(lost, start, command.timeout(), () -> host.execute(command, listener));
     }
   }
@@ -80,7 +80,7 @@ public final class Reconnection {
     try {
       return host.attach(job, timeout, unrepeated);
     } catch (HostFailure.ConnectionLost lost) {
-      say("Connection lost; looking for the result again");
+      say("Connection lost; checking for the result again");
       return overAnother(lost, start, timeout, () -> {
         unrepeated.beginsAnew();
         return host.attach(job, timeout, unrepeated);

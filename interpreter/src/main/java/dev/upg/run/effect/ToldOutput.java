@@ -62,7 +62,7 @@ final class ToldOutput {
   /** Nothing more comes, or not at once. */
   synchronized void end() {
     if (leftOut > 0 && !last.isEmpty()) {
-      tell.accept(last.getFirst().stream(), "… " + leftOut + (leftOut == 1 ? " line" : " lines") + " left out");
+      tell.accept(last.getFirst().stream(), "… " + leftOut + (leftOut == 1 ? " line" : " lines") + " omitted");
     }
     last.forEach(line -> tell.accept(line.stream(), line.text()));
     last.clear();

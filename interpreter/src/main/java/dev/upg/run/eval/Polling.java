@@ -163,7 +163,7 @@ public final class Polling {
     var diagnostic = Diagnostic.failed(Code.WAIT_TIMED_OUT, "A wait timed out" + on, wait.condition().span(),
         "still false after " + Show.duration(timeout));
     diagnostic = Failures.located(watch.facts(diagnostic), frame);
-    diagnostic = diagnostic.with(new Note("checked", polls + (polls == 1 ? " time" : " times")));
+    diagnostic = diagnostic.with(new Note("looked", polls + (polls == 1 ? " time" : " times")));
     if (lastFailure.isPresent()) {
       diagnostic = diagnostic.with(new Note("last", lastFailure.get().getMessage()));
     }

@@ -62,7 +62,7 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     /** Of a run that can be resumed. */
     public static List<Command> toContinue(String resume, String remark, String abort) {
       return List.of(new Command("continue", resume, remark), new Command("restore", abort,
-          "only restores settings, and ends the run"));
+          "restores settings and abandons the run"));
     }
   }
 

@@ -27,7 +27,7 @@ final class ChangePermit {
       if (held.isPresent()) {
         // Whoever has the node may just have taken all of the cluster.
         requireCluster(at);
-        var told = Diagnostic.failed(held.get().code(), held.get().title(), at, "so this change was not made");
+        var told = Diagnostic.failed(held.get().code(), held.get().title(), at, "this change was not made");
         throw Failure.of(held.get().notes().stream().reduce(told, Diagnostic::with, (a, b) -> b));
       }
     } catch (InterruptedException e) {
@@ -39,8 +39,8 @@ final class ChangePermit {
     var refusal = permission.refusal();
     if (refusal.isPresent()) {
       clusterLost = true;
-      throw Failure.of(Diagnostic.failed(Code.CLUSTER_LOST, "The cluster isn't this run's any more: " + refusal.get(),
-          at, "so this change was not made"));
+      throw Failure.of(Diagnostic.failed(Code.CLUSTER_LOST, "This run can't continue: " + refusal.get(),
+          at, "this change was not made"));
     }
   }
 

@@ -144,10 +144,10 @@ final class Decisions {
 
   /** Without its journal nobody knows what isn't to be done twice. */
   Failure unreadable(IOException e) {
-    return Failure.of(Diagnostic.failed(Code.JOURNAL, "The journal can't be read: " + e.getMessage(),
+    return Failure.of(Diagnostic.failed(Code.JOURNAL, "Can't read the journal: " + e.getMessage(),
         bound.program().unit().title().orElseThrow().span(),
-        "so it can't retry").help(
-            "Look at this machine's disk, then `upg resume`."));
+        "can't retry without it").help(
+            "Check this machine's disk, then run `upg resume`."));
   }
 
   /** Meanwhile no other node of the batch begins a statement. A request to stop is an answer. */

@@ -85,7 +85,7 @@ final class Doubts {
         }
       }
       throw failure.judged(isOthers
-          ? failure.bare().help("Fix the nodes that are named above first, then `upg resume`.")
+          ? failure.bare().help("Fix the nodes listed above, then run `upg resume`.")
           : withKept(failure.bare(), frame, seen));
     }
   }
@@ -145,15 +145,15 @@ final class Doubts {
       told = told.with(new Note("not repeated", shown(change)));
     }
     if (!verdicts.hasFailed(gate.place()) || ledger.rollbacks().has(gate.place())) {
-      return kept.isEmpty() ? told : told.help("`upg resume --rerun` repeats it.");
+      return kept.isEmpty() ? told : told.help("Run `upg resume --rerun` to repeat it.");
     }
     if (!verdicts.isAnythingLeftToRepeat(gate.place(), named(seen))) {
       return told.help(
-          "There is nothing to repeat here. Fix the cause by hand, then `upg resume`; or `upg abort`, then run the playbook again.");
+          "There is nothing to repeat. Fix the cause and run `upg resume`, or run `upg abort` and start over.");
     }
     return told
-        .help("`upg resume --rerun` repeats " + gate.node().map(node -> "everything that this run did on " + node)
-            .orElse("the commands before it") + ".");
+        .help("Run `upg resume --rerun` to repeat "
+            + gate.node().map(node -> "everything this run did on " + node).orElse("the preceding commands") + ".");
   }
 
   /**
@@ -228,7 +228,7 @@ final class Doubts {
     boolean again = false;
     if (!change.intent().onResume().equals("skip")) {
       try {
-        again = questions.askPerson(shown(change) + ".\nSince then this still fails: " + condition
+        again = questions.askPerson(shown(change) + ".\nThis check still fails: " + condition
             + "\nRun the command again?");
       } catch (Confirmation.CannotAsk e) {
         ledger.verdicts().kept(change);
@@ -246,8 +246,8 @@ final class Doubts {
     var today = at.toLocalDate().equals(LocalDate.now(ZoneId.systemDefault()));
     return change.intent().node().map(node -> node + ": ").orElse("") + change.intent().title()
         + (change.answer() instanceof Answer.OfCommand command
-            ? " ended with exit status " + command.code()
-            : " was done")
+            ? " exited with status " + command.code()
+            : " completed")
         + " at " + (today ? TIME : DAY).format(at);
   }
 

@@ -22,16 +22,16 @@ final class Drift {
     var told = new ArrayList<String>();
     for (var node : before.orElse(List.of())) {
       if (!isDone.test(node) && !all.contains(node)) {
-        told.add(node + " is gone: it is no longer in the inventory's group, and was " + (isStarted.test(node)
-            ? "half done"
-            : "not started"));
+        told.add(node + " was removed from its inventory group; it was " + (isStarted.test(node)
+            ? "unfinished"
+            : "not touched"));
       } else if (!isDone.test(node) && skipped.contains(node)) {
         told.add(node + " is now skipped: the loop's `where` excludes it");
       }
     }
     for (var node : wanted) {
       if (before.isPresent() && !before.get().contains(node) && !isStarted.test(node)) {
-        told.add(node + " is new: the run didn't have it before");
+        told.add(node + " was added since the run started");
       }
     }
     return told;

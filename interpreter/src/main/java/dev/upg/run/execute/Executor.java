@@ -331,7 +331,7 @@ final class Executor implements Interpreter {
       if (!left.isPositive()) {
         gates.asked(ensure.condition(), false, frame);
         throw Failure.of(Failures.located(watched.facts(Diagnostic.failed(Code.NOT_MET,
-            "The block of `ensure` ran, and its condition is still false", ensure.condition().span(),
+            "The `ensure` block ran, but its condition is still false", ensure.condition().span(),
             "condition is false")), frame));
       }
       stopping.sleep(left.compareTo(ENSURE_INTERVAL) < 0 ? left : ENSURE_INTERVAL, frame);
@@ -362,14 +362,14 @@ final class Executor implements Interpreter {
     try {
       if (!questions.ask(question, frame.node())) {
         throw Failure
-            .of(Failures.located(Failures.failed(Code.UNANSWERED, "The answer was no: " + question, confirm.span(),
+            .of(Failures.located(Failures.failed(Code.UNANSWERED, "Confirmation declined: " + question, confirm.span(),
                 "not confirmed"), frame))
             .decided();
       }
     } catch (Confirmation.CannotAsk e) {
       throw Failure
-          .of(Failures.located(Failures.failed(Code.UNANSWERED, "Nobody can answer: " + question, confirm.span(),
-              e.getMessage()).help("Run it in a terminal, or answer yes beforehand with `--yes`."), frame))
+          .of(Failures.located(Failures.failed(Code.UNANSWERED, "Confirmation required: " + question, confirm.span(),
+              e.getMessage()).help("Run upg in a terminal, or pass `--yes` to confirm in advance."), frame))
           .decided();
     } catch (InterruptedException e) {
       throw new Stopped();

@@ -44,8 +44,9 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
     var resume = "upg resume" + recording.resumeOptions();
     var abort = "upg abort" + recording.resumeOptions();
     if (clusterLost) {
-      return List.of(new Command("now", "restore nothing by hand", "the run that has the cluster may rely on it"),
-          new Command("continue", resume, "when that run is over"), new Command("restore", abort, "the same"));
+      return List.of(new Command("now", "don't restore settings manually", "the run holding the lock may rely on them"),
+          new Command("continue", resume, "after that run finishes"),
+          new Command("restore", abort, "after that run finishes"));
     }
     var remark = switch (code) {
       case INTERRUPTED, UNANSWERED -> "";
@@ -56,8 +57,9 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
     }
     return ledger.progress().notPutBack().isEmpty()
         ? Command.toContinue(resume, remark, abort)
-        : List.of(new Command("restore", abort, "tries again what is still set, or by hand"), new Command("continue",
-            resume, remark));
+        : List.of(new Command("restore", abort, "tries again to restore the settings; or restore them manually"),
+            new Command("continue",
+                resume, remark));
   }
 
   private boolean canResume() {
@@ -105,29 +107,31 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
 
   private String next(Code code, boolean allPutBack) {
     if (clusterLost && canResume()) {
-      return "Restore nothing by hand: the run that holds the cluster now may rely on it. When that run is over, "
-          + upg("resume") + " continues, and " + upg("abort") + " only restores settings.";
+      return "Don't restore settings manually: the run holding the lock may rely on them. After it finishes, run "
+          + upg("resume") + " to continue or " + upg("abort") + " to restore settings only.";
     }
-    var secrets = recording.resumeOptions().isEmpty() ? "" : " FILE has the secret parameters, which aren't stored.";
+    var secrets = recording.resumeOptions().isEmpty()
+        ? ""
+        : " FILE must contain the secret parameters, which aren't stored.";
     if (recording.aborting()) {
-      return (allPutBack ? "Fix" : "Restore by hand what is named above, or fix")
+      return (allPutBack ? "Fix" : "Restore the settings listed above manually, or fix")
           + " the cause, then run " + upg("abort") + " again." + secrets;
     }
     var first = allPutBack
         ? ""
         : canResume()
-            ? "Restore by hand what is named above, or try " + upg("abort") + ". "
-            : "Restore by hand what is named above. ";
+            ? "Restore the settings listed above manually, or try " + upg("abort") + ". "
+            : "Restore the settings listed above manually. ";
     if (canResume()) {
       return first + switch (code) {
-        case INTERRUPTED -> upg("resume") + " continues.";
-        case UNANSWERED -> upg("resume") + " asks again.";
+        case INTERRUPTED -> "Run " + upg("resume") + " to continue.";
+        case UNANSWERED -> "Run " + upg("resume") + " to get the prompt again.";
         default -> "Fix the cause, then run " + upg("resume") + ".";
       } + secrets;
     }
     return first + switch (code) {
       case INTERRUPTED -> "Run the same command again to start over.";
-      case UNANSWERED -> "Run the same command again to be asked again.";
+      case UNANSWERED -> "Rerun the same command to get the prompt again.";
       default -> "Fix the cause, then run the same command again.";
     };
   }

@@ -55,8 +55,8 @@ final class Guarding implements Site.Guard {
     var written = guard.every().orElseThrow();
     var value = Evaluator.duration(written, frame);
     if (!value.isPositive()) {
-      throw Failure.of(Code.BAD_VALUE, "The times of a guard must be above zero", written.span(),
-          "this is " + Show.duration(value));
+      throw Failure.of(Code.BAD_VALUE, "A guard's durations must be greater than zero", written.span(),
+          "found " + Show.duration(value));
     }
     return value;
   }
@@ -139,12 +139,12 @@ final class Guarding implements Site.Guard {
   }
 
   private void cannotBeAsked(String why, String inShort) {
-    var told = failed("A guard can't be checked", "unknown").with(new Note("why", why));
+    var told = failed("Can't check a guard", "unknown").with(new Note("why", why));
     broken(told, "can't be checked: " + inShort, Map.of());
   }
 
   private String why(Frame from) {
-    return guard.message().map(message -> Evaluator.text(message, from)).orElse("A guard doesn't hold");
+    return guard.message().map(message -> Evaluator.text(message, from)).orElse("A guard failed");
   }
 
   private Diagnostic failed(String why, String label) {
@@ -166,7 +166,7 @@ final class Guarding implements Site.Guard {
         return;
       }
       breach = Optional.of(Failure.ofGuard(lastHeld
-          .map(at -> told.with(new Note("last held", Show.duration(Duration.between(at, clock.now())) + " before")))
+          .map(at -> told.with(new Note("last held", Show.duration(Duration.between(at, clock.now())) + " earlier")))
           .orElse(told), this));
     }
     reporter.report(now -> new RunEvent.GuardBroken(now, id, frame.node(), condition, why, values));

@@ -38,12 +38,12 @@ final class LastLook {
 
   /** @param what of {@link Entry.Moment} */
   record Answer(String what, String text) {
-    private static final String NOT_WAITED_FOR = "not waited for";
+    private static final String CANCELLED = "check cancelled";
 
     /** A machine that is gone doesn't answer, either. */
     boolean isAlarming() {
       return what.equals(Entry.Moment.UNHEALTHY) || what.equals(Entry.Moment.HEALTH_UNKNOWN) && !text.endsWith(
-          NOT_WAITED_FOR);
+          CANCELLED);
     }
   }
 
@@ -84,7 +84,7 @@ final class LastLook {
 
   /** Nobody wants to wait for it any more. From any thread. */
   void end() {
-    answer.complete(unknown(Answer.NOT_WAITED_FOR));
+    answer.complete(unknown(Answer.CANCELLED));
   }
 
   Answer ask() {
@@ -105,7 +105,7 @@ final class LastLook {
     try {
       return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      return unknown("no answer within " + Show.duration(limit));
+      return unknown("timed out after " + Show.duration(limit));
     } catch (InterruptedException e) {
       return unknown("stopped");
     } catch (ExecutionException e) {

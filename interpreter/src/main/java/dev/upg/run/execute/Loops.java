@@ -172,8 +172,8 @@ final class Loops {
     var written = loop.stopAfter().get();
     long limit = ((Value.Int) Evaluator.evaluate(written, frame)).value();
     if (limit < 1) {
-      throw Failure.of(Code.BAD_VALUE, "A loop stops after one failure at the earliest", written.span(),
-          "this is " + limit);
+      throw Failure.of(Code.BAD_VALUE, "`stop after` must be at least 1", written.span(),
+          "found " + limit);
     }
     return limit;
   }
@@ -195,7 +195,7 @@ final class Loops {
           + " failed before this loop: " + Names.of(names),
           loop.stopAfter().map(Expression::span).orElse(
               loop.items().span()),
-          "so this loop doesn't start");
+          "this loop was not started");
       throw Failure.of(before.stream().map(NodeFailures::note).reduce(told, Diagnostic::with, (a, b) -> b));
     }
   }

@@ -83,7 +83,8 @@ public final class Run implements Stoppable {
       ledger.jobs().forgetAll(outcome != Outcome.SUCCEEDED);
     } catch (RuntimeException | Error bug) {
       // Whoever sits at the terminal needs the facts about the cluster more than ever.
-      failed(Diagnostic.failed(Code.BUG, "This is a bug in upg: " + bug, program.title(), "while this playbook ran"));
+      failed(
+          Diagnostic.failed(Code.BUG, "This is a bug in upg: " + bug, program.title(), "while running this playbook"));
       end(Outcome.FAILED, start);
       throw bug;
     } finally {
@@ -107,7 +108,7 @@ public final class Run implements Stoppable {
         return aborted();
       }
       failed(nodeFailures
-          .beside(Diagnostic.failed(Code.INTERRUPTED, "The run was stopped", program.title(), "before its end")));
+          .beside(Diagnostic.failed(Code.INTERRUPTED, "The run was stopped", program.title(), "did not finish")));
       return Outcome.STOPPED;
     }
     return ended();
@@ -121,7 +122,7 @@ public final class Run implements Stoppable {
       failed(failure.diagnostic());
       return Outcome.FAILED;
     } catch (Stopped stopped) {
-      failed(Diagnostic.failed(Code.INTERRUPTED, "The abort was stopped", program.title(), "before its end"));
+      failed(Diagnostic.failed(Code.INTERRUPTED, "The abort was stopped", program.title(), "did not finish"));
       return Outcome.FAILED;
     }
     return ended() == Outcome.SUCCEEDED ? Outcome.ABORTED : Outcome.FAILED;
@@ -130,8 +131,8 @@ public final class Run implements Stoppable {
   private Outcome ended() {
     ledger.unreachedPlaces().forEach(this::leftByHand);
     if (!ledger.progress().notPutBack().isEmpty()) {
-      failed(Diagnostic.failed(Code.LEAVE_FAILED, "Not every setting was restored", program.title(),
-          "the playbook continued after that"));
+      failed(Diagnostic.failed(Code.LEAVE_FAILED, "Some settings were not restored", program.title(),
+          "the playbook continued anyway"));
       return Outcome.FAILED;
     }
     var failedNodes = nodeFailures.and(List.of());
@@ -142,7 +143,7 @@ public final class Run implements Stoppable {
     var staying = ledger.progress().staying();
     if (!staying.isEmpty()) {
       failed(Diagnostic.failed(Code.LEAVE_FAILED, "Temporary settings are still in place", program.title(),
-          "the playbook continued after a block failed under them"));
+          "their `with` block failed, and the playbook continued"));
       return Outcome.FAILED;
     }
     return Outcome.SUCCEEDED;
@@ -150,11 +151,12 @@ public final class Run implements Stoppable {
 
   /** A scope that no process comes to any more, as when its node left the inventory: a person can say that it is put back. */
   private void leftByHand(String place, String scope) {
-    var where = History.item(place).map(node -> " of " + node).orElse("");
+    var where = History.item(place).map(node -> " on " + node).orElse("");
     boolean isPutBack;
     try {
-      var question = "An earlier process entered `" + scope + "`" + where + ", and this one doesn't get there."
-          + "\nWas it restored by hand, or is it no longer needed?";
+      var question = "`" + scope + "`" + where
+          + " was set earlier in this run and can't be restored automatically.\n"
+          + "Was it restored manually, or is it no longer needed?";
       isPutBack = questions.askPerson(question);
     } catch (Confirmation.CannotAsk e) {
       isPutBack = false;
@@ -164,11 +166,12 @@ public final class Run implements Stoppable {
     }
     if (isPutBack) {
       ledger.leftByHand(place, scope);
-      reporter.report(now -> new RunEvent.Drifted(now, scope + where + ": restored by hand"));
+      reporter.report(now -> new RunEvent.Drifted(now, scope + where + ": restored manually"));
     } else {
       ledger.progress().notPutBack(place,
-          scope + where + ": the run of an earlier process entered it, and this one doesn't come "
-              + "there; `upg abort` at a terminal asks whether it was restored by hand");
+          scope + where
+              + ": set earlier in this run and can't be restored automatically; restore it manually, then run `upg "
+              + "abort` in a terminal to confirm");
     }
   }
 

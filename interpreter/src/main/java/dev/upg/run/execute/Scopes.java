@@ -132,8 +132,9 @@ final class Scopes {
     if (isRepeated) {
       return;
     }
-    reporter.report(now -> new RunEvent.Said(now, inside.node(), "left in place, as the block failed after a change: "
-        + open.text()));
+    reporter
+        .report(now -> new RunEvent.Said(now, inside.node(), "left in place because the block failed after a change: "
+            + open.text()));
   }
 
   /** Whether a scope that an earlier process entered has to be entered once more: it may have ended by itself. */

@@ -17,6 +17,7 @@ import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Reasons;
 import dev.upg.run.state.Ledger;
 
 import java.time.Duration;
@@ -69,7 +70,7 @@ final class Settlement {
   private void settle(Entry.Intent intent) {
     var machine = machine(intent);
     if (intent.job().isEmpty() || machine.isEmpty()) {
-      decide(intent, intent.job().isEmpty() ? "" : "Its node is gone from the inventory.");
+      decide(intent, intent.job().isEmpty() ? "" : "The node is no longer in the inventory.");
       return;
     }
     try {
@@ -109,7 +110,7 @@ final class Settlement {
     unreached.clear();
     settle(again);
     unreached.stream().findFirst().ifPresent(intent -> {
-      throw Failure.of(told(intent, "Its node can't be reached, so it may still be running there."));
+      throw Failure.of(told(intent, "The node is unreachable, so the command may still be running."));
     });
   }
 
@@ -123,7 +124,7 @@ final class Settlement {
   private JobAnswer attach(Entry.Intent intent) throws HostFailure, InterruptedException {
     long id = reporter.nextId();
     var node = intent.node().orElseThrow();
-    reporter.report(now -> new RunEvent.Drifted(now, "Looking on " + node + " for the end of: " + intent.what()));
+    reporter.report(now -> new RunEvent.Drifted(now, "Checking " + node + " for the result of: " + intent.what()));
     return new Reconnection(run, node, stopping::sleep).attach(intent.job().orElseThrow(),
         Duration.ofMillis(intent.timeoutMillis()),
         (stream, line) -> reporter.report(now -> new RunEvent.CommandOutput(now, id, node, stream, line)));
@@ -156,36 +157,35 @@ final class Settlement {
     }
     if (intent.within().isPresent()) {
       // Its wait or ensure looks first, and makes it again where that is needed.
-      drop(intent.within().get(), "cut; its wait or ensure decides");
+      drop(intent.within().get(), Reasons.CONDITION_DECIDES);
       return;
     }
     switch (intent.onResume()) {
-      case "rerun" -> drop(intent.key(), "cut; on resume rerun");
+      case "rerun" -> drop(intent.key(), Reasons.PLAYBOOK_RERUNS);
       case "skip" ->
-        ledger.settle(now -> new Entry.Skipped(now, intent.key(), Optional.empty(), "cut; on resume skip"));
+        ledger.settle(now -> new Entry.Skipped(now, intent.key(), Optional.empty(), Reasons.PLAYBOOK_SKIPS));
       default -> ask(intent, known);
     }
   }
 
   private static String notKnown(Entry.Intent intent) {
-    return "Unknown whether this ran" + intent.node().map(node -> " on " + node).orElse("") + ": "
-        + intent.what();
+    return "Can't tell whether this ran" + intent.node().map(node -> " on " + node).orElse("") + ": " + intent.what();
   }
 
   private void ask(Entry.Intent intent, String known) {
     try {
       if (questions
           .askPerson(notKnown(intent) + "\n" + (known.isEmpty() ? "" : known + "\n") + "Run it again?")) {
-        drop(intent.key(), "cut; a person says: again");
+        drop(intent.key(), Reasons.OPERATOR_RERUNS);
         return;
       }
-      if (questions.askPerson("Did it run, so that the run can continue after it?")) {
+      if (questions.askPerson("Treat it as completed and continue?")) {
         ledger.settle(
-            now -> new Entry.Skipped(now, intent.key(), Optional.empty(), "cut; a person says: carried out"));
+            now -> new Entry.Skipped(now, intent.key(), Optional.empty(), Reasons.OPERATOR_CONFIRMS));
         return;
       }
     } catch (Confirmation.CannotAsk e) {
-      unsettled(intent, known, "Check the node, then run `upg resume` at a terminal, which asks.");
+      unsettled(intent, known, "Check the node, then run `upg resume` in a terminal to rerun or skip the command.");
       return;
     } catch (InterruptedException e) {
       throw new Stopped();
@@ -194,8 +194,8 @@ final class Settlement {
   }
 
   private Diagnostic told(Entry.Intent intent, String known) {
-    var told = Diagnostic.failed(Code.UNSETTLED, "Unknown whether a change was carried out",
-        bound.program().unit().title().orElseThrow().span(), "this run was cut")
+    var told = Diagnostic.failed(Code.UNSETTLED, "Can't tell whether a change was applied",
+        bound.program().unit().title().orElseThrow().span(), "this run was interrupted")
         .with(new Note("command", intent.what())).with(new Note("written in", intent.where()));
     told = intent.node().isPresent() ? told.with(new Note("node", intent.node().get())) : told;
     return known.isEmpty() ? told : told.with(new Note("known", known));

@@ -34,7 +34,7 @@ final class EntryCodec {
     var json = tree(text);
     var kind = KINDS.get(json.path(KIND).asText());
     if (kind == null) {
-      throw new IllegalArgumentException("`" + json.path(KIND).asText() + "` is no kind of entry");
+      throw new IllegalArgumentException("unknown entry type `" + json.path(KIND).asText() + "`");
     }
     return CODEC.read(json, kind);
   }
@@ -53,7 +53,7 @@ final class EntryCodec {
     try {
       return MAPPER.readTree(text);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("it isn't JSON", e);
+      throw new IllegalArgumentException("invalid JSON", e);
     }
   }
 }

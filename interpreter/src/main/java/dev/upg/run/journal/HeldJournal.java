@@ -11,7 +11,7 @@ public final class HeldJournal extends IOException {
 
   /** @param file the run's journal */
   public HeldJournal(Path file) {
-    super("another process works on this run: " + file);
+    super("another process is using this run: " + file);
     run = file.getParent().getFileName().toString();
   }
 
@@ -21,6 +21,7 @@ public final class HeldJournal extends IOException {
 
   /** For whoever wanted the run, too. */
   public String advice() {
-    return "Another process works on run " + run() + ": `upg show " + run() + "` tells which, and how to stop it";
+    return "Another process is using run " + run() + ". Run `upg show " + run()
+        + "` to see which one and how to stop it.";
   }
 }

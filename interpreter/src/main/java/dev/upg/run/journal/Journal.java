@@ -18,7 +18,7 @@ public interface Journal {
    * @throws IOException when that can't be read
    */
   default List<Entry> entries() throws IOException {
-    throw new IOException("this journal can't be read while it is written");
+    throw new IOException("can't read the journal while it is being written");
   }
 
   /** The same; {@code listener} hears of each entry, also of one that can't be written. */

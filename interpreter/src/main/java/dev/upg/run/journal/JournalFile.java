@@ -203,8 +203,9 @@ public final class JournalFile implements Journal, AutoCloseable {
         if (end + 1 == bytes.length && !entries.isEmpty() && line.indexOf('\0') >= 0) {
           break;
         }
-        throw DamagedJournal.after(entries, "line " + (entries.size() + 1) + " of " + file + " isn't as it was written:"
-            + " the run.log beside it says what was done; restore by hand what is set there, then start a new run");
+        throw DamagedJournal.after(entries, "line " + (entries.size() + 1) + " of " + file
+            + " is corrupt. Check run.log in the same directory, restore any temporary settings manually, then "
+            + "start a new run");
       }
       entries.add(entry(line.substring(DIGITS + 1), file, entries));
       last = digits;
@@ -213,7 +214,7 @@ public final class JournalFile implements Journal, AutoCloseable {
     if (entries.isEmpty()) {
       throw DamagedJournal.after(entries, file + " is empty: " + (isEmpty(file.resolveSibling("run.log"))
           ? "the run died before its first change"
-          : "what the run did is only in the run.log beside it"));
+          : "see run.log in the same directory for what the run did"));
     }
     return new Contents(Renumbering.current(entries), start, last);
   }
@@ -227,9 +228,8 @@ public final class JournalFile implements Journal, AutoCloseable {
     var format = EntryCodec.formatOf(line.substring(Math.max(0, line.indexOf('{'))));
     if (format.filter(number -> number < OLDEST_FORMAT || number > FORMAT).isPresent()) {
       throw DamagedJournal.foreign(
-          file + " has a format that this upg doesn't know (" + format.get() + "; it knows " + OLDEST_FORMAT + " to "
-              + FORMAT
-              + "): go on with the upg that began the run");
+          file + " has unsupported format " + format.get() + " (supported: " + OLDEST_FORMAT + " to " + FORMAT
+              + "): use the version of upg that started the run");
     }
   }
 
@@ -245,7 +245,7 @@ public final class JournalFile implements Journal, AutoCloseable {
   @Override
   public synchronized void write(Entry entry) throws IOException {
     if (broken) {
-      throw new IOException("the journal could not be written before");
+      throw new IOException("an earlier write to the journal failed");
     }
     var json = EntryCodec.write(entry);
     var digits = digits(last, json);
@@ -273,7 +273,7 @@ public final class JournalFile implements Journal, AutoCloseable {
     // An open file takes entries after its name is gone; nobody would find them.
     if (Files.notExists(path)) {
       broken = true;
-      throw new IOException("somebody removed " + path);
+      throw new IOException(path + " was deleted");
     }
     write(entry);
     // What a disk didn't take once it may lose for good, whatever it says later.

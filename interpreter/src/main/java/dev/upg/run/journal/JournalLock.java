@@ -38,7 +38,7 @@ final class JournalLock {
       clock.sleep(PAUSE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw (IOException) new InterruptedIOException("interrupted while others looked at " + file).initCause(e);
+      throw (IOException) new InterruptedIOException("interrupted while waiting for the lock on " + file).initCause(e);
     }
   }
 

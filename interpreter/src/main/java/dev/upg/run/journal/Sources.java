@@ -45,10 +45,10 @@ public record Sources(Map<String, String> texts) {
     if (line == before.size() && line == now.size()) {
       return "";
     }
-    return "line " + (line + 1) + " was " + shown(before, line) + ", is " + shown(now, line);
+    return "line " + (line + 1) + " was " + shown(before, line) + ", is now " + shown(now, line);
   }
 
   private static String shown(List<String> lines, int line) {
-    return line < lines.size() ? "`" + lines.get(line).strip() + "`" : "the end";
+    return line < lines.size() ? "`" + lines.get(line).strip() + "`" : "the end of the file";
   }
 }

@@ -105,7 +105,7 @@ final class ValueCodec {
       case "path" -> new Value.Json(Optional.ofNullable(plain(json.path("json"))), content.asText());
       case "none" -> Value.NONE;
       case "nothing" -> Value.NOTHING;
-      default -> throw new IllegalArgumentException("`" + kind + "` is no kind of value");
+      default -> throw new IllegalArgumentException("unknown value type `" + kind + "`");
     };
   }
 

@@ -173,7 +173,7 @@ public final class RecordCodec {
         case Class<?> kind -> form(kind).<Object>map(form -> form.read().apply(json)).orElseGet(() -> read(json, kind));
       };
     } catch (DateTimeException e) {
-      throw new IllegalArgumentException("`" + field.key() + "` is no time", e);
+      throw new IllegalArgumentException("`" + field.key() + "` is not a timestamp", e);
     }
   }
 

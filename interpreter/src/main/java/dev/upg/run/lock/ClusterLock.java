@@ -137,8 +137,8 @@ public final class ClusterLock implements AutoCloseable {
     }
     if (loss.isEmpty() && clock.since(renewed).compareTo(LEASE) > 0) {
       return Optional
-          .of("the cluster's lock can't be renewed: too few of its nodes (" + String.join(", ", files.stream()
-              .map(LockFile::node).toList()) + ") answer");
+          .of("can't renew the cluster lock: too few of its nodes ("
+              + String.join(", ", files.stream().map(LockFile::node).toList()) + ") respond");
     }
     return loss;
   }
@@ -166,8 +166,8 @@ public final class ClusterLock implements AutoCloseable {
   }
 
   private synchronized void lost(LockFailure.Held taken) {
-    loss = loss.or(() -> Optional.of("the cluster's lock was taken over by run " + taken.holder().run() + " of "
-        + taken.holder().user() + "@" + taken.holder().host() + ", says `" + taken.node() + "`"));
+    loss = loss.or(() -> Optional.of("the cluster lock was taken over by run " + taken.holder().run() + " ("
+        + taken.holder().user() + "@" + taken.holder().host() + "), according to `" + taken.node() + "`"));
   }
 
   private void renewAgainAndAgain(Consumer<String> lost) {

@@ -20,7 +20,7 @@ public abstract sealed class LockFailure extends Exception {
     private final Duration idle;
 
     Held(String node, Holder holder, Duration idle) {
-      super("another run holds the cluster, says `" + node + "`");
+      super("another run holds the cluster lock on `" + node + "`");
       this.node = node;
       this.holder = holder;
       this.idle = idle;
@@ -52,7 +52,7 @@ public abstract sealed class LockFailure extends Exception {
     private final String line;
 
     Unreadable(String node, String line) {
-      super("the lock's file on `" + node + "` can't be read as one");
+      super("the lock file on `" + node + "` is invalid");
       this.node = node;
       this.line = line;
     }
@@ -74,7 +74,7 @@ public abstract sealed class LockFailure extends Exception {
     private final int nodes;
 
     Unknown(Map<String, String> reasons, Map<String, HostFailure> unreached, int nodes) {
-      super("only " + (nodes - reasons.size()) + " of " + nodes + " nodes can keep the cluster's lock");
+      super("only " + (nodes - reasons.size()) + " of " + nodes + " nodes can store the cluster lock");
       this.reasons = new LinkedHashMap<>(reasons);
       this.unreached = new LinkedHashMap<>(unreached);
       this.nodes = nodes;

@@ -27,7 +27,7 @@ final class LockFile {
       + "[ ! -L \"$d\" ]||{ echo \"$d is a symbolic link\" >&2;exit 90; };";
 
   /** {@code ln} and {@code mv} would put the file into a folder, and say that all is well. */
-  private static final String NO_FOLDER = "[ ! -d \"$l\" ]||{ echo \"$l is a folder\" >&2;exit 90; };";
+  private static final String NO_FOLDER = "[ ! -d \"$l\" ]||{ echo \"$l is a directory\" >&2;exit 90; };";
 
   /** Reads the new content and puts the node's time under it; `-C`: nobody else's file is written over. */
   private static final String NEW = "rm -f \"$t\"&&(umask 022;set -C;{ cat&&printf 'renewed=%s\\n' \"$n\"; } >\"$t\")||exit 90;";
@@ -139,9 +139,9 @@ final class LockFile {
     var result = result(new Command(script, Optional.empty(), Optional.empty(), environment, stdin, Optional.empty(),
         TIMEOUT, Optional.empty()));
     if (!result.succeeded()) {
-      throw new HostFailure.CannotWrite(node.name(), "the lock's file can't be written: "
-          + (result.stderr().isBlank() ? "exit code " + result.code() : result.stderr().strip()),
-          "The folder for the lock's file must be writable, and not full.");
+      throw new HostFailure.CannotWrite(node.name(), "can't write the lock file: "
+          + (result.stderr().isBlank() ? "exit status " + result.code() : result.stderr().strip()),
+          "Make sure the lock directory is writable and its disk isn't full.");
     }
     return result.stdout();
   }

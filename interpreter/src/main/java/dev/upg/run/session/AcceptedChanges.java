@@ -52,7 +52,8 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
           earlier - 1), bound, playbook).map(before -> new Revision(before, bound.program(), replaced, number))))
           .orElseGet(Revision::unknown);
       lines.addAll(revision.map(Revision::changes).orElse(List.of(
-          "Can't read the playbook as it was: a command counts as completed only if its text and place are the same")));
+          "Can't read the original playbook: a command counts as completed only if its text and position are "
+              + "unchanged")));
     }
     var entry = new Entry.Revised(now, RunIdentity.of(bound), SecretMark.of(bound).map(SecretMark::text), renumbering
         .places(), List.copyOf(renumbering.again()), List.copyOf(renumbering.unsure()));
@@ -83,7 +84,7 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
     if (lines.size() > MOST_LINES) {
       shown.add("… and " + (lines.size() - MOST_LINES) + " more");
     }
-    shown.add("Completed commands are not repeated; nodes that are done stay as they are");
+    shown.add("Completed commands are not repeated; finished nodes are left as they are");
     return shown;
   }
 

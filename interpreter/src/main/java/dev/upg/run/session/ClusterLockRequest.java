@@ -88,8 +88,8 @@ final class ClusterLockRequest {
               held -> {
                 told.add(held.holder().run());
                 LeftoverSettings.told(held).ifPresent(front::hint);
-              }, living -> front.hint("Run " + living.run() + " of " + living.user() + "@" + living.host()
-                  + " is given half a minute to see that the cluster is taken from it…")),
+              }, living -> front.hint("Waiting 30s for run " + living.run() + " (" + living.user() + "@"
+                  + living.host() + ") to notice the takeover…")),
           lost);
     } catch (LockFailure failure) {
       return switch (failure) {
@@ -120,7 +120,7 @@ final class ClusterLockRequest {
 
   private boolean agrees(String run) throws InterruptedException {
     try {
-      return front.person().confirm("Take the cluster from run " + run + "?");
+      return front.person().confirm("Take over the cluster lock from run " + run + "?");
     } catch (Confirmation.CannotAsk e) {
       return false;
     }

@@ -55,7 +55,7 @@ public final class EarlierRuns {
   /** The run of this name, or with a name that begins so; without a name the latest one. */
   public Found find(Optional<String> name) throws Unavailable {
     if (name.filter(String::isBlank).isPresent()) {
-      throw new Unavailable("The run's name is empty: write it, or leave it out to mean the latest run");
+      throw new Unavailable("The run name is empty: pass a name, or omit it to use the latest run");
     }
     List<Found> runs;
     try {
@@ -67,17 +67,16 @@ public final class EarlierRuns {
     }
     if (runs.isEmpty() || name.isPresent() && runs.size() > 1) {
       throw new Unavailable(runs.isEmpty()
-          ? (name.isPresent() ? "There is no run `" + name.get() + "` here" : "No run was started here")
-              + ": `upg runs` shows the runs of this folder"
-          : "More than one run begins with `" + name.get() + "`: write more of its name");
+          ? (name.isPresent() ? "Run `" + name.get() + "` not found" : "No runs found")
+              + "; `upg runs` lists the runs started in the current directory"
+          : "More than one run starts with `" + name.get() + "`: use a longer prefix");
     }
     return runs.getFirst();
   }
 
   /** Says that nobody knows which runs there are. */
   public String unreadable(IOException e) {
-    return "The runs of this folder, in `" + directory.resolve(".upg/runs")
-        + "`, can't be read: " + FileErrors.reason(e);
+    return "Can't read the runs in `" + directory.resolve(".upg/runs") + "`: " + FileErrors.reason(e);
   }
 
   public static Found read(RunFolder folder) {
@@ -88,7 +87,7 @@ public final class EarlierRuns {
           Optional.of(e.before()).filter(entries -> !entries.isEmpty()).map(entries -> RunRecord.of(folder, entries,
               false)));
     } catch (IOException e) {
-      return new Found(folder, Optional.empty(), "unreadable", "its journal, " + folder.journal() + ", can't be read: "
+      return new Found(folder, Optional.empty(), "unreadable", "can't read its journal " + folder.journal() + ": "
           + FileErrors.reason(e), Optional.empty());
     }
   }
@@ -108,11 +107,11 @@ public final class EarlierRuns {
     }
     var record = found.record().get();
     var reason = switch (record.state()) {
-      case SUCCEEDED -> "it succeeded";
+      case SUCCEEDED -> "it already succeeded";
       case ABORTED -> "it was aborted";
       case RUNNING -> throw new HeldJournal(found.folder().journal());
       case FAILED, STOPPED, DIED -> record.opened().facts().containsKey("practice")
-          ? "its practice cluster ended with it; begin a new one"
+          ? "its practice cluster no longer exists; start a new run"
           : "";
     };
     if (!reason.isEmpty()) {

@@ -41,18 +41,17 @@ final class HeldCluster {
     var holder = held.holder();
     var told = Diagnostic.error(Code.CLUSTER_HELD, switch (LockHolderState.of(held)) {
       case WORKING -> "Another run is working on `" + node + "`";
-      case STOPPED, DIED, SILENT -> "An unfinished run holds `" + node + "`";
+      case STOPPED, DIED, SILENT -> "An unfinished run holds the lock on `" + node + "`";
     });
     for (var note : cluster.notes()) {
       told = note.name().equals("help") ? told : told.with(note);
     }
     return told.help((LockHolderState.of(held) == LockHolderState.WORKING
-        ? "Wait until it ends, or ask " + holder.user() + ". Then retry."
+        ? "Wait for it to finish, or contact " + holder.user() + ". Then retry."
         : "Finish it first: run `upg resume " + holder.run() + "` or `upg abort " + holder.run() + "` in\n"
-            + LeftoverSettings
-                .place(holder)
+            + LeftoverSettings.place(holder)
             + ". Then retry.")
-        + "\nTo take the node from it instead, stop this run and resume it with `--take-over " + holder.run() + "`.");
+        + "\nTo take over the node instead, stop this run and resume it with `--take-over " + holder.run() + "`.");
   }
 
   /** A run of this folder, whose lock may be gone from the nodes. */
@@ -60,7 +59,7 @@ final class HeldCluster {
     var holder = LeftoverSettings.holder(record);
     return told(holder, record.state() == RunRecord.State.DIED ? LockHolderState.DIED : LockHolderState.STOPPED,
         holder.now(),
-        "in the runs of this folder", Duration.between(record.last(), now), zone);
+        "in this directory's runs", Duration.between(record.last(), now), zone);
   }
 
   private static Diagnostic told(Holder holder, LockHolderState state, String now, String seen, Duration idle,
@@ -77,26 +76,26 @@ final class HeldCluster {
     told = told.with(new Note("seen", seen + ", last update " + TimeText.whole(idle) + " ago"));
     return told.help(switch (state) {
       case WORKING ->
-        "Wait until it ends, or ask " + holder.user() + ".\nOnly if that run must stop: `--take-over " + holder
-            .run() + "`; it stops before its next change.";
+        "Wait for it to finish, or contact " + holder.user()
+            + ".\nTo force it to stop before its next change, use `--take-over " + holder.run() + "`.";
       case STOPPED, DIED,
           SILENT ->
-        (state == LockHolderState.SILENT ? "Ask " + holder.user() + " whether it is still running.\n" : "")
-            + "In " + LeftoverSettings.place(holder) + " `upg resume " + holder.run()
-            + "` continues it,\nand `upg abort "
-            + holder.run()
-            + "` restores what is still set.\nTo start over anyway: `--take-over " + holder.run() + "`.";
+        (state == LockHolderState.SILENT ? "Ask " + holder.user() + " whether it is still running.\n" : "") + "In "
+            + LeftoverSettings.place(holder) + ", run `upg resume " + holder.run()
+            + "` to continue it\nor `upg abort " + holder.run()
+            + "` to restore its settings.\nTo start over anyway, use `--take-over " + holder.run() + "`.";
     });
   }
 
   static Diagnostic told(LockFailure.Unreadable unreadable) {
     var line = unreadable.line();
-    return Diagnostic.error(Code.CLUSTER_HELD, "The cluster's lock on `" + unreadable.node() + "` can't be read")
+    return Diagnostic.error(Code.CLUSTER_HELD, "Can't read the cluster lock on `" + unreadable.node() + "`")
         .with(new Note("reads", line.isBlank()
-            ? "nothing in its first line"
+            ? "(the first line is empty)"
             : line.substring(0, Math.min(line.length(), LONGEST_LINE))))
-        .help("Its file names no run, as after a power loss: another run may be working on this "
-            + "cluster.\nIf you are sure that none is, `--take-over " + Claim.UNKNOWN + "` replaces the file.");
+        .help("The lock file doesn't name a run, which can happen after a power loss.\n"
+            + "If you are sure that no other run is active on this cluster, replace it with `--take-over "
+            + Claim.UNKNOWN + "`.");
   }
 
   /** Why nodes can't be reached comes first: the lock is only asked for over the same connections. */
@@ -109,8 +108,8 @@ final class HeldCluster {
           lock = lock.with(new Note(reason.getKey(), reason.getValue()));
         }
       }
-      told.add(lock.with(new Note("lock", (unknown.nodes() - unknown.reasons().size()) + " of " + unknown.nodes()
-          + " nodes can keep it, " + (unknown.nodes() / 2 + 1) + " needed"))
+      told.add(lock.with(new Note("lock", "available on " + (unknown.nodes() - unknown.reasons().size()) + " of "
+          + unknown.nodes() + " nodes, " + (unknown.nodes() / 2 + 1) + " required"))
           .help("If you are sure that nobody else is working on this cluster, run again with `--take-over "
               + Claim.UNKNOWN + "`."));
     }

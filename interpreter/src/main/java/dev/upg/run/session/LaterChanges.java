@@ -58,8 +58,8 @@ final class LaterChanges {
 
   private static String told(LockFailure.Held change, List<String> nodes) {
     var holder = change.holder();
-    return "run " + holder.run() + " of " + holder.user() + "@" + holder.host() + " (" + holder.doing() + settings(
-        holder) + ") changed " + Names.of(nodes) + ", " + TimeText.whole(change.idle()) + " ago";
+    return "run " + holder.run() + " by " + holder.user() + "@" + holder.host() + " (" + holder.doing()
+        + settings(holder) + ") changed " + Names.of(nodes) + ", " + TimeText.whole(change.idle()) + " ago";
   }
 
   /** Everybody on a node may read what is kept there, so the values are only known where the run began. */

@@ -15,19 +15,20 @@ final class LeftoverSettings {
 
   /** What is told to whoever takes the cluster from a run; empty: nothing stays. */
   static Optional<String> told(LockFailure.Held held) {
-    return told(held.holder(), LockHolderState.of(held) == LockHolderState.WORKING ? "is at" : "left", of(held));
+    return told(held.holder(), LockHolderState.of(held) == LockHolderState.WORKING ? "is currently at" : "left behind",
+        of(held));
   }
 
   /** The same with a run of this folder, whose lock may be gone. */
   static Optional<String> told(RunRecord record) {
     var holder = holder(record);
-    return told(holder, "left", holder.now());
+    return told(holder, "left behind", holder.now());
   }
 
   private static Optional<String> told(Holder holder, String verb, String what) {
-    return Optional.of("Run " + holder.run() + ", which the cluster is taken from, " + verb + ": " + what
-        + "\nWhat it has set stays set: no run puts that back by itself now. A person does, by hand, or by `upg abort "
-        + holder.run() + "`\nin " + place(holder) + " when this run is over.").filter(text -> !what.isEmpty());
+    return Optional.of("Taking over from run " + holder.run() + ", which " + verb + ": " + what
+        + "\nIts temporary settings will not be restored automatically. Restore them manually, or run `upg abort "
+        + holder.run() + "`\nin " + place(holder) + " after this run finishes.").filter(text -> !what.isEmpty());
   }
 
   /** What the lock says is up to one renewal old; the journal, where it is at hand, says it as it is. */

@@ -46,14 +46,14 @@ public final class NodeChanges {
         var name = nameNow(address);
         name.ifPresent(renamed::add);
         told.add("node " + node + (name.isPresent()
-            ? " is now called " + name.get() + " (" + address + "), and counts as a new node"
-            : " is gone") + state(node));
+            ? " was renamed to " + name.get() + " (" + address + ") and counts as a new node"
+            : " was removed") + state(node));
       } else if (!addressNow.get().equals(address)) {
-        told.add("node " + node + " has a new address: it was `" + address + "`, is `" + addressNow.get() + "`" + state(
-            node));
+        told.add("node " + node + " has a new address: was `" + address + "`, is now `" + addressNow.get() + "`"
+            + state(node));
       }
       if (addressNow.isPresent() && !variables(before, node).equals(variables(now, node))) {
-        told.add("node " + node + " was `" + variables(before, node) + "`, is `" + variables(now, node) + "`");
+        told.add("node " + node + " was `" + variables(before, node) + "`, is now `" + variables(now, node) + "`");
       }
     }
     RunIdentity.nodes(now).stream().filter(node -> RunIdentity.address(before, node).isEmpty()).filter(Predicate.not(
@@ -64,7 +64,7 @@ public final class NodeChanges {
   private String state(String node) {
     var stillSet = scopes.stream().filter(scope -> scope.node().equals(Optional.of(node))).map(OpenScope::text)
         .toList();
-    return (halfDone.contains(node) ? "; it was half done" : "")
+    return (halfDone.contains(node) ? "; it was unfinished" : "")
         + (stillSet.isEmpty() ? "" : "; still set: " + String.join(", ", stillSet));
   }
 

@@ -51,12 +51,12 @@ public record PlanFile(Map<String, String> facts, Map<String, String> identity, 
     try {
       json = MAPPER.readTree(Files.readString(file));
     } catch (JsonProcessingException e) {
-      throw new IOException("it isn't a plan: no JSON", e);
+      throw new IOException("not a saved plan (invalid JSON)", e);
     }
     if (json.path("format").asInt() != FORMAT) {
       throw new IOException(json.path("format").isInt()
-          ? "its format " + json.path("format") + " isn't known to this upg, which knows " + FORMAT
-          : "it isn't a plan of upg");
+          ? "unsupported plan format " + json.path("format") + " (supported: " + FORMAT + ")"
+          : "not a saved plan");
     }
     return new PlanFile(texts(json.path("facts")), texts(json.path("identity")), texts(json.path("sources")),
         MAPPER.convertValue(json.path("outline"), new TypeReference<List<String>>() {}));
@@ -84,6 +84,6 @@ public record PlanFile(Map<String, String> facts, Map<String, String> identity, 
   }
 
   private static String from(List<String> lines, int index) {
-    return index < lines.size() ? lines.get(index).lines().findFirst().orElse("") : "nothing more";
+    return index < lines.size() ? lines.get(index).lines().findFirst().orElse("") : "(end of plan)";
   }
 }

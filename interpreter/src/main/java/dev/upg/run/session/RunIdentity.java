@@ -69,14 +69,13 @@ public final class RunIdentity {
             return name + " is new";
           }
           if (!now.containsKey(name)) {
-            return name + " is gone";
+            return name + " was removed";
           }
           if (name.startsWith(FILE)) {
             var file = name.substring(FILE.length());
-            return name + " was changed"
-                + sources.difference(file, files.get(file)).map(line -> ": " + line).orElse("");
+            return name + " changed" + sources.difference(file, files.get(file)).map(line -> ": " + line).orElse("");
           }
-          return name + " was `" + before.get(name) + "`, is `" + now.get(name) + "`";
+          return name + " was `" + before.get(name) + "`, is now `" + now.get(name) + "`";
         }).toList();
   }
 

@@ -80,9 +80,8 @@ public final class RunSession {
       front.error(e.advice());
       return RunResult.HELD;
     } catch (IOException e) {
-      front.error("The journal and log of the run can't be written below `"
-          + request.directory().resolve(".upg").toAbsolutePath() + "`: " + FileErrors.reason(e)
-          + "\nupg: Start it in a folder where you can write.");
+      front.error("Can't write the run's journal and log in `" + request.directory().resolve(".upg").toAbsolutePath()
+          + "`: " + FileErrors.reason(e) + "\nupg: Run upg from a writable directory.");
       return RunResult.REFUSED;
     }
   }
@@ -132,8 +131,8 @@ public final class RunSession {
     try {
       journal.end(outcome, run.why(), clock.now());
     } catch (IOException e) {
-      front.error("The end of the run can't be written into its journal: " + FileErrors.reason(e)
-          + "\nupg: The summary above is correct, but `upg show` won't have it.");
+      front.error("Can't write the run's result to its journal: " + FileErrors.reason(e)
+          + "\nupg: The summary above is correct, but `upg show` will be out of date.");
     }
     observer.ended();
     return switch (outcome) {
@@ -154,7 +153,7 @@ public final class RunSession {
       var now = planning.execute();
       if (now.failure().isPresent()) {
         front.show(List.of(now.failure().get()));
-        return Optional.of("The run would fail, so it isn't started. Nothing was changed.");
+        return Optional.of("The run would fail, so it was not started. Nothing was changed.");
       }
       var differences = plan.differences(bound, now.plan());
       return differences.isEmpty()
@@ -196,8 +195,8 @@ public final class RunSession {
     try {
       isWanted = isApproved("Other runs changed this cluster after run " + record.folder().name()
           + " started", LaterChanges.told(later),
-          "Continuing may undo their changes. Check with `upg show` what they did, then continue "
-              + "anyway with `--accept-changes`.");
+          "Continuing may undo their changes. "
+              + "Review them with `upg show`, then continue anyway with `--accept-changes`.");
     } finally {
       if (!isWanted) {
         hold.endUnused(record, later.keySet());
@@ -248,9 +247,9 @@ public final class RunSession {
           .toList();
       return open.isEmpty()
           ? Optional.empty()
-          : Optional.of("There is no terminal to answer questions. The run will stop if it reaches "
+          : Optional.of("There is no terminal for confirmation prompts. The run will stop if it reaches "
               + (open.size() == 1 ? "this one" : "one of these") + ":\n" + String.join("\n", open)
-              + "\nRun it in a terminal, or answer yes to all questions with `--yes`.");
+              + "\nRun upg in a terminal, or pass `--yes` to confirm in advance.");
     }
 
     private static String text(Statement.Confirm question) {

@@ -57,13 +57,14 @@ final class RunStatus implements EventListener {
     var parts = new ArrayList<String>();
     var half = record.nodes(NodeRecord.State.HALF_DONE).stream().map(NodeRecord::name).toList();
     if (!half.isEmpty()) {
-      parts.add("half done: " + Names.of(half));
+      parts.add("unfinished: " + Names.of(half));
     }
     if (!scopes.isEmpty()) {
       parts.add("still set: " + Names.of(scopes));
     }
-    record.cut().forEach(intent -> parts.add("not known whether it was carried out: " + intent.node().map(node -> node
-        + ": ").orElse("") + shown.apply(intent)));
+    record.cut().forEach(intent -> parts.add("result unknown: " + intent.node().map(node -> node
+        + ": ").orElse("")
+        + shown.apply(intent)));
     return String.join("; ", parts);
   }
 }

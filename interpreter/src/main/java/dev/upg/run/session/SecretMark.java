@@ -53,9 +53,9 @@ record SecretMark(List<String> names, int rounds, String salt, String digest) {
       return Optional.empty();
     }
     return Optional.of((names.size() == 1
-        ? "secret parameter " + names.getFirst() + " has another value"
-        : "one of the secret parameters " + String.join(", ", names) + " has another value")
-        + ": mistyped, or changed since");
+        ? "secret parameter " + names.getFirst() + " has a different value"
+        : "one of the secret parameters " + String.join(", ", names) + " has a different value")
+        + " (mistyped or rotated?)");
   }
 
   private static List<String> names(Bound bound) {

@@ -325,8 +325,8 @@ public final class Ledger {
       return Optional.empty();
     }
     if (!isSameText && !aborting && edited.add(key)) {
-      reporter.report(now -> new RunEvent.Drifted(now, "Kept: " + earlier.get().what() + " already ran on " + node
-          + ", so this was not run: " + what));
+      reporter.report(now -> new RunEvent.Drifted(now, "Not repeated: " + earlier.get().what() + " already ran on "
+          + node + "; skipping the edited command: " + what));
     }
     return answer;
   }
@@ -393,7 +393,7 @@ public final class Ledger {
   /** Why the journal isn't whole. */
   public String writeError() {
     var e = failure.get();
-    return "The journal can't be written: " + Optional.ofNullable(e.getMessage()).orElse(e.getClass().getSimpleName());
+    return "Can't write the journal: " + Optional.ofNullable(e.getMessage()).orElse(e.getClass().getSimpleName());
   }
 
   public Answer hidden(Answer answer) {

@@ -53,8 +53,8 @@ public final class EvidenceReader {
     }
     if (event.path("event").asText().equals("process-began")
         && event.path("format").asInt() != EvidenceFile.FORMAT) {
-      throw new IOException(file + " has a format that this upg doesn't know (" + event.path("format").asText()
-          + "; it knows " + EvidenceFile.FORMAT + "): use the upg that wrote it");
+      throw new IOException(file + " has unsupported format " + event.path("format").asText() + " (supported: "
+          + EvidenceFile.FORMAT + "): use the version of upg that wrote it");
     }
     try {
       builder.on(event);

@@ -95,7 +95,7 @@ public enum Form {
       return json.path(code).asInt() == 0
           ? Optional.empty()
           : Optional.of(code + " " + json.path(code).asInt() + ", " + json.path(message).asText().lines().findFirst()
-              .orElse("without a word"));
+              .orElse("no message"));
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }

@@ -42,10 +42,9 @@ public final class Notices implements EventListener, AutoCloseable {
             .orElse(""));
       }
       case RunEvent.NodeEnded e when e.succeeded() ->
-        send(Notice.Kind.NODE_DONE, e.at(), Optional.of(e.node()), e.node()
-            + " is done, " + ++done + " so far");
+        send(Notice.Kind.NODE_DONE, e.at(), Optional.of(e.node()), e.node() + " is done (" + ++done + " so far)");
       case RunEvent.Asked e when e.person() ->
-        send(Notice.Kind.QUESTION, e.at(), e.node(), "waits for a person at the terminal: "
+        send(Notice.Kind.QUESTION, e.at(), e.node(), "waiting for a decision in the terminal: "
             + e.diagnostic().title());
       case RunEvent.Failed e -> send(Notice.Kind.FAILED, e.at(), e.node(), e.diagnostic().title());
       case RunEvent.RunEnded e -> send(Notice.Kind.ENDED, e.at(), Optional.empty(), e.outcome().name().toLowerCase(
@@ -57,7 +56,7 @@ public final class Notices implements EventListener, AutoCloseable {
 
   /** The playbook asks something, and waits. */
   public void asked(Instant at, String question) {
-    send(Notice.Kind.QUESTION, at, Optional.empty(), "asks: " + question);
+    send(Notice.Kind.QUESTION, at, Optional.empty(), "waiting for confirmation: " + question);
   }
 
   private void send(Notice.Kind kind, Instant at, Optional<String> node, String text) {

@@ -24,11 +24,11 @@ public record Target(Form form, URI address) {
     try {
       address = URI.create((hasForm ? text.substring(equals + 1) : text).strip());
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("a webhook's address has a sign in it that no address has", e);
+      throw new IllegalArgumentException("the webhook URL contains an invalid character", e);
     }
     var named = Optional.ofNullable(address.getScheme()).map(word -> word.toLowerCase(Locale.ROOT)).orElse("");
     if (!(named.equals("https") || named.equals("http")) || address.getHost() == null) {
-      throw new IllegalArgumentException("a webhook's address begins with https:// or http:// and has a host");
+      throw new IllegalArgumentException("the webhook URL must start with https:// or http:// and include a host");
     }
     return new Target(form, address);
   }
@@ -40,7 +40,7 @@ public record Target(Form form, URI address) {
       }
     }
     throw new IllegalArgumentException(
-        "there is no webhook of the kind `" + word.strip() + "`; there are " + Form.names());
+        "unknown webhook type `" + word.strip() + "`; expected one of " + Form.names());
   }
 
   String host() {

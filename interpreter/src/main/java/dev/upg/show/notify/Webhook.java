@@ -45,7 +45,7 @@ final class Webhook implements AutoCloseable {
     try {
       sender.execute(() -> settled(post(notice)));
     } catch (RejectedExecutionException e) {
-      settled(Optional.of("too many were waiting"));
+      settled(Optional.of("the queue was full"));
     }
   }
 
@@ -64,7 +64,7 @@ final class Webhook implements AutoCloseable {
       return Optional.of(Optional.ofNullable(e.getMessage()).orElse(e.getClass().getSimpleName()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Optional.of("there was no time left");
+      return Optional.of("timed out");
     }
   }
 
@@ -86,8 +86,9 @@ final class Webhook implements AutoCloseable {
 
   /** What a person should know of it after the end; empty when every notice arrived. */
   synchronized Optional<String> complaint() {
-    return firstFailure.map(why -> (failures == 1 ? "A notice" : failures + " notices") + " to " + target.host()
-        + " couldn't be sent: " + why);
+    return firstFailure
+        .map(why -> (failures == 1 ? "A notification" : failures + " notifications") + " to " + target.host()
+            + " couldn't be sent: " + why);
   }
 
   /** Waits for what is on its way, and gives up on the rest. */
@@ -110,7 +111,7 @@ final class Webhook implements AutoCloseable {
   private synchronized void giveUp() {
     over = true;
     for (; open > 0; open--) {
-      failed("there was no time left");
+      failed("timed out");
     }
   }
 }

@@ -47,7 +47,8 @@ public final class SarifFormat implements Format {
     int all = report.found().size();
     return all <= most
         ? Optional.empty()
-        : Optional.of("SARIF has %,d of %,d problems, errors first: GitHub accepts no more. `--format json` has all."
+        : Optional.of(("The SARIF output lists %,d of %,d problems, errors first, because of GitHub's limit. "
+            + "Use `--format json` for all of them.")
             .formatted(most, all));
   }
 

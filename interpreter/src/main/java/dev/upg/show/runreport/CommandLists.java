@@ -38,16 +38,19 @@ final class CommandLists {
         command));
     long changes = evidence.commands().stream().filter(Command::changes).count();
     html.open("section", "id", "commands").text("h2", "Commands");
-    html.text("p", RunReport.count(changes, "change") + " and " + RunReport.count(evidence.commands().size() - changes,
-        "probe") + " on " + RunReport.count(byNode.size(), "node")
-        + ". An exit status other than 0 may be an answer: what "
-        + "failed is told at the top.");
+    html.text("p", RunReport.count(changes, "change") + " and "
+        + RunReport.count(evidence.commands().size() - changes,
+            "probe")
+        + " on "
+        + RunReport.count(byNode.size(), "node")
+        + ". A non-zero exit status is not always an error; failures are listed at the top.");
     var unlisted = evidence.commands().size() - Math.min(evidence.commands().size(), Budget.COMMANDS);
     if (unlisted > 0 || budget.withoutOutput() > 0) {
-      html.text("p", "Left out, so that this page opens: " + (unlisted > 0
-          ? RunReport.count(unlisted, "command") + ", probes first, and "
-          : "") + "the text and output of " + RunReport.count(budget.withoutOutput(), "command")
-          + ". `upg report --format json` has all that was kept.", "class", "note");
+      html.text("p", "Omitted to keep this page small: " + (unlisted > 0
+          ? RunReport.count(unlisted, "command") + " (probes first) and "
+          : "")
+          + "the text and output of " + RunReport.count(budget.withoutOutput(), "command")
+          + ". Use `upg report --format json` for everything that was recorded.", "class", "note");
     }
     byNode.forEach(this::node);
     html.close();
@@ -59,7 +62,7 @@ final class CommandLists {
     html.open("details", "class", "node").open("summary").text("b", node).open("span", "class", "dim").write(RunReport
         .count(changes, "change") + ", " + RunReport.count(commands.size() - changes, "probe")
         + (other > 0
-            ? ", " + other + " not with exit status 0"
+            ? ", " + other + " without exit status 0"
             : ""))
         .close().close();
     told(commands.stream().filter(budget::lists).toList()).forEach(this::command);
@@ -93,24 +96,24 @@ final class CommandLists {
             command) ? " other" : ""));
     html.text("span", command.changes() ? "change" : "probe", "class", "kind");
     html.text("code", firstLine(command.text())).open("span", "class", "dim").write(told.times() > 1
-        ? told.times() + " times to " + times.clock(told.last()) + ", the same answer"
+        ? told.times() + " times until " + times.clock(told.last()) + ", same output"
         : Times.took(evidence.took(command.time()))).close().close();
     if (budget.showsWhole(command)) {
       if (command.text().lines().count() > 1 || command.text().length() > 80) {
         html.text("pre", shortened(command.text()), "class", "text");
       }
-      command.input().ifPresent(input -> html.text("p", "typed into it:", "class", "dim").text("pre", shortened(input),
+      command.input().ifPresent(input -> html.text("p", "stdin:", "class", "dim").text("pre", shortened(input),
           "class", "text"));
       output(command);
     } else {
-      html.text("p", "Its text and output are left out here.", "class", "note");
+      html.text("p", "Command text and output omitted.", "class", "note");
     }
     html.close();
   }
 
   private void output(Command command) {
     if (command.output().isEmpty()) {
-      html.text("p", "It printed nothing.", "class", "dim");
+      html.text("p", "No output.", "class", "dim");
       return;
     }
     html.open("pre", "class", "output", "tabindex", "0");
@@ -118,11 +121,11 @@ final class CommandLists {
     for (var line : command.output()) {
       left -= line.text().length() + 1;
       if (left < 0) {
-        html.text("b", "… the rest isn't shown; `--format json` has it", "class", "gap").line();
+        html.text("b", "… truncated; use `--format json` for the rest", "class", "gap").line();
         break;
       }
       if (line.gapBefore()) {
-        html.text("b", "… " + RunReport.count(command.leftOutLines(), "line") + " weren't kept; `run.log` has them",
+        html.text("b", "… " + RunReport.count(command.leftOutLines(), "line") + " omitted; see `run.log`",
             "class", "gap").line();
       }
       if (line.error()) {
@@ -135,7 +138,8 @@ final class CommandLists {
   }
 
   private static String result(Command command) {
-    return command.code().map(code -> "exit " + code).orElse(command.time().end().isPresent() ? "no exit" : "cut");
+    return command.code().map(code -> "exit " + code)
+        .orElse(command.time().end().isPresent() ? "no status" : "interrupted");
   }
 
   private static String firstLine(String text) {

@@ -31,11 +31,11 @@ final class Facts {
     report.workers().forEach(worker -> row(worker.how(), worker.user() + "@" + worker.host() + ", " + times.withZone(
         worker.at()) + ", process " + worker.pid()));
     report.last().ifPresent(last -> row("last update", times.withZone(last)));
-    report.worked().ifPresent(worked -> row("time at work", TimeText.of(worked)));
+    report.worked().ifPresent(worked -> row("active time", TimeText.of(worked)));
     report.evidence().practice().ifPresent(text -> row("cluster", text));
     var facts = report.workers().reversed().stream().flatMap(worker -> worker.facts().stream()).findFirst();
     facts.ifPresent(known -> {
-      row("by", known.upg() + ", Java " + known.java() + ", " + known.system());
+      row("software", known.upg() + ", Java " + known.java() + ", " + known.system());
       row("started in", known.directory());
     });
     html.close();
@@ -44,7 +44,7 @@ final class Facts {
   }
 
   private void given(ProcessFacts facts) {
-    html.open("details").text("summary", "Options, parameters and digests of files").open("dl", "class", "facts");
+    html.open("details").text("summary", "Options, parameters and file checksums").open("dl", "class", "facts");
     facts.options().forEach(option -> row("option", option));
     facts.parameters().forEach((name, value) -> row("parameter " + name, value));
     facts.files().forEach((file, digest) -> {
@@ -65,22 +65,22 @@ final class Facts {
     Map<NodeRow.Result, Integer> counts = new LinkedHashMap<>();
     report.nodes().forEach(node -> counts.merge(node.result(), 1, Integer::sum));
     var words = new ArrayList<String>();
-    counts.forEach((result, count) -> words.add(count + " " + result.word()));
+    counts.forEach((result, count) -> words.add(count + " " + result.label()));
     html.open("section", "id", "nodes").text("h2", "Nodes").text("p", String.join(", ", words) + ".")
         .open("div", "class",
             "wide")
         .open("table").open("thead").open("tr");
-    List.of("node", "result", "version before", "after", "time", "what was done").forEach(head -> html.text("th", head,
+    List.of("node", "result", "version before", "after", "time", "steps").forEach(head -> html.text("th", head,
         "scope", "col"));
     html.close().close().open("tbody");
     report.nodes().forEach(node -> {
-      html.open("tr").text("th", node.name(), "scope", "row").open("td").text("span", node.result().word(), "class",
+      html.open("tr").text("th", node.name(), "scope", "row").open("td").text("span", node.result().label(), "class",
           "badge " + kind(node.result())).close();
-      version(node.before().orElse(""), "not known");
-      version(node.after().orElse(""), node.result() == NodeRow.Result.DONE ? "not known" : "");
+      version(node.before().orElse(""), "unknown");
+      version(node.after().orElse(""), node.result() == NodeRow.Result.DONE ? "unknown" : "");
       html.text("td", node.took().map(TimeText::whole).orElse("")).text("td", node.why().isEmpty()
           ? String.join(", ", node.steps())
-          : "left out by " + node.why()).close();
+          : "excluded by " + node.why()).close();
     });
     html.close().close().close().close();
   }
@@ -104,7 +104,7 @@ final class Facts {
       return;
     }
     html.open("section", "id", "availability").text("h2", "Availability").text("p",
-        "Measured on the practice cluster, added up over all parts, by the cluster's time.");
+        "Totals for the practice cluster, in simulated time.");
     measurements.forEach(this::measurement);
     html.close();
   }
@@ -135,11 +135,11 @@ final class Facts {
   void remarks() {
     var remarks = report.evidence().remarks();
     if (!remarks.isEmpty()) {
-      html.open("section", "id", "remarks").text("h2", "What was said").open("ul");
+      html.open("section", "id", "remarks").text("h2", "Messages").open("ul");
       remarks.forEach(remark -> html.open("li").text("time", times.clock(remark.at())).write(" " + remark.node().map(
           node -> node + ": ").orElse("") + switch (remark.kind()) {
-            case "stop-asked" -> "asked to stop by ";
-            case "drifted" -> "not as it was left: ";
+            case "stop-asked" -> "stop requested: ";
+            case "drifted" -> "on resume: ";
             default -> "";
           } + remark.text()).close());
       html.close().close();
@@ -149,10 +149,9 @@ final class Facts {
       report.evidence().guards().forEach(guard -> html.open("li").text("time", times.clock(guard.time().start())).write(
           " " + guard.node().map(node -> node + ": ").orElse("")).text("code", guard.condition()).write(
               guard.broken()
-                  .map(why -> ": broken after " + TimeText.of(report.evidence().took(guard.time())) + ": " + why)
-                  .orElse(
-                      guard.time().end().isPresent() ? ": held" : ": cut")
-                  + ", looked at every " + TimeText.of(guard.every()))
+                  .map(why -> ": failed after " + TimeText.of(report.evidence().took(guard.time())) + ": " + why)
+                  .orElse(guard.time().end().isPresent() ? ": passed" : ": interrupted")
+                  + ", checked every " + TimeText.of(guard.every()))
           .close());
       html.close().close();
     }

@@ -1,5 +1,7 @@
 package dev.upg.show.runreport;
 
+import dev.upg.language.diagnostic.Note;
+import dev.upg.run.journal.Reasons;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.show.evidence.Evidence;
 
@@ -36,15 +38,15 @@ final class Failures {
           report.state() == RunReport.State.DIED
               ? "The process died"
               : report.why().isEmpty()
-                  ? "It isn't known"
+                  ? "Cause unknown"
                   : report.why());
       html.text("p", report.state() == RunReport.State.DIED
-          ? "It ended without a word: killed, or its machine went down. What it was at is marked as cut below."
-          : "Nothing more is known of it.").close().close();
+          ? "It was killed, or its machine went down. Work in progress is marked as interrupted below."
+          : "No details were recorded.").close().close();
     }
     left();
     if (!others.isEmpty()) {
-      section("earlier", "What went wrong on the way", others, "problem warn");
+      section("earlier", "Earlier failures", others, "problem warn");
     }
     decisions();
     answers();
@@ -54,8 +56,8 @@ final class Failures {
     html.open("section", "id", id).text("h2", title);
     problems.stream().limit(SHOWN).forEach(problem -> problem(problem, kind));
     if (problems.size() > SHOWN) {
-      html.text("p", RunReport.count(problems.size() - SHOWN, "further failure") + " aren't shown; `--format json` has "
-          + "them.", "class", "note");
+      html.text("p", RunReport.count(problems.size() - SHOWN, "more failure")
+          + " not shown; use `--format json` for the full list.", "class", "note");
     }
     html.close();
   }
@@ -71,7 +73,7 @@ final class Failures {
     if (!problem.notes().isEmpty()) {
       html.open("dl");
       problem.notes().forEach(note -> {
-        html.text("dt", note.getKey());
+        html.text("dt", Note.label(note.getKey()));
         if (note.getValue().lines().count() > 1) {
           html.open("dd").text("pre", note.getValue()).close();
         } else {
@@ -94,12 +96,13 @@ final class Failures {
     if (record.openScopes().isEmpty() && record.cut().isEmpty() && record.skipped().isEmpty() && half.isEmpty()) {
       return;
     }
-    html.open("section", "id", "left").text("h2", "What is left").open("dl", "class", "facts");
-    row("half done", half);
+    html.open("section", "id", "left").text("h2", "Remaining work").open("dl", "class", "facts");
+    row("unfinished", half);
     row("still set", record.openScopes());
-    row("not known whether it was carried out", record.cut().stream().map(intent -> intent.node().map(node -> node
+    row("result unknown", record.cut().stream().map(intent -> intent.node().map(node -> node
         + ": ").orElse("") + intent.what()).toList());
-    row("skipped", record.skipped().stream().map(skip -> skip.what().orElse("a change that was cut") + " (" + skip.why()
+    row("skipped", record.skipped().stream().map(skip -> skip.what().orElse("an interrupted change") + " ("
+        + Reasons.describe(skip.why())
         + ")").toList());
     html.close();
     next(record);
@@ -108,8 +111,8 @@ final class Failures {
 
   private void next(RunRecord record) {
     if (record.state().canGoOn() && report.evidence().practice().isEmpty()) {
-      html.open("p").write("Next: ").text("code", record.resume()).write(" continues; ").text("code",
-          record.abort()).write(" only restores what is still set.").close();
+      html.open("p").write("Next: run ").text("code", record.resume()).write(" to continue, or ").text("code",
+          record.abort()).write(" to restore settings and abandon the run.").close();
     }
   }
 
@@ -124,7 +127,7 @@ final class Failures {
   private void answers() {
     var answers = report.answers();
     if (!answers.isEmpty()) {
-      html.open("section", "id", "answers").text("h2", "Questions and answers").open("ul");
+      html.open("section", "id", "answers").text("h2", "Confirmations").open("ul");
       answers.forEach(answer -> html.open("li").text("time", times.clock(answer.at())).write(" " + answer.text())
           .close());
       html.close().close();
@@ -135,7 +138,7 @@ final class Failures {
     if (report.evidence().decisions().isEmpty()) {
       return;
     }
-    html.open("section", "id", "decisions").text("h2", "What a person decided").open("ul");
+    html.open("section", "id", "decisions").text("h2", "Operator decisions").open("ul");
     report.evidence().decisions().forEach(decision -> html.open("li").text("time", times.clock(decision.at())).write(" "
         + decision.node().map(node -> node + ": ").orElse("")).text("b", decision.decision()).write(" ").text("code",
             decision.statement())

@@ -27,6 +27,17 @@ record NodeRow(String name, Result result, Optional<String> before, Optional<Str
     /** Named by the evidence only: no loop over it is in the journal. */
     SEEN;
 
+    String label() {
+      return switch (this) {
+        case HALF_DONE -> "unfinished";
+        case NOT_STARTED -> "not touched";
+        case LEFT_OUT -> "skipped";
+        case SEEN -> "checked only";
+        case FAILED, DONE -> word();
+      };
+    }
+
+    /** The fixed value in JSON and JUnit reports. */
     String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

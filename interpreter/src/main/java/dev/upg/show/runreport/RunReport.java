@@ -119,16 +119,16 @@ public record RunReport(String run, String title, State state, String why, Optio
   private static List<String> notKnown(Optional<RunRecord> record, Evidence evidence) {
     var sentences = new ArrayList<String>();
     if (evidence.isEmpty()) {
-      sentences.add("There is no evidence of this run: commands, waits, versions and times aren't known. "
-          + "The upg that ran it didn't keep any, or it was taken away. `run.log` has what was printed.");
+      sentences.add("This run has no event log, so commands, waits, versions and timings are unknown. "
+          + "It was deleted or never written. See `run.log` for the output.");
       return sentences;
     }
     if (record.isEmpty()) {
-      sentences.add("The journal can't be read: what is half done or still set isn't known.");
+      sentences.add("The journal is unreadable, so unfinished nodes and temporary settings are unknown.");
     }
     if (evidence.unreadable() > 0) {
-      sentences.add(count(evidence.unreadable(), "line") + " of the evidence can't be read: cut when upg died or the "
-          + "disk was full, or changed since.");
+      sentences.add(count(evidence.unreadable(), "line")
+          + " of the event log can't be read: upg died, the disk was full, or the file was edited.");
     }
     if (evidence.lost() > 0) {
       sentences.add(count(evidence.lost(), "event") + " couldn't be written: the disk was full. `run.log` may have "
@@ -136,21 +136,21 @@ public record RunReport(String run, String title, State state, String why, Optio
     }
     record.filter(known -> known.processes().size() > evidence.processes().size()).ifPresent(
         known -> sentences.add(count(known.processes().size() - evidence.processes().size(), "process")
-            + " of this run left no evidence."));
+            + " of this run recorded no events."));
     boolean isRunning = record.filter(known -> known.state() == RunRecord.State.RUNNING).isPresent();
     for (int i = 0; i < evidence.processes().size(); i++) {
       if (evidence.processes().get(i).outcome().isEmpty() && !(isRunning && i == evidence.processes().size() - 1)) {
         sentences
-            .add("The evidence of process " + (i + 1) + " ends before the process did, or with its death: what was "
-                + "at work then has no end here.");
+            .add("The event log of process " + (i + 1)
+                + " stops early, so work in progress at that point has no result.");
       }
     }
     if (evidence.versions().isEmpty()) {
-      sentences.add("Versions aren't known: the playbook tells none (`report.version`).");
+      sentences.add("Versions are unknown: the playbook didn't call `report.version`.");
     }
     var leftOut = evidence.commands().stream().filter(command -> command.leftOutLines() > 0).count();
     if (leftOut > 0) {
-      sentences.add("Of " + count(leftOut, "command") + " not all output was kept; `run.log` has it all.");
+      sentences.add("The output of " + count(leftOut, "command") + " was truncated; see `run.log`.");
     }
     return sentences;
   }

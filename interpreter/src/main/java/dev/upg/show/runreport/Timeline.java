@@ -76,9 +76,9 @@ final class Timeline {
 
   private void legend() {
     html.open("p", "class", "legend");
-    for (var kind : List.of("step made:step ok", "failed:step bad", "cut:step cut", "wait:wait",
-        "change by a command:cmd",
-        "setting held:scope")) {
+    for (var kind : List.of("step done:step ok", "failed:step bad", "interrupted:step cut", "wait:wait",
+        "change:cmd",
+        "temporary setting:scope")) {
       var parts = kind.split(":");
       html.open("span").open("i", "class", "key " + parts[1]).close().write(parts[0]).close();
     }
@@ -110,7 +110,7 @@ final class Timeline {
     for (var pause : axis.breaks()) {
       html.open("g", "class", "break").empty("rect", "x", percent(pause.at() - 1.2), "width", "2.4%", "y", 0, "height",
           height);
-      html.text("title", "nobody worked on it for " + TimeText.of(pause.took())).close();
+      html.text("title", "idle for " + TimeText.of(pause.took())).close();
     }
     html.close();
   }
@@ -138,7 +138,7 @@ final class Timeline {
     one.changes.forEach(command -> bar("cmd", command.time(), y + (roomy ? 19 : 12), roomy ? 3 : 2, "", command.text()
         .lines().findFirst().orElse("") + ": " + span(command.time())));
     one.waits.forEach(wait -> bar("wait" + result(wait.held()), wait.time(), y + (roomy ? 23 : 15), roomy ? 4 : 3, "",
-        wait.condition() + ": " + span(wait.time()) + (wait.held().orElse(false) ? ", then true" : ", not true")));
+        wait.condition() + ": " + span(wait.time()) + (wait.held().orElse(false) ? ", then true" : ", still false")));
   }
 
   private void bar(String kind, Evidence.Time time, int y, int height, String label, String title) {
@@ -155,16 +155,16 @@ final class Timeline {
 
   private void remarks() {
     if (!lanes.drawsCommands()) {
-      html.text("p", "The changes by single commands are left out of the picture: there are more than it could show.",
+      html.text("p", "Individual commands are not shown: there are too many.",
           "class", "note");
     }
     var more = evidence.scopes().stream().filter(scope -> scope.node().isEmpty()).count() - bands.size();
     if (more > 0) {
-      html.text("p", RunReport.count(more, "further setting") + " held later aren't drawn.", "class", "note");
+      html.text("p", RunReport.count(more, "more setting") + " not shown.", "class", "note");
     }
     for (var pause : axis.breaks()) {
-      html.text("p", "Between two processes nobody worked on it for " + TimeText.of(pause.took())
-          + ": the break in the picture isn't as wide as that.", "class", "note");
+      html.text("p", "The run was idle for " + TimeText.of(pause.took())
+          + " between two processes; the gap is not drawn to scale.", "class", "note");
     }
   }
 
@@ -172,15 +172,15 @@ final class Timeline {
   private void table() {
     html.open("details").text("summary", "The timeline as a table");
     html.open("div", "class", "wide").open("table").open("thead").open("tr");
-    List.of("began", "took", "node", "what", "result").forEach(head -> html.text("th", head, "scope", "col"));
+    List.of("started", "duration", "node", "what", "result").forEach(head -> html.text("th", head, "scope", "col"));
     html.close().close().open("tbody");
     var rows = evidence.steps().stream().limit(ROWS).toList();
     rows.forEach(step -> row(times.clock(step.time().start()), evidence.took(step.time()), step.node(),
         step.title(), word(step.succeeded()).replace(", ", "")));
     html.close().close().close();
     if (evidence.steps().size() > rows.size()) {
-      html.text("p", RunReport.count(evidence.steps().size() - rows.size(), "further step")
-          + " aren't listed; `--format json` has them.", "class", "note");
+      html.text("p", RunReport.count(evidence.steps().size() - rows.size(), "more step")
+          + " not shown; use `--format json` for the full list.", "class", "note");
     }
     html.close();
   }
@@ -193,10 +193,10 @@ final class Timeline {
   private String description() {
     var failed = lanes.all().stream().filter(Timeline::failed).map(Lane::name).toList();
     return RunReport.count(lanes.all().size(), "lane") + " from " + report.began().map(times::stamp).orElse("?")
-        + " to "
-        + report.last().map(times::stamp).orElse("?") + ", " + RunReport.count(evidence.steps().size(), "step")
+        + " to " + report.last().map(times::stamp).orElse("?") + ", "
+        + RunReport.count(evidence.steps().size(), "step")
         + (failed.isEmpty() ? ", none failed" : ", failed at " + Names.of(failed))
-        + ". The table below tells the same.";
+        + ". The table below has the same data.";
   }
 
   private static boolean failed(Lane lane) {
@@ -219,7 +219,7 @@ final class Timeline {
   }
 
   private static String word(Optional<Boolean> succeeded) {
-    return succeeded.map(made -> made ? ", made" : ", failed").orElse(", cut");
+    return succeeded.map(made -> made ? ", done" : ", failed").orElse(", interrupted");
   }
 
   private static String percent(double at) {

@@ -42,9 +42,9 @@ final class WaitPlots {
     var shown = waits.subList(0, Math.min(PLOTS, waits.size()));
     html.open("section", "id", "waits").text("h2", "Waits");
     var total = evidence.waits().stream().map(wait -> evidence.took(wait.time())).reduce(Duration.ZERO, Duration::plus);
-    html.text("p", RunReport.count(evidence.waits().size(), "wait") + ", " + TimeText.of(total) + " in all; "
-        + (evidence.waits().size() - waits.size()) + " were true at the first look"
-        + (waits.size() > shown.size() ? "; of the others the " + shown.size() + " longest are drawn" : "") + ".");
+    html.text("p", RunReport.count(evidence.waits().size(), "wait") + ", " + TimeText.of(total) + " in total; "
+        + (evidence.waits().size() - waits.size()) + " passed on the first check"
+        + (waits.size() > shown.size() ? "; the " + shown.size() + " longest of the rest are plotted" : "") + ".");
     html.open("div", "class", "plots");
     shown.forEach(this::plot);
     html.close();
@@ -78,9 +78,10 @@ final class WaitPlots {
         "width:%.1f%%", Math.max(1, part))).close().close();
     html.write(switch (kind) {
       case "ok" -> "true after " + Times.took(took);
-      case "bad" -> "not true after " + Times.took(took);
-      default -> "cut after " + Times.took(took);
-    } + ", at most " + TimeText.of(wait.timeout()) + " · " + RunReport.count(wait.looks(), "look")).close()
+      case "bad" -> "still false after " + Times.took(took);
+      default -> "interrupted after " + Times.took(took);
+    }
+        + ", timeout " + TimeText.of(wait.timeout()) + " · " + RunReport.count(wait.looks(), "check")).close()
         .close();
   }
 
@@ -136,20 +137,21 @@ final class WaitPlots {
     html.open("details").text("summary", "All waits as a table").open("div", "class", "wide").open("table")
         .open("thead")
         .open("tr");
-    List.of("began", "node", "condition", "took", "at most", "looks", "result").forEach(head -> html.text("th", head,
-        "scope", "col"));
+    List.of("started", "node", "condition", "duration", "timeout", "checks", "result")
+        .forEach(head -> html.text("th", head,
+            "scope", "col"));
     html.close().close().open("tbody");
     evidence.waits().stream().limit(ROWS).forEach(wait -> html.open("tr").text("td", times.clock(wait.time().start()))
         .text("td", wait.node().orElse("")).open("td").text("code", wait.condition()).close().text("td", Times.took(
             evidence.took(wait.time())))
         .text("td", TimeText.of(wait.timeout())).text("td", Integer.toString(wait
             .looks()))
-        .text("td", wait.held().map(held -> held ? "true" : "not true").orElse("cut")).close());
+        .text("td", wait.held().map(held -> held ? "true" : "false").orElse("interrupted")).close());
     html.close().close().close();
     if (evidence.waits().size() > ROWS) {
       html.text("p",
-          RunReport.count(evidence.waits().size() - ROWS, "further wait") + " aren't listed; `--format json` "
-              + "has them.",
+          RunReport.count(evidence.waits().size() - ROWS, "more wait")
+              + " not shown; use `--format json` for the full list.",
           "class", "note");
     }
     html.close();

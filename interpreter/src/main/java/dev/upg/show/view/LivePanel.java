@@ -58,7 +58,7 @@ final class LivePanel {
     }
     var below = new ArrayList<Line>();
     if (!run.scopes().isEmpty()) {
-      below.add(new Line(Style.DIM, Cells.cut("temporary settings: " + Names.of(run.scopes()), width, screen
+      below.add(new Line(Style.DIM, Cells.cut("Temporary settings: " + Names.of(run.scopes()), width, screen
           .ellipsis())));
     }
     if (keys.keys()) {
@@ -90,7 +90,7 @@ final class LivePanel {
     if (!run.paused().isEmpty()) {
       parts.add("paused before " + Cells.visible(Names.of(run.paused())));
     } else if (keys.pausing()) {
-      parts.add("pauses before the next node");
+      parts.add("will pause before the next node");
     }
     var rule = screen.rule();
     var text = rule.repeat(2) + (parts.isEmpty() ? "" : " " + String.join(", ", parts) + " ");
@@ -129,7 +129,7 @@ final class LivePanel {
   private Line node(LiveRun run, LiveLoop.Node node, Instant now, int column, int width) {
     var name = Cells.pad(Cells.cut(Cells.visible(node.name()), column, screen.ellipsis()), column) + "  ";
     return switch (node.state()) {
-      case TO_DO -> new Line(Style.DIM, Fit.line("  " + name, Cells.pad("", TIME_COLUMN) + "  to do", "", screen,
+      case TO_DO -> new Line(Style.DIM, Fit.line("  " + name, Cells.pad("", TIME_COLUMN) + "  pending", "", screen,
           width));
       case AT_WORK -> {
         var elapsed = Cells.pad(TimeText.whole(Duration.between(node.started().orElseThrow(), now)), TIME_COLUMN);
@@ -156,7 +156,7 @@ final class LivePanel {
 
   private static String word(LiveLoop.State state) {
     return switch (state) {
-      case TO_DO -> "to do";
+      case TO_DO -> "pending";
       case AT_WORK -> "running";
       case DONE -> "done";
       case FAILED -> "failed";
@@ -173,7 +173,7 @@ final class LivePanel {
   private Line keys(LiveRun run, Keys keys, int width) {
     if (keys.stopping()) {
       return new Line(Style.YELLOW,
-          Cells.cut("s again: finish running commands, restore settings and stop", width, screen
+          Cells.cut("press s again to finish running commands, restore settings and stop", width, screen
               .ellipsis()));
     }
     var pause = keys.pausing() || !run.paused().isEmpty() ? "p continue" : "p pause before the next node";

@@ -73,7 +73,7 @@ final class LogDetails {
   /** Something else is about to be written. */
   void end() {
     if (leftOut > 0) {
-      write.accept("… %,d %s left out: this log is long".formatted(leftOut, leftOut == 1 ? "line" : "lines"));
+      write.accept("… %,d %s omitted: log size limit reached".formatted(leftOut, leftOut == 1 ? "line" : "lines"));
     }
     last.forEach(write);
     last.clear();

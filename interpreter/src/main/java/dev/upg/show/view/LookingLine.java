@@ -26,8 +26,8 @@ public final class LookingLine {
   public synchronized void on(RunEvent event) {
     if (isShown && event instanceof RunEvent.CommandStarted command) {
       terminal.print(
-          ERASE_LINE + "looking: " + command.node() + ", " + ++looks + " looks so far, " + TimeText.whole(Duration
-              .between(start, command.at())));
+          ERASE_LINE + "checking " + command.node() + ": probe " + ++looks + ", "
+              + TimeText.whole(Duration.between(start, command.at())));
       terminal.flush();
     }
   }

@@ -70,10 +70,10 @@ public final class PlanText {
     var rest = values.isEmpty() ? "" : ": " + values;
     var now = wait.holds().map(String::valueOf)
         .map(holds -> "; currently " + (values.startsWith(holds) ? values : holds + rest)).orElse(rest);
-    line(depth, Mark.WAITS, Style.PLAIN, "until " + Cells.oneLine(wait.condition()) + often, "  every " + TimeText.of(
-        wait.every()) + ", at most " + TimeText.of(wait.timeout()) + now, wait.since());
+    line(depth, Mark.WAITS, Style.PLAIN, "until " + Cells.oneLine(wait.condition()) + often, "  every "
+        + TimeText.of(wait.every()) + ", timeout " + TimeText.of(wait.timeout()) + now, wait.since());
     if (!wait.nudges().isEmpty()) {
-      lines.add(INDENT.repeat(depth + 1) + "meanwhile, again and again:");
+      lines.add(INDENT.repeat(depth + 1) + "repeated while waiting:");
       add(wait.nudges(), depth + 2);
     }
   }
@@ -81,11 +81,11 @@ public final class PlanText {
   private void remark(Remark remark, int depth) {
     var text = Cells.oneLine(remark.text());
     switch (remark.kind()) {
-      case HOLDS -> line(depth, Mark.DONE, Style.GREEN, "holds already: " + text, "", remark.since());
-      case CHECK -> line(depth, Mark.LOOKS, Style.PLAIN, "must be so: " + text, "", remark.since());
-      case ASK -> line(depth, Mark.ATTENTION, Style.YELLOW, "asks: " + text, "", remark.since());
-      case PAUSE -> line(depth, Mark.WAITS, Style.PLAIN, "pauses " + text, "", remark.since());
-      case SAY -> line(depth, Mark.NONE, Style.PLAIN, "says: " + text, "", remark.since());
+      case HOLDS -> line(depth, Mark.DONE, Style.GREEN, "already true: " + text, "", remark.since());
+      case CHECK -> line(depth, Mark.LOOKS, Style.PLAIN, "require: " + text, "", remark.since());
+      case ASK -> line(depth, Mark.ATTENTION, Style.YELLOW, "confirm: " + text, "", remark.since());
+      case PAUSE -> line(depth, Mark.WAITS, Style.PLAIN, "pause " + text, "", remark.since());
+      case SAY -> line(depth, Mark.NONE, Style.PLAIN, "print: " + text, "", remark.since());
       case VERSION -> line(depth, Mark.NONE, Style.PLAIN, "version of " + text, "", remark.since());
       case UNKNOWN -> line(depth, Mark.ATTENTION, Style.YELLOW, text, "", remark.since());
     }
@@ -105,23 +105,21 @@ public final class PlanText {
                   .length())))
           .orElse("") + ":");
       case LEAVE -> quiet(block, depth, block.facts().containsKey("on failure")
-          ? "restored, unless the block fails after a change:"
-          : "restored:");
-      case GUARD -> header(block, depth, Mark.LOOKS, Style.PLAIN, "all the while: " + title);
+          ? "restore, unless the block fails after a change:"
+          : "restore:");
+      case GUARD -> header(block, depth, Mark.LOOKS, Style.PLAIN, "guard: " + title);
       case IF -> header(block, depth, Mark.NONE, Style.YELLOW, "if " + title);
       case ELSE -> header(block, depth, Mark.NONE, Style.YELLOW, "if not " + title);
       case EACH -> header(block, depth, Mark.NONE, Style.YELLOW, "for each " + title);
-      case ENSURE -> header(block, depth, Mark.NONE, Style.PLAIN, "since it isn't so: " + title);
+      case ENSURE -> header(block, depth, Mark.NONE, Style.PLAIN, "to ensure " + title);
     }
   }
 
   private void loop(Block block, String title, int depth) {
     var nodes = names(block.facts().getOrDefault("nodes", ""));
-    line(depth, Mark.NONE, Style.BOLD, nodes.isEmpty() ? "nothing to do" : nodes, "  " + Cells.oneLine(block.facts()
-        .getOrDefault("at once", "")) + " at once" + Optional.ofNullable(block.facts().get("skipped"))
-            .map(
-                left -> "; left out: " + names(left))
-            .orElse(""),
+    line(depth, Mark.NONE, Style.BOLD, nodes.isEmpty() ? "nothing to do" : nodes, "  "
+        + Cells.oneLine(block.facts().getOrDefault("at once", "")) + " at a time"
+        + Optional.ofNullable(block.facts().get("skipped")).map(left -> "; skipped: " + names(left)).orElse(""),
         block.since());
     add(block.items(), depth + 1);
   }

@@ -83,7 +83,7 @@ public final class RunLog implements EventListener, AutoCloseable {
         line(e, Optional.empty(), "run started: " + e.title() + " (" + e.file() + ")");
         e.practice().ifPresent(text -> line(e, Optional.empty(), text));
       }
-      case RunEvent.RunResumed e -> line(e, Optional.empty(), (e.aborting() ? "aborting" : "continuing")
+      case RunEvent.RunResumed e -> line(e, Optional.empty(), (e.aborting() ? "aborting" : "resuming")
           + "; already done: " + Names.of(e.done()) + "; in progress: " + Names.of(e.begun()));
       case RunEvent.Drifted e -> line(e, Optional.empty(), "drift: " + e.text());
       case RunEvent.LoopStarted e -> line(e, Optional.empty(),
@@ -100,25 +100,25 @@ public final class RunLog implements EventListener, AutoCloseable {
         detail(e, node(e.node()), e.id() + (e.stream() == Stream.STDOUT ? "| " : "! ") + e.line());
       case RunEvent.CommandEnded e -> ended(e);
       case RunEvent.WaitStarted e ->
-        line(e, e.node(), "wait " + e.id() + " started, at most " + TimeText.of(e.timeout()) + ": " + e.condition());
+        line(e, e.node(), "wait " + e.id() + " started, timeout " + TimeText.of(e.timeout()) + ": " + e.condition());
       case RunEvent.WaitPolled e -> detail(e, e.node(),
           "wait " + e.id() + " polled: " + e.values() + " after " + TimeText.of(e.elapsed()) + ", "
               + TimeText.of(e.left()) + " left");
-      case RunEvent.WaitEnded e -> line(e, e.node(), "wait " + e.id() + (e.held() ? " holds" : " timed out")
+      case RunEvent.WaitEnded e -> line(e, e.node(), "wait " + e.id() + (e.held() ? " passed" : " timed out")
           + " after " + TimeText.of(e.took()) + ", " + e.polls() + " polls: " + e.condition());
       case RunEvent.ScopeEntered e -> line(e, e.node(), "scope entered: " + e.scope());
       case RunEvent.ScopeLeft e -> line(e, e.node(), "scope left, " + ended(e.succeeded()) + ": " + e.scope());
       case RunEvent.GuardEntered e -> line(e, e.node(),
-          "guard " + e.id() + " holds, looked at every " + TimeText.of(e.every()) + ": " + e.condition());
+          "guard " + e.id() + " started, checked every " + TimeText.of(e.every()) + ": " + e.condition());
       case RunEvent.GuardBroken e ->
-        line(e, e.node(), "guard " + e.id() + " is broken: " + e.why() + ": " + e.values() + ": " + e.condition());
-      case RunEvent.GuardLeft e -> line(e, e.node(), "guard " + e.id() + " held to the end: " + e.condition());
-      case RunEvent.Said e -> line(e, e.node(), "said: " + e.text());
+        line(e, e.node(), "guard " + e.id() + " failed: " + e.why() + ": " + e.values() + ": " + e.condition());
+      case RunEvent.GuardLeft e -> line(e, e.node(), "guard " + e.id() + " passed: " + e.condition());
+      case RunEvent.Said e -> line(e, e.node(), "message: " + e.text());
       case RunEvent.VersionSeen e ->
         line(e, node(e.node()), "version before " + e.before().orElse("?") + ", after " + e.after().orElse("?"));
       case RunEvent.Failed e -> line(e, e.node(), new Renderer(false).render(e.cause()));
       case RunEvent.Asked e ->
-        line(e, e.node(), (e.person() ? "a person is asked about\n" : "failed, and what then was said before:\n")
+        line(e, e.node(), (e.person() ? "asking the operator about\n" : "failed, handled by --on-failure:\n")
             + new Renderer(false).render(e.diagnostic()));
       case RunEvent.Decided e -> line(e, e.node(), "decided: " + e.decision() + (e.reason().isEmpty()
           ? ""
@@ -129,18 +129,18 @@ public final class RunLog implements EventListener, AutoCloseable {
       case RunEvent.WentOn e -> line(e, Optional.empty(), "continuing with " + e.node() + " after " + TimeText.of(e
           .waited()));
       case RunEvent.CheckFailing e -> line(e, Optional.of(e.node()), "failing now: " + e.text());
-      case RunEvent.StopAsked e -> line(e, Optional.empty(), "stop asked by " + e.by());
+      case RunEvent.StopAsked e -> line(e, Optional.empty(), "stop requested: " + e.by());
       case RunEvent.Measured e ->
         line(e, Optional.empty(), "measured: " + e.title() + ": " + TimeText.of(e.total()) + parts(e));
       case RunEvent.RunEnded e -> {
-        line(e, Optional.empty(), "run ended: " + e.outcome() + " after " + TimeText.of(e.took()));
+        line(e, Optional.empty(), "run finished: " + e.outcome() + " after " + TimeText.of(e.took()));
         e.status().ifPresent(status -> line(e, Optional.empty(), String.join("\n", StatusBlock.plain(status, zone))));
       }
     }
   }
 
   private synchronized void started(RunEvent.CommandStarted event) {
-    var text = "command " + event.id() + (event.changes() ? " changes: " : " looks: ") + event.text();
+    var text = "command " + event.id() + (event.changes() ? " (change): " : " (probe): ") + event.text();
     if (event.changes()) {
       line(event, node(event.node()), text);
     } else {
@@ -152,8 +152,8 @@ public final class RunLog implements EventListener, AutoCloseable {
   }
 
   private synchronized void ended(RunEvent.CommandEnded event) {
-    var text = "command " + event.id() + " ended: " + event.code().map(code -> "exit " + code).orElse("no exit status")
-        + " after " + TimeText.of(event.took());
+    var text = "command " + event.id() + " finished: "
+        + event.code().map(code -> "exit " + code).orElse("no exit status") + " after " + TimeText.of(event.took());
     if (looking.remove(event.id())) {
       detail(event, node(event.node()), text);
     } else {

@@ -6,6 +6,7 @@ import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.History;
 import dev.upg.run.journal.NodeRecord;
+import dev.upg.run.journal.Reasons;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.session.TakenOver;
 
@@ -62,16 +63,15 @@ public final class RunPage {
         + ", process " + process.pid() + ", " + STAMP.format(process.at().atZone(zone))));
     row("state", damage.map(why -> "damaged: " + why).orElseGet(() -> state() + ", last update " + STAMP.format(record
         .last().atZone(zone))));
-    damage.ifPresent(why -> row("", "up to there the journal says, at " + STAMP.format(record.last().atZone(zone))
-        + ":"));
+    damage.ifPresent(why -> row("", "last readable state, from " + STAMP.format(record.last().atZone(zone)) + ":"));
     record.waits().ifPresent(question -> row("question", shown(question)));
     TakenOver.of(record.folder()).ifPresent(taken -> {
       row("taken over", "by " + taken.user() + "@" + taken.host() + ", " + STAMP.format(taken.at().atZone(zone))
           + ", for run " + taken.run());
-      row("", "before you continue: `upg show " + taken.run() + "` says what that run did to the cluster");
+      row("", "before you continue, check what that run changed: `upg show " + taken.run() + "`");
     });
     if (record.isIncomplete()) {
-      row("", "the journal lacks its last records: a run that ended so has restored what it set");
+      row("", "the journal's last records are missing; the run restored its settings before it exited");
     }
   }
 
@@ -79,7 +79,7 @@ public final class RunPage {
     var word = record.state().name().toLowerCase(Locale.ROOT);
     if (isRunning()) {
       return word
-          + (record.waits().isPresent() ? ": waits for an answer" : record.stopping() ? ": it is stopping" : "");
+          + (record.waits().isPresent() ? ": waiting for an answer" : record.stopping() ? ": stopping" : "");
     }
     boolean tellsWhy = !record.why().isEmpty() && record.state() != RunRecord.State.ABORTED;
     return word + (tellsWhy ? ": " + record.why() : "");
@@ -90,13 +90,13 @@ public final class RunPage {
     var halfDone = record.nodes(NodeRecord.State.HALF_DONE);
     halfDone.forEach(this::changes);
     record.cut().stream().filter(intent -> halfDone.stream().noneMatch(node -> last(node).stream().anyMatch(
-        change -> change.intent().equals(intent)))).forEach(intent -> row(isRunning() ? "at work" : "not known",
+        change -> change.intent().equals(intent)))).forEach(intent -> row(isRunning() ? "running" : "unknown",
             intent.node().map(node -> node + ": ").orElse("") + shown(intent
                 .what())));
     rows("answered", record.answers().stream().map(answer -> CLOCK.format(answer.at().atZone(zone)) + " " + shown(answer
         .text())).toList());
     record.skipped().forEach(skip -> row("skipped", History.item(skip.key()).map(node -> node + ": ").orElse("")
-        + what(skip) + " (" + skip.why() + ")"));
+        + what(skip) + " (" + Reasons.describe(skip.why()) + ")"));
   }
 
   private static List<NodeRecord.Change> last(NodeRecord node) {
@@ -109,11 +109,11 @@ public final class RunPage {
         zone)) + " " + node.name() + ": " + where(node, change.intent()) + shown(change.intent().what())
         + switch (change.fate()) {
           case MADE -> ": done";
-          case FAILED -> ": " + change.why();
-          case SKIPPED -> ": skipped: " + change.why();
+          case FAILED -> ": " + Reasons.describe(change.why());
+          case SKIPPED -> ": skipped: " + Reasons.describe(change.why());
           case CUT -> isRunning()
-              ? ": at work"
-              : ": not known whether it was carried out" + (canGoOn() ? "; `upg resume` looks there" : "");
+              ? ": running"
+              : ": result unknown" + (canGoOn() ? "; `upg resume` checks the node" : "");
         }));
   }
 
@@ -122,7 +122,7 @@ public final class RunPage {
   }
 
   private static String what(Entry.Skipped skip) {
-    return skip.what().map(RunPage::shown).orElse("a change that was cut");
+    return skip.what().map(RunPage::shown).orElse("an interrupted change");
   }
 
   private static String shown(String text) {
@@ -134,10 +134,10 @@ public final class RunPage {
     var status = new ClusterStatus(record.status().nodes(), record.openScopes(), record.status().health(), commands());
     lines.addAll(StatusBlock.plain(status, zone));
     if (canGoOn() && !record.secrets().isEmpty()) {
-      row("", "FILE gives " + String.join(", ", record.secrets()) + ": secrets aren't kept");
+      row("", "FILE must set " + String.join(", ", record.secrets()) + ": secrets aren't stored");
     }
     row("log", log);
-    row("report", "upg report " + record.folder().name() + "   makes a page of it");
+    row("report", "upg report " + record.folder().name() + "   generates an HTML report");
   }
 
   private List<Command> commands() {

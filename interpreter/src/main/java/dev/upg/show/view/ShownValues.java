@@ -29,7 +29,7 @@ final class ShownValues {
   static String of(RunEvent.WaitPolled poll, Map<String, String> first, Instant moved, Screen screen) {
     var still = Duration.between(moved, poll.at());
     var shown = of(poll.condition(), first, poll.values(), screen.arrow());
-    return shown.isEmpty() || still.compareTo(STILL) < 0 ? shown : shown + ", the same for " + TimeText.whole(still);
+    return shown.isEmpty() || still.compareTo(STILL) < 0 ? shown : shown + ", unchanged for " + TimeText.whole(still);
   }
 
   private static String of(String condition, Map<String, String> first, Map<String, String> values, String arrow) {

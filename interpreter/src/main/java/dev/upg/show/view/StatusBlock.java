@@ -47,7 +47,7 @@ public final class StatusBlock {
         status.settings().isEmpty() ? Style.PLAIN : Style.YELLOW);
     status.health().ifPresent(health -> block.row("health check", health.passes().map(passes -> passes
         ? "passes: "
-        : "FAILS: ").orElse("not known: ") + Cells.oneLine(health.text()) + " ("
+        : "FAILS: ").orElse("unknown: ") + Cells.oneLine(health.text()) + " ("
         + CLOCK.format(health.at().atZone(zone))
         + ")", health.passes().map(passes -> passes ? Style.GREEN : Style.RED).orElse(Style.YELLOW)));
     block.commands(status.commands());
@@ -86,7 +86,7 @@ public final class StatusBlock {
       case DONE -> "done";
       case IN_PROGRESS -> "in progress";
       case MAY_BE_DOWN -> "may be down";
-      case UNFINISHED -> "not finished";
+      case UNFINISHED -> "unfinished";
       case PENDING -> "pending";
       case CHANGED -> "changed";
       case NOT_TOUCHED -> "not touched";

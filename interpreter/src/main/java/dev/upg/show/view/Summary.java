@@ -31,7 +31,7 @@ final class Summary {
 
   /** A node may be in several loops: what failed stays failed, and it is done when its last loop is through with it. */
   private enum State {
-    SKIPPED("skipped", Style.DIM), NOT_STARTED("not started", Style.YELLOW), DONE("done", Style.GREEN), UNFINISHED(
+    SKIPPED("skipped", Style.DIM), NOT_STARTED("not touched", Style.YELLOW), DONE("done", Style.GREEN), UNFINISHED(
         "unfinished", Style.YELLOW), FAILED("failed", Style.RED);
 
     private final String word;
@@ -57,8 +57,8 @@ final class Summary {
 
     /** Outside of a step. */
     private void leftSomethingOut() {
-      if (skipped && !steps.contains("something skipped")) {
-        steps.add("something skipped");
+      if (skipped && !steps.contains("partly skipped")) {
+        steps.add("partly skipped");
       }
       skipped = false;
     }
@@ -236,7 +236,7 @@ final class Summary {
     var table = new Table();
     table.row(head("node"), head("result"), head(rows.values().stream().anyMatch(r -> !version(r, screen).isEmpty())
         ? "version"
-        : ""), head("time"), head("what was done"));
+        : ""), head("time"), head("steps"));
     rows.forEach((node, row) -> table.row(Cell.of(Cells.visible(node)), Cell.of(row.state.word, row.state.style),
         Cell.of(version(row, screen)), Cell.of(row.took.isZero() ? "" : TimeText.whole(row.took)),
         Cell.of(row.state == State.SKIPPED ? row.why : String.join(", ", row.steps))));
@@ -245,15 +245,15 @@ final class Summary {
 
   private List<String> scopes(Screen screen, int width) {
     var table = new Table();
-    table.row(head("restored"));
+    table.row(head("settings"));
     scopes.forEach((text, scope) -> {
       var all = scope.putBack == scope.times();
       var times = scope.times() == 1
           ? ""
           : all
-              ? ", " + scope.times() + " times"
-              : ": " + (scope.times() - scope.putBack) + " of " + scope.times() + " times";
-      table.row(Cell.of((all ? "yes" : "NO") + times, all ? Style.GREEN : Style.RED), Cell.of(text));
+              ? " (" + scope.times() + (screen.unicode() ? "×)" : "x)")
+              : " (" + (scope.times() - scope.putBack) + " of " + scope.times() + ")";
+      table.row(Cell.of((all ? "restored" : "NOT restored") + times, all ? Style.GREEN : Style.RED), Cell.of(text));
     });
     return table.lines(screen, width);
   }
@@ -270,7 +270,7 @@ final class Summary {
   /** What a person left out: nobody is to take the run for one that did everything. */
   private List<String> skipped(Screen screen, int width) {
     var table = new Table();
-    table.row(head("skipped by hand"));
+    table.row(head("skipped manually"));
     skipped.forEach(event -> table.row(Cell.of(event.node().map(Cells::visible).orElse("")), Cell.of(Cells.oneLine(event
         .statement())), Cell.of(Cells.oneLine(event.reason()), Style.YELLOW)));
     return table.lines(screen, width);
@@ -295,13 +295,13 @@ final class Summary {
 
   private static String outcome(RunEvent.RunEnded end, Screen screen, Optional<Duration> here) {
     var took = TimeText.of(end.took())
-        + here.map(time -> " of the cluster's time, " + TimeText.whole(time) + " here").orElse("");
+        + here.map(time -> " of simulated time (" + TimeText.whole(time) + " real time)").orElse("");
     return switch (end.outcome()) {
       case SUCCEEDED -> screen.paint(Style.GREEN, "Succeeded") + " in " + took + ".";
       case FAILED -> screen.paint(Style.RED, "Failed") + " after " + took + ".";
       case STOPPED -> screen.paint(Style.YELLOW, "Stopped") + " after " + took + ".";
       case ABORTED -> screen.paint(Style.GREEN, "Aborted") + " after " + took
-          + ". Unfinished nodes were left as they are; `upg show` says what was done there.";
+          + ". Unfinished nodes were left as they are; run `upg show` for details.";
     };
   }
 
@@ -327,7 +327,7 @@ final class Summary {
   private static String reason(String loop) {
     var text = Cells.oneLine(loop);
     int where = text.indexOf(" where ");
-    return where < 0 ? "skipped" : "not chosen by `" + text.substring(where + 1) + "`";
+    return where < 0 ? "skipped" : "excluded by `" + text.substring(where + 1) + "`";
   }
 
   private Row row(String node) {

@@ -177,7 +177,7 @@ public final class TextView implements EventListener {
           Optional.of(e.node()), Mark.NONE, Style.PLAIN, "nothing to restore", TimeText.of(e.took()));
       case RunEvent.NodeEnded e -> line(e.at(), Optional.of(e.node()), e.succeeded(),
           e.succeeded()
-              ? skipped.remove(e.node()) ? "done but for what was skipped" : "done"
+              ? skipped.remove(e.node()) ? "done, partly skipped" : "done"
               : stops > 0 || aborting || e.stopped() ? "unfinished" : "failed",
           TimeText.of(e.took()));
       case RunEvent.StepStarted e -> line(e.at(), e.node(), Mark.BEGINS, Style.PLAIN, Cells.oneLine(e.title()));
@@ -247,7 +247,7 @@ public final class TextView implements EventListener {
     e.practice().ifPresent(text -> print(screen.paint(Style.YELLOW, Cells.oneLine(text))));
     if (!limit.isEmpty()) {
       print(screen.paint(Style.YELLOW, "Loops are limited to " + Cells.oneLine(Names.of(limit))
-          + "; commands outside of loops aren't."));
+          + "; commands outside loops still run."));
     }
     blank();
   }
@@ -255,9 +255,11 @@ public final class TextView implements EventListener {
   private void resumed(RunEvent.RunResumed e) {
     aborting = e.aborting();
     begunBefore.addAll(e.begun());
-    print((e.aborting() ? "Restoring what an earlier run left" : "Resuming an earlier run")
+    print((e.aborting() ? "Aborting: restoring settings" : "Resuming")
         + (e.done().isEmpty() ? "" : "; already done: " + Cells.oneLine(Names.of(e.done())))
-        + (e.begun().isEmpty() ? "" : "; in progress: " + Cells.oneLine(Names.of(e.begun()))));
+        + (e.begun().isEmpty()
+            ? ""
+            : "; " + Cells.oneLine(Names.of(e.begun())) + (e.begun().size() == 1 ? " was" : " were") + " in progress"));
   }
 
   private void loop(RunEvent.LoopStarted e) {
@@ -268,9 +270,11 @@ public final class TextView implements EventListener {
     e.nodes().forEach(
         node -> nodeColumn = Math.max(nodeColumn, Math.min(NODE_COLUMN, Cells.width(Cells.visible(node)))));
     blank();
+    // Scripts that read the plain log rely on its prefix.
+    var prefix = screen.live() ? "pending: " : "to do: ";
     var skipped = e.skipped().isEmpty() ? "" : "; skipped: " + Names.of(e.skipped());
     line(e.at(), Optional.empty(), Mark.NONE, Style.PLAIN, Cells.oneLine(
-        (e.nodes().isEmpty() ? "nothing to do" : "to do: " + Names.of(e.nodes())) + skipped));
+        (e.nodes().isEmpty() ? "nothing to do" : prefix + Names.of(e.nodes())) + skipped));
   }
 
   private void command(RunEvent.CommandStarted e) {
@@ -335,7 +339,7 @@ public final class TextView implements EventListener {
     }
     switch (e.decision()) {
       case RETRY -> line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW,
-          "tried again" + (e.reason().isEmpty() ? "" : " (" + Cells.oneLine(e.reason()) + ")") + ": " + statement);
+          "retrying" + (e.reason().isEmpty() ? "" : " (" + Cells.oneLine(e.reason()) + ")") + ": " + statement);
       case SKIP -> line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW, "skipped (" + Cells.oneLine(e.reason()) + "): "
           + statement);
       case STOP -> line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW, "stopping: restoring settings");

@@ -26,7 +26,7 @@ final class ToldOutputTest {
     output.end();
     assertTrue(told.size() < 100_000, told.size() + " lines");
     assertEquals("the end", told.getLast());
-    assertTrue(told.get(told.size() - 13).matches("… \\d+ lines left out"), told.get(told.size() - 13));
+    assertTrue(told.get(told.size() - 13).matches("… \\d+ lines omitted"), told.get(told.size() - 13));
   }
 
   @Test

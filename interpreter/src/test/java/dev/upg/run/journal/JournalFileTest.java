@@ -79,7 +79,7 @@ final class JournalFileTest {
     try (var journal = JournalFile.append(file, JournalFile.read(file))) {
       journal.keep(ENTRIES.getLast());
       Files.delete(file);
-      assertEquals("somebody removed " + file,
+      assertEquals(file + " was deleted",
           assertThrows(IOException.class, () -> journal.keep(ENTRIES.getLast())).getMessage());
       Files.createFile(file);
       assertThrows(IOException.class, () -> journal.keep(ENTRIES.getLast()));
@@ -143,7 +143,7 @@ final class JournalFileTest {
     var other = folder.resolve("other");
     JournalFile.create(other, new Entry.Opened(AT, 99, "9.0", Map.of(), Map.of())).close();
     var damaged = assertThrows(DamagedJournal.class, () -> JournalFile.read(other));
-    assertTrue(damaged.getMessage().contains("has a format that this upg doesn't know (99; it knows 1 to 2)"), damaged
+    assertTrue(damaged.getMessage().contains("has unsupported format 99 (supported: 1 to 2)"), damaged
         .getMessage());
   }
 
@@ -153,7 +153,7 @@ final class JournalFileTest {
     var other = Files.writeString(folder.resolve("other"),
         "xxh3:0123456789abcdef {\"format\":3,\"type\":\"opened\"}\n");
     var damaged = assertThrows(DamagedJournal.class, () -> JournalFile.read(other));
-    assertTrue(damaged.getMessage().contains("has a format that this upg doesn't know (3; it knows 1 to 2)"), damaged
+    assertTrue(damaged.getMessage().contains("has unsupported format 3 (supported: 1 to 2)"), damaged
         .getMessage());
   }
 

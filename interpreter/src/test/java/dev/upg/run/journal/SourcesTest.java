@@ -20,9 +20,11 @@ final class SourcesTest {
     var file = folder.resolve("sources.json");
     new Sources(Map.of("a.upg", "one\n  two\nthree\n")).write(file);
     var sources = Sources.read(file);
-    assertEquals(Optional.of("line 2 was `two`, is `2`"), sources.difference("a.upg", "one\n2\nthree\n"));
-    assertEquals(Optional.of("line 3 was `three`, is the end"), sources.difference("a.upg", "one\n  two\n"));
-    assertEquals(Optional.of("line 4 was the end, is `four`"), sources.difference("a.upg", "one\n  two\nthree\nfour"));
+    assertEquals(Optional.of("line 2 was `two`, is now `2`"), sources.difference("a.upg", "one\n2\nthree\n"));
+    assertEquals(Optional.of("line 3 was `three`, is now the end of the file"),
+        sources.difference("a.upg", "one\n  two\n"));
+    assertEquals(Optional.of("line 4 was the end of the file, is now `four`"),
+        sources.difference("a.upg", "one\n  two\nthree\nfour"));
     assertEquals(Optional.empty(), sources.difference("b.upg", ""));
   }
 

@@ -100,7 +100,7 @@ final class ClusterLockTest {
     var failure = assertThrows(LockFailure.Unknown.class,
         () -> ClusterLock.take(nodes, () -> ANN, claim(), clock, lost::complete));
     assertEquals(Map.of("n1", "no route", "n2", "no route"), failure.reasons());
-    assertEquals("only 1 of 3 nodes can keep the cluster's lock", failure.getMessage());
+    assertEquals("only 1 of 3 nodes can store the cluster lock", failure.getMessage());
     assertFalse(Files.exists(file("n3")));
     ClusterLock.take(nodes, () -> ANN, claim(Claim.UNKNOWN), clock, lost::complete).close();
   }
@@ -122,7 +122,7 @@ final class ClusterLockTest {
     assertEquals(List.of(ANN.run()), waitedFor);
     assertEquals(Duration.ofSeconds(30), clock.slept());
     clock.passes(Duration.ofSeconds(31));
-    assertEquals("the cluster's lock was taken over by run 20261121-020500-bbbb of bo@control-2, says `n1`",
+    assertEquals("the cluster lock was taken over by run 20261121-020500-bbbb (bo@control-2), according to `n1`",
         first.refusal().orElseThrow());
     first.close();
     assertTrue(Files.readString(file("n1")).startsWith("run=" + BO.run()));
@@ -210,7 +210,7 @@ final class ClusterLockTest {
     Files.createDirectories(file("n1"));
     var failure = assertThrows(LockFailure.Unknown.class,
         () -> ClusterLock.take(List.of(node("n1")), () -> ANN, claim(), clock, lost::complete));
-    assertTrue(failure.reasons().get("n1").endsWith("upg-lock/n1 is a folder"), failure.reasons().toString());
+    assertTrue(failure.reasons().get("n1").endsWith("upg-lock/n1 is a directory"), failure.reasons().toString());
   }
 
   @Test
@@ -252,7 +252,7 @@ final class ClusterLockTest {
     assertEquals(Optional.empty(), lock.take(node("h4")), "it was asked just now");
     clock.passes(Duration.ofSeconds(31));
     assertEquals(BO, lock.take(node("h4")).orElseThrow().holder());
-    assertEquals("the cluster's lock was taken over by run 20261121-020500-bbbb of bo@control-2, says `h4`", lock
+    assertEquals("the cluster lock was taken over by run 20261121-020500-bbbb (bo@control-2), according to `h4`", lock
         .refusal().orElseThrow());
     lock.close();
     assertTrue(Files.readString(file("h4")).startsWith("run=" + BO.run()));
@@ -341,7 +341,7 @@ final class ClusterLockTest {
     var lock = take(ANN);
     Files.writeString(file("n2"), BO.text() + "renewed=1\n");
     clock.wake();
-    assertEquals("the cluster's lock was taken over by run 20261121-020500-bbbb of bo@control-2, says `n2`", lost
+    assertEquals("the cluster lock was taken over by run 20261121-020500-bbbb (bo@control-2), according to `n2`", lost
         .get(30, TimeUnit.SECONDS));
     lock.close();
     assertTrue(Files.readString(file("n2")).startsWith("run=" + BO.run()));
@@ -357,7 +357,7 @@ final class ClusterLockTest {
     clock.passes(Duration.ofSeconds(119));
     assertEquals(Optional.empty(), lock.refusal());
     clock.passes(Duration.ofSeconds(2));
-    assertEquals("the cluster's lock can't be renewed: too few of its nodes (n1) answer", lock.refusal().orElseThrow());
+    assertEquals("can't renew the cluster lock: too few of its nodes (n1) respond", lock.refusal().orElseThrow());
     switched.set(nodes.getFirst().host());
     assertEquals(Optional.empty(), lock.refusal());
     lock.close();
@@ -368,7 +368,7 @@ final class ClusterLockTest {
     Files.createFile(folder.resolve("n1"));
     var failure = assertThrows(LockFailure.Unknown.class,
         () -> ClusterLock.take(List.of(node("n1")), () -> ANN, claim(), clock, lost::complete));
-    assertTrue(failure.reasons().get("n1").startsWith("the lock's file can't be written: mkdir: "), failure.reasons()
+    assertTrue(failure.reasons().get("n1").startsWith("can't write the lock file: mkdir: "), failure.reasons()
         .toString());
   }
 

@@ -78,11 +78,12 @@ final class NoticesTest {
   @Test
   void whatDoesNotArriveIsToldAtTheEnd() {
     status = 403;
-    assertEquals(List.of("6 notices to 127.0.0.1 couldn't be sent: HTTP status 403"), tell(address(), LONG));
+    assertEquals(List.of("6 notifications to 127.0.0.1 couldn't be sent: HTTP status 403"), tell(address(), LONG));
     server.stop(0);
     var complaints = tell(address() + "?token=s3cret", LONG);
     assertEquals(1, complaints.size());
-    assertTrue(complaints.getFirst().startsWith("6 notices to 127.0.0.1 couldn't be sent: "), complaints.getFirst());
+    assertTrue(complaints.getFirst().startsWith("6 notifications to 127.0.0.1 couldn't be sent: "),
+        complaints.getFirst());
     assertFalse(complaints.getFirst().contains("s3cret"));
   }
 
@@ -99,8 +100,9 @@ final class NoticesTest {
       """)
   void whatAServiceRefusesIsToldAtTheEnd(String form, String answered, String why) {
     answer = answered;
-    assertEquals(why == null ? List.of() : List.of("6 notices to 127.0.0.1 couldn't be sent: " + why), tell(form + "="
-        + address(), LONG));
+    assertEquals(why == null ? List.of() : List.of("6 notifications to 127.0.0.1 couldn't be sent: " + why),
+        tell(form + "="
+            + address(), LONG));
   }
 
   @Test
@@ -117,7 +119,8 @@ final class NoticesTest {
     try {
       var complaints = tell(address().replace("/hook", "/slow"), Duration.ofMillis(50));
       assertEquals(1, complaints.size());
-      assertTrue(complaints.getFirst().startsWith("6 notices to 127.0.0.1 couldn't be sent: "), complaints.getFirst());
+      assertTrue(complaints.getFirst().startsWith("6 notifications to 127.0.0.1 couldn't be sent: "),
+          complaints.getFirst());
     } finally {
       over.countDown();
     }

@@ -107,7 +107,8 @@ final class ReportTest {
     var run = new ObjectMapper().readTree(text.toString()).at("/runs/0");
     assertEquals(List.of("error", "error", "error", "error", "warning"), run.findValue("results").findValuesAsText(
         "level"));
-    var said = "SARIF has 5 of 7 problems, errors first: GitHub accepts no more. `--format json` has all.";
+    var said = "The SARIF output lists 5 of 7 problems, errors first, because of GitHub's limit. "
+        + "Use `--format json` for all of them.";
     assertEquals(said, run.at("/invocations/0/toolExecutionNotifications/0/message/text").asText());
     assertEquals(Optional.of(said), format.cut(all));
     assertEquals(Optional.empty(), FORMATS.get("sarif").cut(all));

@@ -91,7 +91,7 @@ final class RunReportTest {
         RunReport.of("r", Optional.empty(), "its journal is damaged", EvidenceReader.read(file), Recorded.at(
             0), "upg 1"));
     assertTrue(html.length() < 8_000_000, "characters: " + html.length());
-    assertTrue(html.contains("Left out, so that this page opens: 1,000 commands"));
+    assertTrue(html.contains("Omitted to keep this page small: 1,000 commands"));
   }
 
   static String html(RunReport report) {

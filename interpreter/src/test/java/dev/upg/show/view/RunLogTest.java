@@ -48,7 +48,7 @@ class RunLogTest {
       log.on(new RunEvent.RunResumed(Instant.EPOCH, false, nodes, List.of("node-1")));
       log.on(new RunEvent.LoopStarted(Instant.EPOCH, "foreach node in db", nodes, nodes.subList(0, 10)));
     }
-    assertEquals(List.of("continuing; already done: node-1, node-2, node-3 and 1,997 more; in progress: node-1",
+    assertEquals(List.of("resuming; already done: node-1, node-2, node-3 and 1,997 more; in progress: node-1",
         "loop foreach node in db: node-1, node-2, node-3 and 1,997 more; skipped: " + String.join(", ", nodes.subList(
             0, 10))),
         Files.readAllLines(file).stream().map(line -> line.replaceFirst("^[-0-9]+ [:.0-9]+  ", "")).toList());
@@ -72,13 +72,13 @@ class RunLogTest {
     var text = Files.readString(file);
     assertTrue(text.length() < 12_000, text);
     var lines = text.lines().map(line -> line.replaceFirst("^[-0-9]+ [:.0-9]+  kv-1  ", "")).toList();
-    assertEquals("command 1 changes: ./kv", lines.getFirst());
+    assertEquals("command 1 (change): ./kv", lines.getFirst());
     assertEquals(List.of("1| line 1", "1| line 2"), lines.subList(1, 3));
-    assertEquals(List.of("1| line 5000", "command 1 ended: exit 0 after 1s"), lines.subList(lines.indexOf(
+    assertEquals(List.of("1| line 5000", "command 1 finished: exit 0 after 1s"), lines.subList(lines.indexOf(
         "1| line 5000"), lines.indexOf("1| line 5000") + 2));
-    assertTrue(lines.containsAll(List.of("command 3 looks: ./kv", "command 3002 ended: exit 0 after 1s")), text);
-    assertEquals(List.of("command 70000 changes: ./kv", "70000| line 1", "70000| line 2", "70000| line 3",
-        "command 70000 ended: exit 0 after 1s"), lines.subList(lines.size() - 5, lines.size()));
+    assertTrue(lines.containsAll(List.of("command 3 (probe): ./kv", "command 3002 finished: exit 0 after 1s")), text);
+    assertEquals(List.of("command 70000 (change): ./kv", "70000| line 1", "70000| line 2", "70000| line 3",
+        "command 70000 finished: exit 0 after 1s"), lines.subList(lines.size() - 5, lines.size()));
     long missing = lines.stream().filter(line -> line.startsWith("… ")).mapToLong(line -> Long.parseLong(line
         .replaceAll("\\D", ""))).sum();
     long notes = lines.stream().filter(line -> line.startsWith("… ")).count();

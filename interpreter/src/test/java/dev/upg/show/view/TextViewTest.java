@@ -173,7 +173,8 @@ class TextViewTest {
     view.alsoTimedBy(here::next);
     view.on(new RunEvent.RunStarted(Recorded.at(0), "Title", "a.upg", Optional.of("practice")));
     view.on(new RunEvent.RunEnded(Recorded.at(463), RunEvent.Outcome.SUCCEEDED, Duration.ofSeconds(463)));
-    assertTrue(written.toString().contains("Succeeded in 7m 43s of the cluster's time, 31s here."), written.toString());
+    assertTrue(written.toString().contains("Succeeded in 7m 43s of simulated time (31s real time)."),
+        written.toString());
   }
 
   @Test

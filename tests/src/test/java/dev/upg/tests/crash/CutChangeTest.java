@@ -196,8 +196,8 @@ class CutChangeTest {
     dieAfter(Entry.Started.class);
     answers.add(true);
     assertEquals(Outcome.SUCCEEDED, goOn(false));
-    assertEquals(List.of("Unknown whether this ran on web-2: restart\n"
-        + "It was started, and its folder on the machine is gone.\nRun it again?"), asked);
+    assertEquals(List.of("Can't tell whether this ran on web-2: restart\n"
+        + "It started, but its job directory on the node is gone.\nRun it again?"), asked);
     assertEquals(List.of("web-2 restart", "web-1 undrain"), ran);
   }
 
@@ -206,7 +206,7 @@ class CutChangeTest {
     dieAfter(Entry.Started.class);
     answers.addAll(List.of(false, true));
     assertEquals(Outcome.SUCCEEDED, goOn(false));
-    assertEquals("Did it run, so that the run can continue after it?", asked.getLast());
+    assertEquals("Treat it as completed and continue?", asked.getLast());
     assertEquals(List.of("web-1 undrain"), ran);
   }
 
@@ -224,8 +224,8 @@ class CutChangeTest {
     dieAfter(Entry.Started.class);
     assertEquals(Outcome.ABORTED, goOn(true));
     assertEquals(List.of("web-1 undrain"), ran);
-    assertTrue(told.contains("Unknown whether this ran on web-2: restart. "
-        + "It was started, and its folder on the machine is gone."), told::toString);
+    assertTrue(told.contains("Can't tell whether this ran on web-2: restart. "
+        + "It started, but its job directory on the node is gone."), told::toString);
     assertEquals(List.of(), asked);
   }
 
@@ -238,7 +238,7 @@ class CutChangeTest {
     // It may still run there, so the cluster isn't given to others.
     assertEquals(Outcome.FAILED, goOn(true));
     assertEquals(List.of("web-1 undrain"), ran);
-    assertTrue(told.contains("Unknown whether this ran on web-2: restart. Can't connect to web-2"),
+    assertTrue(told.contains("Can't tell whether this ran on web-2: restart. Can't connect to web-2"),
         told::toString);
     assertEquals(List.of("UPG9019", "Fix the cause, then run `upg abort` again."), told.subList(told.size() - 2, told
         .size()));
@@ -303,7 +303,8 @@ class CutChangeTest {
     dieAfter(Entry.Started.class);
     unreachable = "web-1";
     assertEquals(Outcome.FAILED, goOn(true));
-    assertEquals("Restore by hand what is named above, or fix the cause, then run `upg abort` again.", told.getLast());
+    assertEquals("Restore the settings listed above manually, or fix the cause, then run `upg abort` again.",
+        told.getLast());
     unreachable = "";
     assertEquals(Outcome.ABORTED, goOn(true));
     assertEquals(List.of("web-1 undrain"), ran);

@@ -137,7 +137,7 @@ class NativeChangeTest {
     dieAfter("dolphindb.execute", Entry.Intent.class);
     assertEquals(Outcome.SUCCEEDED, resume("dolphindb.execute"));
     assertEquals(1, carriedOut.size());
-    assertTrue(asked.getFirst().contains("Unknown whether this ran on here: change()"),
+    assertTrue(asked.getFirst().contains("Can't tell whether this ran on here: change()"),
         asked::toString);
   }
 

@@ -41,7 +41,7 @@ class LauncherTest {
   void buildsOnceThenUpgradesAPracticeCluster() throws Exception {
     var seen = buildThenRun("playbooks/pegasus/high-availability.upg");
     assertEquals(9, upgraded(seen), seen);
-    assertTrue(seen.contains("yes, 5 times  cluster.restart_window(assign_delay)"), seen);
+    assertTrue(seen.matches("(?s).*restored \\(5[×x]\\) +cluster.restart_window\\(assign_delay\\).*"), seen);
   }
 
   private static long upgraded(String seen) {

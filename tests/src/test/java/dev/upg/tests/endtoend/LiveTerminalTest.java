@@ -65,7 +65,7 @@ class LiveTerminalTest {
       terminal.keys("d");
       frames.append(frame("its output", terminal.until("│ web-1  looking for go-web-1")));
       terminal.keys("d").until("d details");
-      terminal.keys("p").until("pauses before the next node");
+      terminal.keys("p").until("will pause before the next node");
       go("web-1");
       frames.append(frame("paused", terminal.until("paused before web-2")));
       terminal.resize(60, 16);

@@ -22,7 +22,7 @@ final class RehearsalTest {
       assertEquals(0, code, rehearsal.seen());
       assertTrue(rehearsal.seen().contains("no problems in 1 file"), rehearsal.seen());
       assertTrue(rehearsal.seen().contains("it goes on later"), rehearsal.seen());
-      assertTrue(rehearsal.seen().contains("Resuming an earlier run"), rehearsal.seen());
+      assertTrue(rehearsal.seen().contains("Resuming"), rehearsal.seen());
     }
   }
 }

@@ -135,7 +135,8 @@ final class TwoOperatorsTest {
     Files.writeString(ann.resolve("hosts.ini"), "[web]\nfirst ansible_host=node\n");
     try (var second = run(ann)) {
       assertEquals(4, second.end(), second.seen());
-      assertTrue(second.seen().contains("= run:   " + run + ", Wait") && second.seen().contains("runs of this folder"),
+      assertTrue(
+          second.seen().contains("= run:   " + run + ", Wait") && second.seen().contains("this directory's runs"),
           second.seen());
     }
     Files.writeString(ann.resolve("hosts.ini"), "[web]\nweb-2 ansible_host=other\n");

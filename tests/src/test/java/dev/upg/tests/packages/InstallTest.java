@@ -189,7 +189,7 @@ class InstallTest {
   private static void assertWorks(Shell shell, Path upg, Path playbooks) throws Exception {
     var program = upg.toString();
     assertTrue(shell.output(program, "version").startsWith("upg "));
-    assertTrue(shell.output(program, "version", "--verbose").contains("2023-11-14T22:13:20Z, by Java "));
+    assertTrue(shell.output(program, "version", "--verbose").contains("2023-11-14T22:13:20Z, with Java "));
     assertTrue(shell.output(program, "lint", playbooks.toString()).contains("no problems"));
     var run = shell.output(program, "run", playbooks.resolve("pegasus/collector.upg").toString(), "--practice");
     assertTrue(run.contains("Succeeded"), run);

@@ -163,7 +163,8 @@ final class EditedPlaybookTest {
   void anEditedCommandThatRanIsKept() {
     failsAt("n1 two", LOOP.replace("one", "install 1"));
     runsThen(List.of("n1 two", "n2 install 2", "n2 two"), LOOP.replace("one", "install 2"));
-    assertEquals(List.of("Kept: install 1 already ran on n1, so this was not run: install 2"), run.told);
+    assertEquals(List.of("Not repeated: install 1 already ran on n1; skipping the edited command: install 2"),
+        run.told);
   }
 
   /** A version that is replaced in all lines. */

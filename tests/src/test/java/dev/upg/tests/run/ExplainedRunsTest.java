@@ -81,7 +81,7 @@ final class ExplainedRunsTest {
   /** The first message, without the notes that a terminal shows as the run's summary. */
   private void assertIsTheExample(Code code, String printed) {
     var message = MESSAGE.matcher(printed.replace(folder + "/", "")).results().findFirst().orElseThrow().group()
-        .replaceAll("(?m)^ += (done|not finished|left|put back|NOT put back|next):.*\n", "")
+        .replaceAll("(?m)^ += (done|unfinished|left|restored|NOT restored|next):.*\n", "")
         .replaceFirst(" +\\|\n\\z", "");
     var file = Programs.ROOT.resolve("interpreter/src/main/resources/explain/" + code.id() + ".md");
     var page = Golden.read(file);

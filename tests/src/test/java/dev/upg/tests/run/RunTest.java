@@ -108,7 +108,7 @@ final class RunTest {
     assertEquals(RunEvent.Outcome.FAILED, run.get().execute());
     var health = ((RunEvent.RunEnded) events.getLast()).status().orElseThrow().health().orElseThrow();
     assertEquals(Optional.empty(), health.passes());
-    assertEquals("web.all(other -> healthy(other)): not waited for", health.text());
+    assertEquals("web.all(other -> healthy(other)): check cancelled", health.text());
   }
 
   /** What a run of a playbook does, with the {@code .case} and {@code .hosts} beside it. */

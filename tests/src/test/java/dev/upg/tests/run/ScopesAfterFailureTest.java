@@ -158,7 +158,7 @@ final class ScopesAfterFailureTest {
     broken.add("web-2");
     assertEquals(Outcome.FAILED, run("foreach node in web { with drained(node) { restart(node) } }"));
     assertWeights("100", "0", "300");
-    assertTold("still set:    drained(node) (on web-2, weight was 200)");
+    assertTold("still set:  drained(node) (on web-2, weight was 200)");
     assertStillSet("drained(node) (on web-2, weight was 200)");
   }
 
