@@ -1,12 +1,11 @@
 package dev.upg.cli;
 
-import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * What a shell can complete of one command.
@@ -35,7 +34,7 @@ record Completable(String name, String about, List<Named> options, Value argumen
     for (OptionSpec option : command.options()) {
       if (!option.hidden()) {
         options.add(new Named(List.of(option.names()), String.join(" ", option.description()),
-            option.arity().max() == 0 ? NOTHING : value(option)));
+            option.arity().min() == 0 ? NOTHING : value(option)));
       }
     }
     var arguments = command.positionalParameters();

@@ -1,12 +1,12 @@
 package dev.upg.cli;
 
 import dev.upg.run.session.ThisProcess;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** A command's help as a page of {@code man}, in the macros of man(7). */
 final class ManPage {
@@ -57,7 +57,8 @@ final class ManPage {
   private static String names(OptionSpec option) {
     var names = Arrays.stream(option.names()).map(name -> "\\fB" + text(name) + "\\fR")
         .collect(Collectors.joining(", "));
-    return option.arity().max() == 0 ? names : names + " \\fI" + text(option.paramLabel()) + "\\fR";
+    var value = "\\fI" + text(option.paramLabel()) + "\\fR";
+    return option.arity().max() == 0 ? names : names + " " + (option.arity().min() == 0 ? "[" + value + "]" : value);
   }
 
   private void entry(String head, String[] description) {

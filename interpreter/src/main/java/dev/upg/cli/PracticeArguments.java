@@ -49,10 +49,16 @@ final class PracticeArguments {
     @Override
     public boolean preprocess(Stack<String> rest, CommandSpec command, ArgSpec option, Map<String, Object> info) {
       if (" ".equals(info.get("separator")) && command.positionalParameters().getFirst().getValue() == null
-          && !rest.isEmpty() && !new File(rest.peek()).isDirectory()) {
+          && !rest.isEmpty() && !isDirectory(rest)) {
         rest.push(ON);
       }
       return false;
+    }
+
+    /** A misspelled directory is recognized by the playbook after it. */
+    private static boolean isDirectory(Stack<String> rest) {
+      return new File(rest.peek()).isDirectory()
+          || rest.size() > 1 && rest.get(rest.size() - 2).matches("[^-].*\\.upg");
     }
   }
 

@@ -77,7 +77,7 @@ public enum Code {
   BAD_PARAMETER("UPG6008"), // A parameter has a wrong value
   UNKNOWN_LIMIT("UPG6009"), // `--limit` names no node
   NO_INVENTORY("UPG6010"), // An inventory is wanted
-  PRACTICE("UPG6011"), // The practice cluster can't be brought up
+  PRACTICE("UPG6011"), // The practice cluster failed
   CLUSTER_HELD("UPG6012"), // Another run holds the cluster
 
   // 7: what checks and still goes wrong one night; see the package lint

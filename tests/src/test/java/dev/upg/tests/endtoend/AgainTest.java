@@ -73,7 +73,8 @@ class AgainTest {
       var back = upgrade.run(PLAYBOOKS.resolve("settings.upg"), Map.of());
       assertEquals(Outcome.SUCCEEDED, back.outcome(), back::toString);
       assertEquals(HighAvailabilityTest.settings(upgrade.before()), HighAvailabilityTest.settings(upgrade.now()));
-      assertEquals(List.of("the fault `leader-change` didn't strike: its server was never drained"), upgrade.remarks());
+      assertEquals(List.of("the fault `leader-change` was not triggered: its server was never drained"),
+          upgrade.remarks());
     }
   }
 

@@ -64,8 +64,8 @@ class DolphindbOfflineFaultsTest {
   void aFaultThatDoesNotStrikeIsTold() throws IOException {
     try (var upgrade = new DolphindbUpgrade(2, "slow-data-node=node2", "old-license")) {
       upgrade.run("offline.upg", Map.of("outage", "refuse"));
-      assertEquals(List.of("the fault `slow-data-node=node2` didn't strike: its node was never restarted",
-          "the fault `old-license` didn't strike: the license was never checked"), upgrade.remarks());
+      assertEquals(List.of("the fault `slow-data-node=node2` was not triggered: its node was never restarted",
+          "the fault `old-license` was not triggered: the license was never checked"), upgrade.remarks());
     }
   }
 

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
+import dev.upg.Thorough;
 import dev.upg.cli.ManyCommands;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,7 +60,17 @@ class TutorialTest {
 
   @Test
   void whatThePageShowsIsWhatHappens() throws Exception {
-    var page = Golden.read(PAGE);
+    follow(PAGE);
+  }
+
+  @Test
+  @Thorough
+  void yourOwnDatabaseWorksAsShown() throws Exception {
+    follow(ROOT.resolve("playbooks/YOUR-DATABASE.md"));
+  }
+
+  private void follow(Path file) throws Exception {
+    var page = Golden.read(file);
     var seen = new StringBuilder();
     var matcher = BLOCK.matcher(page);
     while (matcher.find()) {
@@ -67,8 +79,10 @@ class TutorialTest {
     }
     matcher.appendTail(seen);
     if (Boolean.getBoolean("golden.update") && !anyTime(page).equals(anyTime(seen.toString()))) {
-      Files.writeString(PAGE, seen.toString());
-      Files.writeString(CHINESE, withBlocksOf(seen.toString(), Golden.read(CHINESE)));
+      Files.writeString(file, seen.toString());
+      if (file.equals(PAGE)) {
+        Files.writeString(CHINESE, withBlocksOf(seen.toString(), Golden.read(CHINESE)));
+      }
     }
     assertEquals(anyTime(page), anyTime(seen.toString()));
   }
@@ -96,6 +110,13 @@ class TutorialTest {
   }
 
   private String run(String command) throws IOException, InterruptedException {
+    if (command.startsWith("upg ") && command.contains(" | ")) {
+      var pipeline = command.split(" \\| ", 2);
+      Files.writeString(folder.resolve("output"), run(pipeline[0]));
+      // A file, because the arguments of a process depend on the locale.
+      Files.writeString(folder.resolve("filter"), pipeline[1]);
+      return run("sh ../filter < ../output");
+    }
     if (command.startsWith("upg ")) {
       upg.getOutputStream().write((command.substring(4) + "\n").getBytes(StandardCharsets.UTF_8));
       upg.getOutputStream().flush();
@@ -115,6 +136,7 @@ class TutorialTest {
   private Process process(String... line) throws IOException {
     var builder = new ProcessBuilder(line).directory(folder.resolve("work").toFile()).redirectErrorStream(true);
     builder.environment().put("LC_ALL", "C.UTF-8");
+    builder.environment().put("UPG", ROOT.toString());
     builder.environment().put("HOME", folder.toString());
     builder.environment().put("TMPDIR", folder.resolve("tmp").toString());
     builder.environment().put("UPG_LOCK_DIR", folder.resolve("tmp").toString());
@@ -123,7 +145,8 @@ class TutorialTest {
 
   /** What two runs of the same commands have in common. */
   private static String anyTime(String text) {
-    return text.replaceAll("\\d\\d:\\d\\d:\\d\\d", "TIME").replaceAll("\\d{8}-\\d{6}-[0-9a-f]{4}", "RUN")
+    return text.replaceAll("\\d+ acknowledged", "N acknowledged").replaceAll("\\d\\d:\\d\\d:\\d\\d", "TIME")
+        .replaceAll("\\d{8}-\\d{6}-[0-9a-f]{4}", "RUN")
         .replaceAll("\\d{4}-\\d\\d-\\d\\d( \\d\\d:\\d\\d)?", "DAY").replaceAll("\\S+@\\S+, process \\d+", "WHO")
         .replaceAll("\\b(\\d+m )?\\d+(\\.\\d+)?(ms|s|m)\\b", "SPAN").replaceAll(" +", " ").replaceAll("(?m) +$", "");
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.upg.Thorough;
 import dev.upg.tests.endtoend.StandInMaven;
 import dev.upg.tests.hygiene.Links;
+
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -194,6 +195,11 @@ class InstallTest {
     var run = shell.output(program, "run", playbooks.resolve("pegasus/collector.upg").toString(), "--practice");
     assertTrue(run.contains("Succeeded"), run);
     assertFalse(run.contains("Exception"), run);
+    var own = Files.writeString(shell.folder().resolve("own.upg"), "playbook \"Own\"\nsay \"hello\"\n");
+    var scripted = shell.output(program, "run", "own.upg", "--practice",
+        playbooks.resolve("tutorial/practice").toString());
+    assertTrue(scripted.contains("acknowledged, 0 lost"), scripted);
+    Files.delete(own);
     assertEquals(List.of(".upg"), names(shell.folder()));
   }
 

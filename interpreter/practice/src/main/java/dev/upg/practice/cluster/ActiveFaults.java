@@ -82,7 +82,7 @@ public final class ActiveFaults<F extends Enum<F> & FaultKind> {
     return active.entrySet().stream()
         .filter(entry -> !struck.contains(entry.getKey()) && !entry.getKey().occasion().isEmpty())
         .map(entry -> "the fault `" + entry.getKey().told().name()
-            + (entry.getValue().isEmpty() ? "" : "=" + entry.getValue()) + "` didn't strike: "
+            + (entry.getValue().isEmpty() ? "" : "=" + entry.getValue()) + "` was not triggered: "
             + entry.getKey().occasion())
         .toList();
   }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param known all that it can be
  */
 public record FaultArgument(String usual, String wanted, List<String> known) {
-  public static final FaultArgument NOTHING = new FaultArgument("", "nothing after its name", List.of());
+  public static final FaultArgument NOTHING = new FaultArgument("", "no value", List.of());
 
   public FaultArgument {
     known = List.copyOf(known);
@@ -30,7 +30,7 @@ public record FaultArgument(String usual, String wanted, List<String> known) {
           ? Spelling.nearest(given, known).map(name -> "; did you mean `" + name + "`?").orElse("")
           : "";
       throw new IllegalArgumentException(
-          "The fault `" + fault + "` has `" + given + "`, but it takes " + wanted + near);
+          "Invalid value `" + given + "` for the fault `" + fault + "`: expected " + wanted + near);
     }
   }
 }

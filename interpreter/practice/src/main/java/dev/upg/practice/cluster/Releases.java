@@ -34,7 +34,7 @@ public record Releases<R>(String cluster, List<R> all, Function<R, List<String>>
       var near = name.chars().anyMatch(Character::isLetter)
           ? Spelling.nearest(name, shown).map(one -> "; did you mean `" + one + "`?").orElse("")
           : "";
-      return new IllegalArgumentException("`" + option + "` has `" + text + "`, but " + cluster + " runs: "
+      return new IllegalArgumentException("Unknown version `" + text + "` for `" + option + "`; " + cluster + " runs: "
           + String.join(", ", shown) + near);
     });
   }

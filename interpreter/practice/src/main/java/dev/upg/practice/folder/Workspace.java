@@ -95,7 +95,7 @@ final class Workspace implements AutoCloseable {
   void copyScripts(Path folder) throws IOException {
     try (var files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
       for (var file : files.filter(Files::isRegularFile).toList()) {
-        var copy = script(folder.relativize(file).toString());
+        var copy = path.resolve("staged").resolve(folder.relativize(file).toString());
         Files.createDirectories(copy.getParent());
         try (var in = new BufferedInputStream(Files.newInputStream(file)); var out = Files.newOutputStream(copy)) {
           in.mark(256);
@@ -113,6 +113,8 @@ final class Workspace implements AutoCloseable {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
+    // If another thread forks while Java writes a file, executing it can fail with "Text file busy".
+    ScriptFiles.run("cp", "-R", path.resolve("staged").toString(), script("").toString());
   }
 
   /** The command line of one of upg's own scripts. */

@@ -42,7 +42,7 @@ public final class ScriptFiles {
     try {
       var code = process.waitFor();
       if (code != 0) {
-        throw new IOException(String.join(" ", words) + " ended with exit status " + code + ": " + output.strip());
+        throw new IOException(String.join(" ", words) + " failed with exit status " + code + ": " + output.strip());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

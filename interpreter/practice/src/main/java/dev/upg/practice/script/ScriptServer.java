@@ -100,7 +100,7 @@ public final class ScriptServer implements AutoCloseable {
     try {
       new ProcessBuilder("sh", "-c", "sh -c 'sh -c :; :'; :").start().waitFor();
     } catch (IOException e) {
-      throw new UncheckedIOException("this machine can't begin a process", e);
+      throw new UncheckedIOException("can't start a process", e);
     }
   }
 

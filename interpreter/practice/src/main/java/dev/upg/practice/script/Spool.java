@@ -47,7 +47,7 @@ public final class Spool implements AutoCloseable {
         handler.accept(line.strip());
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the practice cluster no longer hears its tools", e);
+      throw new UncheckedIOException("the practice cluster failed to read requests from its tools", e);
     }
   }
 

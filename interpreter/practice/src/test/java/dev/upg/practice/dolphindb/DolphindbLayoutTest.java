@@ -42,8 +42,8 @@ class DolphindbLayoutTest {
   @CsvSource(delimiter = '|', value = {
       "2 | election | The fault `election` doesn't apply to the practice DolphinDB 2.00.7.4: 2 hosts with an agent and a data node each, 1 controller, no high availability",
       "1 | stays-out | The fault `stays-out` doesn't apply to the practice DolphinDB 2.00.7.4: 1 single node",
-      "2 | never-starts=node43 | The fault `never-starts` has `node43`, but it takes one of controller1, node1, node2; did you mean `node1`?",
-      "3 | stuck-chunk=node43 | The fault `stuck-chunk` has `node43`, but it takes nothing after its name",
+      "2 | never-starts=node43 | Invalid value `node43` for the fault `never-starts`: expected one of controller1, node1, node2; did you mean `node1`?",
+      "3 | stuck-chunk=node43 | Invalid value `node43` for the fault `stuck-chunk`: expected no value",
       "3 | thin-table | Unknown fault `thin-table`; the practice DolphinDB cluster has: never-starts, stays-out, slow-data-node, stuck-chunk, recovery-fails, corrupt-package, old-plugins, old-license, restarts-data-nodes, election"})
   void aFaultThatThereIsNothingForIsRefused(int hosts, String fault, String message) {
     var layout = DolphindbLayout.of(hosts(hosts));

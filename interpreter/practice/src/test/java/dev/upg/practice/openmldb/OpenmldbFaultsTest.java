@@ -41,10 +41,10 @@ class OpenmldbFaultsTest {
     var all = Arrays.stream(Fault.values()).map(fault -> fault.told().name()).toArray(String[]::new);
     var idle = faults(all).idle();
     assertEquals(Arrays.stream(Fault.values()).filter(fault -> !fault.occasion().isEmpty()).count(), idle.size());
-    assertTrue(idle.contains("the fault `returns-empty=tablet-2` didn't strike: it was never restarted"));
+    assertTrue(idle.contains("the fault `returns-empty=tablet-2` was not triggered: it was never restarted"));
     assertTrue(
-        idle.contains("the fault `op-fails=kReAddReplicaNoSendOP` didn't strike: no such operation ran"));
-    assertTrue(idle.contains("the fault `nameserver-failover` didn't strike: no operation ran"));
+        idle.contains("the fault `op-fails=kReAddReplicaNoSendOP` was not triggered: no such operation ran"));
+    assertTrue(idle.contains("the fault `nameserver-failover` was not triggered: no operation ran"));
   }
 
   @Test
@@ -54,9 +54,9 @@ class OpenmldbFaultsTest {
         + "nameserver-failover, stale-pid, mon, mon-revives, auto-failover-off, old-failure, corrupt-package, tight-memory, "
         + "shared-home, running-job",
         refusal("foo"));
-    assertEquals("The fault `returns-empty` has `tablet-4`, but it takes one of tablet-1, tablet-2, tablet-3; "
+    assertEquals("Invalid value `tablet-4` for the fault `returns-empty`: expected one of tablet-1, tablet-2, tablet-3; "
         + "did you mean `tablet-1`?", refusal("returns-empty=tablet-4"));
-    assertEquals("The fault `mon` has `x`, but it takes nothing after its name", refusal("mon=x"));
+    assertEquals("Invalid value `x` for the fault `mon`: expected no value", refusal("mon=x"));
   }
 
   private static String refusal(String given) {

@@ -30,14 +30,16 @@ class PegasusFaultsTest {
 
   @Test
   void wrongArgumentSaysWhatIsWanted() {
-    assertEquals("The fault `stuck-partition` has `3.1`, but it takes a partition from 1.0 to 1.7, 2.0 to 2.7",
+    assertEquals(
+        "Invalid value `3.1` for the fault `stuck-partition`: expected a partition from 1.0 to 1.7, 2.0 to 2.7",
         refusal("stuck-partition=3.1"));
     assertTrue(refusal("shell-timeout=meta-1")
         .endsWith("a replica server: replica-1, replica-2, replica-3, replica-4, replica-5"));
     assertTrue(refusal("never-starts=replica-9").contains("a node: meta-1"));
-    assertEquals("The fault `shell-warning` has `replica-1`, but it takes nothing after its name",
+    assertEquals("Invalid value `replica-1` for the fault `shell-warning`: expected no value",
         refusal("shell-warning=replica-1"));
-    assertEquals("The fault `thin-table` has `3`, but it takes a number of replicas: 1, 2", refusal("thin-table=3"));
+    assertEquals("Invalid value `3` for the fault `thin-table`: expected a number of replicas: 1, 2",
+        refusal("thin-table=3"));
   }
 
   @Test

@@ -45,10 +45,12 @@ class ReleaseTest {
 
   @Test
   void anUnknownReleaseNamesThoseThereAre() {
-    assertEquals("`--practice-to` has `mastr`, but the practice Pegasus cluster runs: 1.12, 2.0, 2.4, 2.5, master;"
-        + " did you mean `master`?", refusal(shape(null, "mastr", null, null)));
-    assertTrue(refusal(shape("3.0", null, null, null)).startsWith("`--practice-from` has `3.0`, but"));
-    assertTrue(refusal(shape(null, null, "x", null)).startsWith("`--practice-tools` has `x`, but"));
+    assertEquals(
+        "Unknown version `mastr` for `--practice-to`; the practice Pegasus cluster runs: 1.12, 2.0, 2.4, 2.5, master;"
+            + " did you mean `master`?",
+        refusal(shape(null, "mastr", null, null)));
+    assertTrue(refusal(shape("3.0", null, null, null)).startsWith("Unknown version `3.0` for `--practice-from`;"));
+    assertTrue(refusal(shape(null, null, "x", null)).startsWith("Unknown version `x` for `--practice-tools`;"));
   }
 
   @Test
