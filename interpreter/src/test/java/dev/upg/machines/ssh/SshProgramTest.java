@@ -249,7 +249,8 @@ final class SshProgramTest {
     var none = withProgram("/none/such");
     assertTrue(none.getMessage().startsWith("Can't run `/none/such` on this machine: "), none.getMessage());
     assertTrue(none.remedy().contains("openssh-client"), none.remedy());
-    assertTrue(withProgram(script("echo Dropbear v2022.83")).getMessage().contains("isn't OpenSSH; it reports: Dropbear"));
+    assertTrue(
+        withProgram(script("echo Dropbear v2022.83")).getMessage().contains("isn't OpenSSH; it reports: Dropbear"));
     var old = withProgram(script("echo OpenSSH_7.3p1, OpenSSL 1.0.2"));
     assertTrue(old.getMessage().contains("too old: OpenSSH_7.3p1"), old.getMessage());
     assertTrue(old.remedy().contains("7.4"), old.remedy());

@@ -54,8 +54,10 @@ class OpenmldbFaultsTest {
         + "nameserver-failover, stale-pid, mon, mon-revives, auto-failover-off, old-failure, corrupt-package, tight-memory, "
         + "shared-home, running-job",
         refusal("foo"));
-    assertEquals("Invalid value `tablet-4` for the fault `returns-empty`: expected one of tablet-1, tablet-2, tablet-3; "
-        + "did you mean `tablet-1`?", refusal("returns-empty=tablet-4"));
+    assertEquals(
+        "Invalid value `tablet-4` for the fault `returns-empty`: expected one of tablet-1, tablet-2, tablet-3; "
+            + "did you mean `tablet-1`?",
+        refusal("returns-empty=tablet-4"));
     assertEquals("Invalid value `x` for the fault `mon`: expected no value", refusal("mon=x"));
   }
 
