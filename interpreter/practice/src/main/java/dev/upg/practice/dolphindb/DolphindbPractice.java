@@ -105,7 +105,7 @@ public final class DolphindbPractice extends HostedCluster {
     return List.of(
         new Measurement("longest-pause", "longest write outage",
             Map.of("writer", writer.get().longestPause())),
-        new Measurement("lost-writes", "acknowledged writes lost (one row per second)", lost));
+        new Measurement("lost-writes", "seconds of acknowledged writes lost", lost));
   }
 
   @Override

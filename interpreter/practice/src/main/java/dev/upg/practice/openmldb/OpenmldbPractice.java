@@ -94,9 +94,9 @@ public final class OpenmldbPractice extends HostedCluster {
       var without = new TreeMap<String, Duration>();
       model.withoutLeader().forEach((id, time) -> without.put(name(id), time));
       return List.of(new Measurement("without-leader", "partitions without a serving leader", without),
-          new Measurement("acknowledged-writes", "acknowledged writes (one row per second and partition)",
+          new Measurement("acknowledged-writes", "seconds of acknowledged writes, summed over partitions",
               Map.of("all", Duration.ofSeconds(model.acknowledgedRows()))),
-          new Measurement("lost-writes", "acknowledged writes lost (one row per second)", lost));
+          new Measurement("lost-writes", "seconds of acknowledged writes lost", lost));
     }
   }
 
