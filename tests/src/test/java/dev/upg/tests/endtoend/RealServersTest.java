@@ -13,13 +13,13 @@ import dev.upg.practice.folder.ScriptedCluster;
 import dev.upg.tests.check.Programs;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.api.Tag;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -119,8 +119,15 @@ class RealServersTest {
         System.out::println);
     var faults = Stream.of(test.scenario()).filter("never-starts"::equals).toList();
     var shape = new PracticeShape(test.option("from"), test.option("to"), Optional.empty(), Optional.empty());
-    return (ScriptedCluster) PracticeClusters.in(test.playbook().resolveSibling("practice"), context)
-        .plan(new PracticeOptions(Clock.system(), faults, shape)).start();
+    var plan = PracticeClusters.in(test.playbook().resolveSibling("practice"), context)
+        .plan(new PracticeOptions(Clock.system(), faults, shape));
+    try {
+      return (ScriptedCluster) plan.start();
+    } catch (IOException e) {
+      // A download may fail, or another process may take a port. The run itself is never retried: that could hide a lost write.
+      System.out.println("Setting up " + test + " again after:\n" + e.getMessage());
+      return (ScriptedCluster) plan.start();
+    }
   }
 
   private static Map<String, String> parameters(Case test, ScriptedCluster cluster) {
