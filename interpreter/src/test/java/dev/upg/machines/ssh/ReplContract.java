@@ -3,6 +3,7 @@ package dev.upg.machines.ssh;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.upg.Thorough;
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.Host;
@@ -61,5 +62,14 @@ abstract class ReplContract {
     assertEquals(List.of(3, "banner\nlast\n"), List.of(exited.code(), exited.stdout()));
 
     assertEquals(127, ask("./missing", "echo one", LONG).code());
+  }
+
+  @Test
+  @Thorough
+  void aProgramThatWaitsForTheEndOfItsInputIsTriedOnlyOnce() throws Exception {
+    var program = "echo >> starts; script=$(cat); sh -c \"$script\"";
+    assertEquals("one\n", ask(program, "echo one", LONG).stdout());
+    assertEquals("two\n", ask(program, "echo two", LONG).stdout());
+    assertEquals(3, starts());
   }
 }

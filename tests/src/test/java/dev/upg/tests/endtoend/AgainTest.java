@@ -37,7 +37,7 @@ class AgainTest {
 
       var refused = upgrade.run(Map.of(), "replica-2");
       assertEquals("UPG9004", refused.failure().code().id(), refused::toString);
-      assertTrue(refused.failure().title().startsWith("nothing was changed; first: replica-2 is stopped: "),
+      assertTrue(refused.failure().title().startsWith("preflight failed, nothing was changed: replica-2 is stopped: "),
           refused.failure()::toString);
       assertFalse(refused.failure().title().contains("UNALIVE"), refused.failure()::toString);
       assertEquals(List.of(), refused.changes());
@@ -64,10 +64,10 @@ class AgainTest {
           """);
       assertEquals(Outcome.SUCCEEDED, upgrade.run(leave, Map.of()).outcome());
       var refused = upgrade.run(Map.of());
-      assertEquals("nothing was changed; first: `meta.lb.add_secondary_max_count_for_one_node 0 (as "
-          + "pegasus_rolling_update.sh sets it)`, `meta.lb.assign_delay_ms 7200000`, `meta.lb.assign_secondary_black_list 127.0.0.1:34802`, which `config.ini` "
-          + "of the meta leader doesn't say, looks like left by a run or a script that was cut: `upg abort` that "
-          + "run, or put the settings back by `settings.upg`; where `config.ini` was changed since the leader started, "
+      assertEquals("preflight failed, nothing was changed: `meta.lb.add_secondary_max_count_for_one_node 0 (as "
+          + "pegasus_rolling_update.sh sets it)`, `meta.lb.assign_delay_ms 7200000`, `meta.lb.assign_secondary_black_list 127.0.0.1:34802` is not in the meta leader's "
+          + "`config.ini` and was probably left by an interrupted run or script: `upg abort` that "
+          + "run, or reset the settings with `settings.upg`; if `config.ini` changed since the leader started, run "
           + "`restart-meta-servers.upg`", refused.failure().title());
 
       var back = upgrade.run(PLAYBOOKS.resolve("settings.upg"), Map.of());
@@ -108,8 +108,9 @@ class AgainTest {
   void aServerThatGotAPrimaryBackAfterItWasDrainedIsNotStopped() throws Exception {
     try (var upgrade = new Upgrade("comes-back=replica-1")) {
       var run = upgrade.run(Map.of(), "replica-1");
-      assertEquals("replica-1 stays as it is: it has primaries, or their number isn't known; `upg resume`, or the same "
-          + "command again, drains it anew", run.failure().title());
+      assertEquals(
+          "replica-1 was not stopped: it has primaries, or their count is unknown. Run `upg resume` to drain it again",
+          run.failure().title());
       assertEquals(1, upgrade.now().node("replica-1").starts());
       assertEquals(1, upgrade.now().node("replica-1").primaries());
       upgrade.awaitHealthy();
@@ -131,8 +132,9 @@ class AgainTest {
           upgrade.run(upgrade.leave("server.stop(replica[1], \"replica\")"), Map.of()).outcome());
       Map<String, Object> settings = Map.of("config", config.toString());
       assertTrue(
-          upgrade.run(settings, "replica-2").failure().title().startsWith("nothing was changed; first: replica-2 "
-              + "is stopped: set `stopped` to `finish`"));
+          upgrade.run(settings, "replica-2").failure().title()
+              .startsWith("preflight failed, nothing was changed: replica-2 "
+                  + "is stopped: set `stopped` to `finish`"));
 
       var run = upgrade.run(Map.of("config", config.toString(), "stopped", "finish"), "replica-2");
       assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
@@ -150,7 +152,7 @@ class AgainTest {
           Map.of());
       var run = upgrade.run(Map.of("name", "replica-2", "stopped", "finish"));
       assertEquals(
-          "[replica-2] run again, but [replica-3] are stopped, too: start them, or bring them back by a run for "
+          "started [replica-2], but others are also stopped: [replica-3]. Start them, or run the playbook on "
               + "the whole cluster",
           run.failure().title());
       assertEquals("2.5.0", upgrade.now().node("replica-2").version());

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -104,7 +105,7 @@ class FaultsTest {
     var end = leaderChange.get();
     assertEquals(Outcome.SUCCEEDED, end.run().outcome(), end.run()::toString);
     assertTrue(end.run().events().stream().anyMatch(event -> event instanceof RunEvent.Said said
-        && said.text().contains("another meta leader")), end.run()::toString);
+        && said.text().contains("the meta leader changed")), end.run()::toString);
     // The new leader is asked as soon as it answers: the election takes it 10 to 15 s.
     var waited = end.run().waited();
     assertTrue(waited.get("replica-2").minus(waited.get("replica-3")).compareTo(Duration.ofSeconds(35)) < 0,
@@ -138,6 +139,18 @@ class FaultsTest {
     assertFailed(end, "UPG9003", "", "replica-1");
     assertEquals(0, end.after().node("replica-1").replicas());
     assertEquals(1, end.after().node("replica-2").starts());
+  }
+
+  @Test
+  void anEarlyUploadThatFailsIsRepeatedInThatServersTurn() throws Exception {
+    try (var upgrade = new Upgrade()) {
+      var obstacle = Files.createFile(upgrade.home("replica-2").resolve(".packages")).toFile();
+      var run = upgrade.run(Map.of(), event -> event instanceof RunEvent.NodeStarted started
+          && started.node().equals("replica-2") && !obstacle.delete(), "replica-1", "replica-2");
+      assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
+      assertTrue(run.said().getFirst().startsWith("the upload to replica-2 failed"), run.said()::toString);
+      assertEquals("2.5.0", upgrade.now().node("replica-2").version());
+    }
   }
 
   @Test

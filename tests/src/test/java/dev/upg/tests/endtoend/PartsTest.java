@@ -122,8 +122,8 @@ class PartsTest {
     try (var upgrade = new Upgrade(PLAYBOOKS.resolve("scale-in.upg"), shape)) {
       var first = upgrade.run(Map.of("names", "replica-6"));
       assertEquals(Outcome.SUCCEEDED, first.outcome(), first::toString);
-      assertTrue(first.said().getLast().startsWith("[127.0.0.1:34806] are stopped and empty. Until the meta servers "
-          + "restart the leader counts them among its 6: it freezes with fewer than 3 alive"), first::toString);
+      assertTrue(first.said().getLast().startsWith("drained and stopped: [127.0.0.1:34806]. Until the meta servers "
+          + "restart, the leader still counts 6 servers and freezes with fewer than 3 alive"), first::toString);
 
       var unnamed = upgrade.run(Map.of("names", "replica-4"));
       assertTrue(unnamed.failure().title().contains("127.0.0.1:34806 is UNALIVE"), unnamed::toString);
@@ -133,9 +133,11 @@ class PartsTest {
       assertEquals(Outcome.SUCCEEDED,
           upgrade.run(upgrade.leave("cluster.set_live_percentage(60)"), Map.of()).outcome());
       var small = upgrade.run(Map.of("names", "replica-4,replica-5", "gone", gone));
-      assertEquals("nothing was changed; first: with 3 of 6 replica servers alive the cluster freezes, as "
-          + "meta.live_percentage is 60: set `live_percentage` to `lower`, which holds it at 30 until the meta servers "
-          + "restart", small.failure().title());
+      assertEquals(
+          "preflight failed, nothing was changed: with 3 of 6 replica servers alive the cluster freezes, because "
+              + "meta.live_percentage is 60: set `live_percentage` to `lower`, which keeps it at 30 until the meta servers "
+              + "restart",
+          small.failure().title());
       var second = upgrade.run(Map.of("names", "replica-4,replica-5", "gone", gone, "live_percentage", "lower"));
       assertEquals(Outcome.SUCCEEDED, second.outcome(), second::toString);
       assertEquals("30", upgrade.now().leader().orElseThrow().settings().get("live_percentage"));
@@ -159,7 +161,8 @@ class PartsTest {
     var little = "collector-1 has less than 1000TiB free in ";
     try (var upgrade = new Upgrade(PLAYBOOKS.resolve("collector.upg"), PracticeShape.USUAL)) {
       var alone = upgrade.run(Map.of("room", "1000TiB"));
-      assertTrue(alone.failure().title().startsWith("nothing was changed; first: " + little), alone::toString);
+      assertTrue(alone.failure().title().startsWith("preflight failed, nothing was changed: " + little),
+          alone::toString);
       var all = upgrade.run(Upgrade.HIGH_AVAILABILITY, Map.of("room", "1000TiB"));
       assertTrue(all.failure().title().contains(little), all.failure()::toString);
       assertEquals(List.of(), all.changes());
@@ -185,7 +188,7 @@ class PartsTest {
       Map<String, Object> settings = playbook.startsWith("meta") ? Map.of() : Map.of("config", config.toString());
       var run = upgrade.run(settings, "meta-1", "meta-2", "meta-3");
       assertEquals(
-          "meta-3 leads by now and stays as it is: the leader goes last, after [meta-1]. "
+          "meta-3 has become the leader and was not stopped: the leader goes last, after [meta-1]. "
               + "`upg resume` takes them in that order",
           run.failure().title());
       assertEquals(1, upgrade.now().node("meta-3").starts());

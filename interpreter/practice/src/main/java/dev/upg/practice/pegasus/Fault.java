@@ -13,35 +13,52 @@ import java.util.stream.Collectors;
 /** What can be made to go wrong; {@link PegasusFaults} does it. */
 enum Fault implements FaultKind {
   NEVER_STARTS("never-starts", Takes.NODE, "replica-3",
-      "with the new version the server of this node ends as soon as it is started"), OLD_VERSION("old-version",
-          Takes.NODE, "replica-3",
-          "the server of this node starts with its old version, whatever its files are"), FLAPS("flaps", Takes.NODE,
-              "replica-3",
-              "with the new version the server of this node ends after 5 s; its supervisor starts it after 30 s, again and again"), STUCK_PARTITION(
-                  "stuck-partition", Takes.PARTITION, "2.3",
-                  "once a replica server was restarted nobody catches up with this partition: it stays at 2 of 3 replicas"), LEARNING_STALLS(
-                      "learning-stalls", Takes.REPLICA_SERVER, "replica-3",
-                      "once this replica server was restarted it learns for ever and catches up with nothing"), SHELL_TIMEOUT(
-                          "shell-timeout", Takes.REPLICA_SERVER, "replica-3",
-                          "the admin shell hangs for ever when it is to move replicas of this replica server"), SHELL_WARNING(
-                              "shell-warning", Takes.NOTHING, "",
-                              "the admin shell prints a warning before each JSON answer"), SSH_DROP("ssh-drop",
-                                  Takes.NODE, "replica-2",
-                                  "the command that swaps the files of this node's stopped server runs, and the connection is cut before its end is told"), LEADER_CHANGE(
-                                      "leader-change", Takes.DRAINED, "",
-                                      "the meta leader loses its lock while this replica server is drained; its settings are lost"), ZOOKEEPER_LOST(
-                                          "zookeeper-lost", Takes.DRAINED, "",
-                                          "ZooKeeper is gone for 40 s while this replica server is drained: the leader ends, replica servers stop serving"), THIN_TABLE(
-                                              "thin-table", Takes.REPLICAS, "1",
-                                              "there is a third table, whose partitions have 1 replica only, or 2"), NO_TABLES(
-                                                  "no-tables", Takes.NOTHING, "",
-                                                  "there is no table, as in a new cluster"), COMES_BACK(
-                                                      "comes-back", Takes.REPLICA_SERVER, "replica-1",
-                                                      "this replica server gets a primary back when it is drained and not stopped yet"), LEADER_MOVES(
-                                                          "leader-moves", Takes.NOTHING, "",
-                                                          "the meta leader loses its lock once another meta server was restarted"), CORRUPT_PACKAGE(
-                                                              "corrupt-package", Takes.NOTHING, "",
-                                                              "the package is only half of it");
+      "this node's server exits at startup on the new version"),
+
+  OLD_VERSION("old-version",
+      Takes.NODE, "replica-3",
+      "this node's server comes back on the old version"),
+
+  FLAPS("flaps", Takes.NODE,
+      "replica-3",
+      "on the new version this node's server keeps crashing after 5 s and is restarted 30 s later"),
+
+  STUCK_PARTITION("stuck-partition", Takes.PARTITION, "2.3",
+      "after the first restart this partition is stuck at 2 of 3 replicas"),
+
+  LEARNING_STALLS("learning-stalls", Takes.REPLICA_SERVER, "replica-3",
+      "after its restart this replica server never catches up"),
+
+  SHELL_TIMEOUT("shell-timeout", Takes.REPLICA_SERVER, "replica-3",
+      "the admin shell hangs while draining this replica server"),
+
+  SHELL_WARNING("shell-warning", Takes.NOTHING, "",
+      "the admin shell prints a warning before each JSON response"),
+
+  SSH_DROP("ssh-drop",
+      Takes.NODE, "replica-2",
+      "the SSH connection drops while this node's files are swapped"),
+
+  LEADER_CHANGE("leader-change", Takes.DRAINED, "",
+      "the meta leader loses its lock while this replica server is drained; its settings are lost"),
+
+  ZOOKEEPER_LOST("zookeeper-lost", Takes.DRAINED, "",
+      "ZooKeeper is down for 40 s while this replica server is drained: the leader exits and replica servers stop serving"),
+
+  THIN_TABLE("thin-table", Takes.REPLICAS, "1",
+      "a third table has only 1 or 2 replicas"),
+
+  NO_TABLES("no-tables", Takes.NOTHING, "",
+      "there are no tables, as in a new cluster"),
+
+  COMES_BACK("comes-back", Takes.REPLICA_SERVER, "replica-1",
+      "this replica server gets a primary back between its drain and its stop"),
+
+  LEADER_MOVES("leader-moves", Takes.NOTHING, "",
+      "the meta leader loses its lock after another meta server restarts"),
+
+  CORRUPT_PACKAGE("corrupt-package", Takes.NOTHING, "",
+      "the package is truncated");
 
   /** The replicas of the tables there are. */
   static final List<Integer> USUAL_TABLES = List.of(PegasusLayout.REPLICAS, PegasusLayout.REPLICAS);
