@@ -24,7 +24,7 @@ final class CodePages {
     }
   }
 
-  /** What follows the code in the first line: {@code # UPG2001: A name isn't known}. */
+  /** What follows the code in the first line: {@code # UPG2001: Undefined name}. */
   static String title(String page) {
     var first = page.lines().findFirst().orElse("");
     return first.substring(first.indexOf(':') + 1).strip();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class Reference {
   /** By heading, the keywords that the section explains. */
   private static final Map<String, String> SECTIONS = Map.ofEntries(
-      Map.entry("## The head of a file", "playbook module use param inventory group"),
+      Map.entry("## File structure", "playbook module use param inventory group"),
       Map.entry("## Declarations", "fun action scope enter leave record"),
       Map.entry("## Commands", "remote probe as stdin timeout accept"),
       Map.entry("### let", "let"),
@@ -28,7 +28,7 @@ final class Reference {
       Map.entry("### step", "step"),
       Map.entry("### try", "try rescue always"),
       Map.entry("### if", "if else"),
-      Map.entry("### The short ones", "fail return say confirm pause"));
+      Map.entry("### Other statements", "fail return say confirm pause"));
   private static final List<String> SETTINGS = List.of("settings", ".upg-lint.yml", "profile", "strict", "max-warnings",
       "rules", "paths");
 
