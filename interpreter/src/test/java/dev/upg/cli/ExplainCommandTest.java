@@ -57,7 +57,7 @@ class ExplainCommandTest {
   void aPageIsReadableOnATerminal() {
     var result = new Session(folder).run("explain", "upg3004");
     assertEquals(Exit.FINE, result.code());
-    assertTrue(result.out().startsWith("UPG3004: A number needs a unit\n\nA bare number"), result.out());
+    assertTrue(result.out().startsWith("UPG3004: Missing unit\n\nA plain number"), result.out());
     assertTrue(result.out().contains("\nWrong\n    playbook \"Wait a moment\"\n\n    pause 30\n"), result.out());
     assertFalse(result.out().contains("```"), result.out());
   }

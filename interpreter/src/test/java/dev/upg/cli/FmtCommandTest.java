@@ -65,7 +65,7 @@ class FmtCommandTest {
       var result = new Session(folder).reading(bytes).run("fmt", "-");
       assertEquals(1, result.code());
       assertEquals("", result.out());
-      assertTrue(result.err().startsWith("error[UPG1010]: `-` isn't "), result.err());
+      assertTrue(result.err().startsWith("error[UPG1010]: `-` is not "), result.err());
     }
   }
 

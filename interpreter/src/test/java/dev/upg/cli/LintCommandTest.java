@@ -73,7 +73,7 @@ class LintCommandTest {
     assertTrue(wrong.out().endsWith("\n1 error in 2 of 2 files\n"), wrong.out());
     write("library/kv/parts.upg", "module store\n\n## Doubles.\nfun doubled(n: int) -> int {\n  return n + n\n}\n");
     var elsewhere = new Session(folder).run("lint", "--format", "concise", "library/kv/parts.upg");
-    assertTrue(elsewhere.out().contains("This file is a part of `kv`"), elsewhere.out());
+    assertTrue(elsewhere.out().contains("This file belongs to the module `kv`"), elsewhere.out());
   }
 
   @Test
@@ -81,7 +81,7 @@ class LintCommandTest {
     Files.write(folder.resolve("latin.upg"), "playbook \"Grüße\"\n".getBytes(StandardCharsets.ISO_8859_1));
     var result = new Session(folder).run("lint", "latin.upg");
     assertEquals(Exit.PROBLEMS, result.code());
-    assertTrue(result.out().contains("`latin.upg` isn't text in UTF-8"), result.out());
+    assertTrue(result.out().contains("`latin.upg` is not valid UTF-8"), result.out());
   }
 
   /** However many threads look at them. */

@@ -72,9 +72,9 @@ final class ArgumentChecker {
     var type = bindings.getOrDefault("Ordered", Simple.UNKNOWN);
     if (!Types.isOrdered(type) && !(type instanceof Type.Variable)) {
       context.report(Diagnostic
-          .error(Code.BAD_OPERANDS, "`" + function.qualifiedName() + "` needs values with an order",
-              CallChecker.nameSpan(call.callee()), TypeErrors.a(type) + " has none")
-          .help("Compare numbers, texts, versions, durations or sizes."));
+          .error(Code.BAD_OPERANDS, "`" + function.qualifiedName() + "` needs values that can be sorted",
+              CallChecker.nameSpan(call.callee()), TypeErrors.a(type) + " can't be sorted")
+          .help("Use numbers, strings, versions, durations or sizes."));
     }
   }
 
@@ -83,7 +83,7 @@ final class ArgumentChecker {
     Types.bind(parameter.type(), actual, bindings);
     var wanted = Types.substitute(parameter.type(), bindings);
     if (!Types.accepts(wanted, actual)) {
-      var purpose = "`" + parameter.name() + "` of `" + function.qualifiedName() + "`";
+      var purpose = "parameter `" + parameter.name() + "` of `" + function.qualifiedName() + "`";
       context.report(NodeParameters.tooGeneral(value, wanted, actual, purpose, context)
           .orElseGet(() -> TypeErrors.wrongType(context.module().secretPart(value), wanted, actual, purpose))
           .related(declared(function, parameter), "required here"));
@@ -103,7 +103,7 @@ final class ArgumentChecker {
     } else if (parameter.type() != Simple.UNKNOWN) {
       context.report(TypeErrors.wrongType(lambda, parameter.type(),
           new Type.FunctionOf(lambda.parameters().stream().<Type>map(p -> Simple.UNKNOWN).toList(), Simple.UNKNOWN),
-          "`" + parameter.name() + "` of `" + function.qualifiedName() + "`"));
+          "parameter `" + parameter.name() + "` of `" + function.qualifiedName() + "`"));
     }
   }
 
@@ -134,8 +134,9 @@ final class ArgumentChecker {
         ExpressionChecker.type(argument.value(), context);
         context.report(placed.stream().allMatch(Optional::isPresent)
             ? tooMany(call, function, call.arguments().size(), context)
-            : Diagnostic.error(Code.WRONG_ARGUMENT_COUNT, "This argument needs its name", argument.span(),
-                "its place is taken by one with a name").help("Write the arguments without a name first."));
+            : Diagnostic.error(Code.WRONG_ARGUMENT_COUNT, "Positional argument after a named argument", argument.span(),
+                "this position is already filled by name")
+                .help("Put positional arguments first, or name this one too."));
         return placed;
       }
     }
@@ -151,11 +152,12 @@ final class ArgumentChecker {
       ExpressionChecker.type(argument.value(), context);
       context.report(Diagnostic.error(Code.UNKNOWN_ARGUMENT,
           "`" + function.qualifiedName() + "` has no parameter `" + name.text() + "`", name.span(),
-          Spelling.label(name.text(), names, "not one of its parameters"))
+          Spelling.label(name.text(), names, "unknown parameter"))
           .related(function.declaration().name().span(), "declared here"));
     } else if (placed.get(at).isPresent()) {
-      context.report(Diagnostic.error(Code.UNKNOWN_ARGUMENT, "`" + name.text() + "` is given twice", argument.span(),
-          "the second time").related(placed.get(at).get().span(), "the first time"));
+      context.report(
+          Diagnostic.error(Code.UNKNOWN_ARGUMENT, "Argument `" + name.text() + "` is passed twice", argument.span(),
+              "repeated here").related(placed.get(at).get().span(), "first appears here"));
     } else {
       placed.set(at, Optional.of(argument.value()));
     }
@@ -172,8 +174,8 @@ final class ArgumentChecker {
     }
     if (!missing.isEmpty()) {
       context.report(Diagnostic.error(Code.WRONG_ARGUMENT_COUNT,
-          "`" + function.qualifiedName() + "` needs " + String.join(" and ", missing),
-          CallChecker.nameSpan(call.callee()), "not given here").related(function.declaration().name().span(),
+          "The call to `" + function.qualifiedName() + "` is missing " + String.join(" and ", missing),
+          CallChecker.nameSpan(call.callee()), "missing argument").related(function.declaration().name().span(),
               "declared here"));
     }
   }
@@ -181,8 +183,8 @@ final class ArgumentChecker {
   private static Diagnostic tooMany(Expression.Call call, CheckedFunction function, int given, Context context) {
     var names = CallChecker.parameterNames(function.signature());
     return Diagnostic.error(Code.WRONG_ARGUMENT_COUNT,
-        "`" + function.qualifiedName() + "` takes " + CallChecker.count(names.size()) + ", not more",
-        CallChecker.nameSpan(call.callee()), given + " given").related(function.declaration().name().span(),
+        "Too many arguments: `" + function.qualifiedName() + "` takes " + CallChecker.count(names.size()),
+        CallChecker.nameSpan(call.callee()), "called with " + given).related(function.declaration().name().span(),
             "declared here: " + (names.isEmpty() ? "no parameters" : String.join(", ", names)));
   }
 

@@ -36,7 +36,8 @@ final class CallChecker {
       case Expression.Member member -> member(call, member, scopeWanted, context);
       case Expression other -> {
         ExpressionChecker.type(other, context);
-        context.report(Diagnostic.error(Code.NOT_CALLABLE, "This can't be called", other.span(), "not a function"));
+        context
+            .report(Diagnostic.error(Code.NOT_CALLABLE, "This value can't be called", other.span(), "not a function"));
         yield arguments(call, context);
       }
     };
@@ -72,7 +73,7 @@ final class CallChecker {
     var elsewhere = context.module().uses().entrySet().stream()
         .filter(entry -> entry.getValue().function(use.name()).isPresent()).map(java.util.Map.Entry::getKey)
         .findFirst();
-    var error = Diagnostic.error(Code.UNKNOWN_FUNCTION, "There is no function `" + use.name() + "` here", use.span(),
+    var error = Diagnostic.error(Code.UNKNOWN_FUNCTION, "Function `" + use.name() + "` is not defined", use.span(),
         elsewhere.map(module -> "did you mean `" + module + "." + use.name() + "`?")
             .orElseGet(() -> Spelling.label(use.name(), known, "not defined here")));
     context.report(NameErrors.otherWord(use.name()).map(error::help).orElse(error));
@@ -164,11 +165,11 @@ final class CallChecker {
       context.report(Diagnostic.error(Code.WRONG_ARGUMENT_COUNT,
           "`" + call.callee().span().text() + "` takes " + count(function.parameters().size()) + ", not "
               + call.arguments().size(),
-          call.span(), "it is `" + function + "`"));
+          call.span(), "its type is `" + function + "`"));
     }
     call.arguments().stream().flatMap(argument -> argument.name().stream())
         .forEach(name -> context.report(Diagnostic.error(Code.UNKNOWN_ARGUMENT,
-            "The parameters of a lambda have no names for its caller", name.span(), "leave out the name")));
+            "A lambda can't take named arguments", name.span(), "remove the name")));
     for (int i = 0; i < call.arguments().size(); i++) {
       ExpressionChecker.require(call.arguments().get(i).value(),
           i < function.parameters().size() ? function.parameters().get(i) : Simple.UNKNOWN, "the argument", context);
@@ -186,8 +187,10 @@ final class CallChecker {
     }
     boolean isScope = signature.kind() == Signature.Kind.SCOPE;
     if (isScope && !scopeWanted) {
-      context.report(Diagnostic.error(Code.NOT_A_SCOPE, "The scope `" + function.qualifiedName()
-          + "` must be entered by `with`", call.span(), "a scope restores what it changed at the end of its block")
+      context.report(Diagnostic
+          .error(Code.NOT_A_SCOPE,
+              "The scope `" + function.qualifiedName() + "` can only be used in a `with` statement", call.span(),
+              "needs a block, after which it restores what it changed")
           .help("Write `with " + call.span().text().lines().findFirst().orElse("") + " { … }`."));
       ArgumentChecker.check(call, function, receiver, context);
       return Simple.UNKNOWN;
@@ -202,7 +205,7 @@ final class CallChecker {
       context.call(function, call.callee().span());
     }
     return ArgumentChecker.check(call, function, receiver,
-        isScope ? context.condition("what is given to a scope", call.span()) : context);
+        isScope ? context.condition("the arguments of a scope", call.span()) : context);
   }
 
   /** Checks the arguments of a call that isn't understood, for the mistakes in themselves. */
@@ -213,26 +216,28 @@ final class CallChecker {
   }
 
   private static Diagnostic neverThere(Expression expression) {
-    return Diagnostic.error(Code.WRONG_TYPE, "This is never a value", expression.span(),
-        "from an empty list or map").help("Remove it, or fill the list.");
+    return Diagnostic.error(Code.WRONG_TYPE, "This value can never exist", expression.span(),
+        "it comes from an empty list or map").help("Remove this code, or add items to the list or map.");
   }
 
   private static Diagnostic unknownFunction(Name name, CheckedModule module, Set<String> known, Context context) {
-    var error = Diagnostic.error(Code.UNKNOWN_FUNCTION, "There is no function `" + name.text() + "` in "
-        + (module.name().isEmpty() ? "this playbook" : "`" + module.name() + "`"), name.span(),
-        Spelling.label(name.text(), known, "not one of its functions"));
+    var error = Diagnostic.error(Code.UNKNOWN_FUNCTION,
+        "Function `" + name.text() + "` is not defined in "
+            + (module.name().isEmpty() ? "this playbook" : "`" + module.name() + "`"),
+        name.span(),
+        Spelling.label(name.text(), known, "unknown function"));
     return context.modules().libraryModules().contains(module.name())
-        ? error.help("`upg doc " + module.name() + "` lists its functions.")
+        ? error.help("Run `upg doc " + module.name() + "` to list its functions.")
         : known.isEmpty()
             ? error
-            : error.note("It has " + String.join(", ", known.stream().map(one -> "`" + one + "`").toList()) + ".");
+            : error.note("Available: " + String.join(", ", known.stream().map(one -> "`" + one + "`").toList()) + ".");
   }
 
   private static Diagnostic noMethod(Expression.Member member, Type receiver, Optional<CheckedModule> owner,
       Context context) {
     var name = member.name();
     if (receiver instanceof Type.OptionalOf) {
-      return Diagnostic.error(Code.MAY_BE_NONE, "This may be `none`, which has no `" + name.text() + "`",
+      return Diagnostic.error(Code.MAY_BE_NONE, "Can't use `." + name.text() + "` on a value that may be `none`",
           member.target().span(), "this is " + TypeErrors.a(receiver))
           .help(OptionalChaining.help(member));
     }
@@ -247,9 +252,11 @@ final class CallChecker {
     }
     var error = Diagnostic.error(Code.UNKNOWN_FUNCTION,
         TypeErrors.capitalA(receiver) + " has no function `" + name.text() + "`",
-        name.span(), Spelling.label(name.text(), known, "not one of its functions"));
+        name.span(), Spelling.label(name.text(), known, "unknown function"));
     return NameErrors.otherMethod(name.text()).map(error::help)
-        .or(() -> owner.map(module -> error.help("`upg doc " + module.name() + "` lists them."))).orElse(error);
+        .or(() -> owner
+            .map(module -> error.help("Run `upg doc " + module.name() + "` to list the available functions.")))
+        .orElse(error);
   }
 
   /** A function of the file or of a used module that was called like a method of a type that isn't its module's. */

@@ -69,12 +69,12 @@ public final class Checker {
         var type = context.types().resolve(param.type());
         if (Types.holds(type, part -> part instanceof Type.NodeWith || part == Type.Simple.JSON)) {
           context.report(Diagnostic.error(Code.WRONG_TYPE, "A parameter can't be " + TypeErrors.a(type),
-              param.type().span(), "no value of this type can be given to a run")
+              param.type().span(), "this type can't be passed to a run")
               .help(
-                  "A node comes from a group of the `inventory` block; a JSON document is a `string` that `json.parse` reads."));
+                  "Get nodes from a group in the `inventory` block. Pass JSON as a `string` and read it with `json.parse`."));
         }
         param.defaultValue().ifPresent(value -> ConstantChecker.check(value, type,
-            "the default of `" + param.name().text() + "`", context));
+            "the default value of `" + param.name().text() + "`", context));
         parameters.putIfAbsent(param.name().text(), new CheckedProgram.Parameter(param.name().text(), type,
             param.defaultValue(), param.doc(), param.name().span()));
       }
@@ -90,13 +90,12 @@ public final class Checker {
         var name = variable.name().text();
         var type = context.types().resolve(variable.type());
         variable.defaultValue()
-            .ifPresent(value -> ConstantChecker.check(value, type, "the default of `" + name + "`", context));
+            .ifPresent(value -> ConstantChecker.check(value, type, "the default value of `" + name + "`", context));
         if (name.equals("name") || name.equals("host")) {
-          context.report(Diagnostic.error(Code.ALREADY_DECLARED, "`" + name + "` is declared already",
-              variable.name().span(), "every node has it").help(
-                  "Leave it out. For the inventory's variable `" + name
-                      + "` write another name: `my_" + name + ": " + variable.type().span().text() + " from \"" + name
-                      + "\"`."));
+          context.report(Diagnostic.error(Code.ALREADY_DECLARED, "`" + name + "` is already declared",
+              variable.name().span(), "built into every node").help(
+                  "Remove it. To read the inventory variable `" + name + "`, rename it: `my_" + name + ": "
+                      + variable.type().span().text() + " from \"" + name + "\"`."));
         } else if (variables.putIfAbsent(name, type) != null) {
           var first = group.variables().stream().filter(other -> other.name().text().equals(name)).findFirst();
           context.report(DeclarationChecker.twice(variable.name(), first.orElseThrow().name()));

@@ -20,17 +20,17 @@ final class CommandChecker {
   static Type type(Expression.RemoteCommand command, Context context) {
     var word = command.changes() ? "remote" : "probe";
     context.use(ExpressionChecker.effectOfCommand(command), "a `" + word + "` command", command.span());
-    ExpressionChecker.require(command.node(), new Type.NodeWith(Map.of()), "where `" + word + "` runs", context);
+    ExpressionChecker.require(command.node(), new Type.NodeWith(Map.of()), "the target of `" + word + "`", context);
     command.user().ifPresent(user -> user(user, context));
     command.directory()
         .ifPresent(directory -> ExpressionChecker.look(directory, Simple.PATH, "the directory after `in`", context));
     command.environment().ifPresent(
-        environment -> environment(environment, context.condition("what `env` sets", environment.span())));
-    command.stdin().ifPresent(stdin -> textOrSecret(stdin, "what `stdin` sends", context));
+        environment -> environment(environment, context.condition("the `env` clause", environment.span())));
+    command.stdin().ifPresent(stdin -> textOrSecret(stdin, "the `stdin` clause", context));
     command.timeout()
         .ifPresent(timeout -> WaitChecker.duration(timeout, "the timeout", context));
     command.accept()
-        .ifPresent(accept -> codes(accept, context.condition("what `accept` takes", accept.span())));
+        .ifPresent(accept -> codes(accept, context.condition("the `accept` clause", accept.span())));
     template(command.command(), context);
     return Simple.COMMAND_RESULT;
   }
@@ -51,8 +51,8 @@ final class CommandChecker {
 
   private static void user(Expression user, Context context) {
     if (user instanceof Expression.NameUse use && context.variables().find(use.name()).isEmpty()) {
-      context.report(Diagnostic.error(Code.UNKNOWN_NAME, "There is no `" + use.name() + "` here", use.span(),
-          "not defined here").help("Write a user's name in quotes: `as \"" + use.name() + "\"`."));
+      context.report(Diagnostic.error(Code.UNKNOWN_NAME, "`" + use.name() + "` is not defined", use.span(),
+          "not defined here").help("Put the user name in quotes: `as \"" + use.name() + "\"`."));
     } else {
       text(user, "the user after `as`", context);
     }
@@ -72,9 +72,9 @@ final class CommandChecker {
   private static void environment(Expression environment, Context context) {
     if (environment instanceof Expression.MapLiteral map) {
       for (var entry : map.entries()) {
-        text(entry.key(), "the name of a variable", context);
+        text(entry.key(), "the name of an environment variable", context);
         Constants.variable(entry.key(), context);
-        textOrSecret(entry.value(), "the value of a variable", context);
+        textOrSecret(entry.value(), "the value of an environment variable", context);
       }
     } else {
       var type = ExpressionChecker.type(environment, context);
@@ -103,8 +103,8 @@ final class CommandChecker {
     boolean negative = accept instanceof Expression.Unary(var span, var operator, var operand)
         && operator == Expression.UnaryOperator.NEGATE && operand instanceof Expression.IntLiteral;
     if (negative || accept instanceof Expression.IntLiteral(var span, var number) && number > 255) {
-      context.report(Diagnostic.error(Code.WRONG_TYPE, "No command ends with this exit code", accept.span(),
-          "an exit code is a number from 0 to 255"));
+      context.report(Diagnostic.error(Code.WRONG_TYPE, "Invalid exit code", accept.span(),
+          "expected a number from 0 to 255"));
     }
   }
 
@@ -129,32 +129,32 @@ final class CommandChecker {
     TypeErrors.notShown(hole.expression(), type).ifPresent(context::report);
     word(hole, type, type instanceof Type.ListOf(var item) ? item : type, context);
     if (!hole.raw() && quotes.inside()) {
-      context.report(Diagnostic.error(Code.QUOTED_HOLE, "This value is quoted twice: upg quotes it already",
-          hole.span(), "it becomes one word by itself")
-          .help("Leave out the quotes around `" + hole.span().text() + "`."));
+      context.report(Diagnostic.error(Code.QUOTED_HOLE, "This value is quoted twice",
+          hole.span(), "upg already quotes this for the shell")
+          .help("Remove the quotes around `" + hole.span().text() + "`."));
     }
   }
 
   /** @param item the type itself, or that of a list's items: they become a word each */
   private static void word(TemplatePart.Hole hole, Type type, Type item, Context context) {
     switch (item) {
-      case Type.ListOf ignored -> noWord(hole, type, "Pick the part you mean.", context);
-      case Type.MapOf ignored -> noWord(hole, type, "Pick the part you mean.", context);
-      case Type.RecordOf ignored -> noWord(hole, type, "Pick the part you mean.", context);
+      case Type.ListOf ignored -> noWord(hole, type, "Use one of its fields or items.", context);
+      case Type.MapOf ignored -> noWord(hole, type, "Use one of its fields or items.", context);
+      case Type.RecordOf ignored -> noWord(hole, type, "Use one of its fields or items.", context);
       case Type.NodeWith ignored -> noWord(hole, type, item == type
-          ? "Name what you mean: `.host` or `.name`."
-          : "Name what you mean: `.map(node -> node.host)` or `.map(node -> node.name)`.", context);
+          ? "Use `.host` or `.name`."
+          : "Use `.map(node -> node.host)` or `.map(node -> node.name)`.", context);
       case Simple simple when simple == Simple.JSON ->
         noWord(hole, type, "Use `.text()`, `.int()` or `.bool()`.", context);
       case Simple simple when simple == Simple.COMMAND_RESULT ->
-        noWord(hole, type, "Pick the part you mean: `.stdout`, `.lines` or `.code`.", context);
+        noWord(hole, type, "Use `.stdout`, `.lines` or `.code`.", context);
       case Type ignored -> {
       }
     }
   }
 
   private static void noWord(TemplatePart.Hole hole, Type type, String help, Context context) {
-    context.report(Diagnostic.error(Code.WRONG_TYPE, TypeErrors.capitalA(type) + " is not a word of a command",
+    context.report(Diagnostic.error(Code.WRONG_TYPE, TypeErrors.capitalA(type) + " can't be used as a command argument",
         hole.expression().span(), "this is " + TypeErrors.a(type)).help(help));
   }
 

@@ -20,10 +20,11 @@ final class ConstantChecker {
   /** Told of each call: in a default, a function of the playbook itself is refused. */
   static void called(CheckedFunction function, Expression.Call call, Context context) {
     if (context.allowed().reason() == Allowed.Reason.DEFAULT && isOfPlaybook(function)) {
-      context.report(Diagnostic.error(Code.NOT_A_VALUE, "A default can't call `" + function.signature().name() + "`",
-          CallChecker.nameSpan(call.callee()),
-          "a function of the playbook sees its parameters, which have no values yet")
-          .help("Write the value itself, or move the function into a module."));
+      context.report(Diagnostic
+          .error(Code.NOT_A_VALUE, "A default value can't call `" + function.signature().name() + "`",
+              CallChecker.nameSpan(call.callee()),
+              "this function could read playbook parameters, which aren't set yet")
+          .help("Use a literal value, or move the function into a module."));
     }
   }
 

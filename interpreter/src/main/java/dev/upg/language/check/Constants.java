@@ -31,8 +31,8 @@ final class Constants {
       try {
         Version.parse(written);
       } catch (IllegalArgumentException e) {
-        context.report(Diagnostic.error(Code.BAD_CONSTANT, "This is not a version", text.span(),
-            "expected digits with dots, like `2.5.0` or `2.00.8.12-rc1`"));
+        context.report(Diagnostic.error(Code.BAD_CONSTANT, "Invalid version", text.span(),
+            "expected numbers separated by dots, such as `2.5.0` or `2.00.8.12-rc1`"));
       }
     });
   }
@@ -42,17 +42,17 @@ final class Constants {
       try {
         Pattern.compile(written);
       } catch (PatternSyntaxException e) {
-        context.report(Diagnostic.error(Code.BAD_CONSTANT, "This is not a regular expression", text.span(),
+        context.report(Diagnostic.error(Code.BAD_CONSTANT, "Invalid regular expression", text.span(),
             e.getDescription().toLowerCase(java.util.Locale.ROOT)).help(
-                "Escape special characters with `\\`, in a string without escapes: `\"\"\"a\\(b\"\"\"`."));
+                "Escape special characters with `\\`. This is easiest in triple quotes: `\"\"\"a\\(b\"\"\"`."));
       }
     });
   }
 
   static void variable(Expression text, Context context) {
     if (constant(text).filter(name -> !VARIABLE.matcher(name).matches()).isPresent()) {
-      context.report(Diagnostic.error(Code.BAD_CONSTANT, "This can't be the name of a variable of the environment",
-          text.span(), "expected letters from a to z, digits and `_`, no digit first"));
+      context.report(Diagnostic.error(Code.BAD_CONSTANT, "Invalid environment variable name",
+          text.span(), "expected ASCII letters, digits and `_`, not starting with a digit"));
     }
   }
 

@@ -66,9 +66,9 @@ final class DeclarationChecker {
     types.aliases().resolveAll();
     for (var declaration : unit.declarations()) {
       if (declaration instanceof Declaration.Function function && function.isNative() && !modules.isLibrary()) {
-        diagnostics.add(Diagnostic.error(Code.MISPLACED, "Only the library has `native` functions",
+        diagnostics.add(Diagnostic.error(Code.MISPLACED, "Only the standard library can declare `native` functions",
             function.name().span(), "no implementation")
-            .help("Leave out `native` and write what it does: `{ … }`."));
+            .help("Remove `native` and add a body: `{ … }`."));
       }
       signature(declaration).ifPresent(signature -> {
         var taken = ofLanguage(declaration);
@@ -97,8 +97,8 @@ final class DeclarationChecker {
     var name = declaration.name();
     return unit instanceof SourceUnit.Playbook && !(declaration instanceof Declaration.RecordDeclaration)
         ? modules.prelude(name.text()).map(taken -> Diagnostic
-            .error(Code.ALREADY_DECLARED, "`" + name.text() + "` is a function of the language", name.span(),
-                "nothing else can have this name")
+            .error(Code.ALREADY_DECLARED, "`" + name.text() + "` is a built-in function", name.span(),
+                "this name is reserved")
             .help("Choose another name, such as `own_" + name.text() + "`."))
         : Optional.empty();
   }
@@ -117,8 +117,8 @@ final class DeclarationChecker {
   }
 
   static Diagnostic twice(Name second, Name first) {
-    return Diagnostic.error(Code.ALREADY_DECLARED, "`" + second.text() + "` is declared already", second.span(),
-        "the second time").related(first.span(), "the first time").help("Choose another name for one of them.");
+    return Diagnostic.error(Code.ALREADY_DECLARED, "`" + second.text() + "` is already declared", second.span(),
+        "repeated here").related(first.span(), "first appears here").help("Rename one of them.");
   }
 
   private Optional<Signature> signature(Declaration declaration) {
@@ -193,7 +193,7 @@ final class DeclarationChecker {
         Optional.empty());
     for (var parameter : function.parameters()) {
       parameter.defaultValue().ifPresent(value -> ConstantChecker.check(value,
-          typeOf(function.signature(), parameter), "the default of `" + parameter.name().text() + "`", context));
+          typeOf(function.signature(), parameter), "the default value of `" + parameter.name().text() + "`", context));
     }
     if (function.signature().kind() != Kind.RECORD) {
       for (var parameter : function.parameters()) {
@@ -217,9 +217,9 @@ final class DeclarationChecker {
         StatementChecker.statements(body.statements(), context.function(result));
         if (result != Simple.NOTHING && result != Simple.UNKNOWN && !StatementChecker.returns(body.statements())) {
           diagnostics.add(Diagnostic.error(Code.MISSING_RETURN,
-              "`" + written.name().text() + "` can end without returning its `" + result + "`",
+              "`" + written.name().text() + "` doesn't always return a value of type `" + result + "`",
               new dev.upg.language.source.Span(body.span().file(), body.span().end() - 1, body.span().end()),
-              "no `return` on the way to here").help("End each way through it with `return …` or `fail \"…\"`."));
+              "can reach this point without a `return`").help("End every branch with `return …` or `fail \"…\"`."));
         }
       });
       case Declaration.Scope scope -> scope(scope, context);
@@ -235,12 +235,14 @@ final class DeclarationChecker {
   }
 
   private void scope(Declaration.Scope scope, Context context) {
-    var before = context.with(new Allowed(Effect.PROBE, "the beginning of the scope `" + scope.name().text() + "`",
-        scope.name().span(), Allowed.Reason.SCOPE));
+    var before = context
+        .with(new Allowed(Effect.PROBE, "the code before `enter` in the scope `" + scope.name().text() + "`",
+            scope.name().span(), Allowed.Reason.SCOPE));
     for (var statement : scope.before()) {
       if (!isLook(statement)) {
-        diagnostics.add(Diagnostic.error(Code.BAD_SCOPE, "Before `enter` a scope only looks", statement.span(),
-            "expected `let`, `require` or `env`").help("Move it into `enter { … }`."));
+        diagnostics
+            .add(Diagnostic.error(Code.BAD_SCOPE, "This statement is not allowed before `enter`", statement.span(),
+                "expected `let`, `require` or `env`").help("Move it into `enter { … }`."));
       }
       // What must be moved anyway isn't told again for what it does.
       StatementChecker.statements(List.of(statement), isLook(statement) ? before : context);

@@ -26,39 +26,39 @@ final class EffectErrors {
     }
     return switch (allowed.reason()) {
       case CONDITION -> error.help(allowed.where().equals(WAIT)
-          ? "Make the change a statement of its own; for a nudge inside the wait use `repeating { … }`."
-          : "Make the change a statement of its own, before this one.");
+          ? "Make the change in a separate statement. To repeat it while waiting, use `repeating { … }`."
+          : "Make the change in a separate statement before this one.");
       case LAMBDA -> error.help("Make the change in a `foreach`, or in the function itself.");
       case SCOPE -> error.help("Move the change into `enter { … }`.");
       case ENV -> error.help(ENV_HELP);
-      case DEFAULT -> error.help("Leave the default out, and give the value where it is needed.");
+      case DEFAULT -> error.help("Remove the default and pass the value explicitly.");
       case FUNCTION, ANYTHING -> error.help(allowed.effect() == Effect.PROBE
-          ? "Declare it as an `action`, or leave the change to its caller."
+          ? "Declare it as an `action`, or move the change to the caller."
           : changes(use) ? "Declare it as an `action`." : "Declare it as a `probe`.");
     };
   }
 
   private static Diagnostic error(EffectUses.Use use, Allowed allowed) {
     var span = use.span();
-    var label = use.what() + (changes(use) ? " may change the cluster" : " looks at the cluster");
+    var label = use.what() + (changes(use) ? " may change the cluster" : " probes the cluster");
     return switch (allowed.reason()) {
       case CONDITION ->
         Diagnostic.error(Code.CHANGE_IN_CONDITION, allowed.where().startsWith("the condition")
-            ? "A condition may look, never change"
-            : "A change has no place here, only a look", span, label)
+            ? "A condition can't change the cluster"
+            : "This expression must be read-only", span, label)
             .related(allowed.because(), allowed.where());
       case LAMBDA -> Diagnostic.error(Code.CHANGE_IN_CONDITION,
-          "A lambda that is given to `" + allowed.where() + "` may look, never change", span, label)
-          .related(allowed.because(), "may be called in a condition there");
+          "A lambda passed to `" + allowed.where() + "` can't change the cluster", span, label)
+          .related(allowed.because(), "this lambda may be called in a condition");
       case SCOPE -> Diagnostic.error(Code.CHANGE_IN_PROBE, title(use, allowed), span, label)
-          .related(allowed.because(), "before `enter` it only looks");
+          .related(allowed.because(), "a scope is read-only before `enter`");
       case DEFAULT, ENV -> Diagnostic.error(changes(use) ? Code.CHANGE_IN_PURE : Code.LOOK_IN_PURE, title(use, allowed),
           span, label);
       case FUNCTION, ANYTHING -> allowed.effect() == Effect.PROBE
           ? Diagnostic.error(Code.CHANGE_IN_PROBE, title(use, allowed), span, label)
-              .related(allowed.because(), "a probe may only look")
+              .related(allowed.because(), "a `probe` is read-only")
           : Diagnostic.error(changes(use) ? Code.CHANGE_IN_PURE : Code.LOOK_IN_PURE, title(use, allowed), span, label)
-              .related(allowed.because(), "may only compute from its arguments");
+              .related(allowed.because(), "a `fun` can't access the cluster");
     };
   }
 
@@ -69,8 +69,8 @@ final class EffectErrors {
           + does(use.effect());
     }
     var callee = use.callee().get();
-    return "`" + allowed.because().text() + "` is a " + (allowed.effect() == Effect.PROBE ? "probe" : "fun")
-        + ", but calls `" + callee.qualifiedName() + "` (" + place(callee, use.span()) + "), which "
+    return "`" + allowed.because().text() + "` is a `" + (allowed.effect() == Effect.PROBE ? "probe" : "fun")
+        + "`, but calls `" + callee.qualifiedName() + "` (" + place(callee, use.span()) + "), which "
         + does(use.effect());
   }
 
@@ -85,6 +85,6 @@ final class EffectErrors {
   }
 
   private static String does(Effect effect) {
-    return effect == Effect.ACTION ? "changes the cluster" : "looks at the cluster";
+    return effect == Effect.ACTION ? "changes the cluster" : "probes the cluster";
   }
 }

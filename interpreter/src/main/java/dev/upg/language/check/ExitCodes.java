@@ -27,8 +27,8 @@ final class ExitCodes {
     if (side instanceof Expression.Member(var span, var target, var name, var optional) && name.text().equals("code")
         && (isAlwaysZero(target) || isName(target, context))) {
       context.report(Diagnostic.warning(Code.CODE_ALWAYS_ZERO, "Without `accept`, `.code` is always 0", name.span(),
-          "with any other code the command has failed before")
-          .help("Name the codes that may come, before the command: `accept [0, 1]`."));
+          "any other exit code fails the command first")
+          .help("List the expected exit codes before the command string: `accept [0, 1]`."));
     }
   }
 

@@ -77,7 +77,8 @@ final class ExpressionChecker {
     var type = type(expression, wanted, context);
     if (type == Simple.NOTHING) {
       if (!isRefused(expression, type, context)) {
-        context.report(Diagnostic.error(Code.WRONG_TYPE, "This returns no value", expression.span(), "no value"));
+        context.report(
+            Diagnostic.error(Code.WRONG_TYPE, "This expression returns no value", expression.span(), "no value"));
       }
       return Simple.UNKNOWN;
     }
@@ -96,8 +97,8 @@ final class ExpressionChecker {
           TypeErrors.notShown(hole.expression(), type).ifPresent(context::report);
         }
         if (hole.raw()) {
-          context.report(Diagnostic.error(Code.MISPLACED, "`raw` has a meaning only in a command", hole.span(),
-              "nothing is quoted here").help("Leave out `raw`."));
+          context.report(Diagnostic.error(Code.MISPLACED, "`raw` can only be used in a command", hole.span(),
+              "nothing is quoted here").help("Remove `raw`."));
         }
       }
     }
@@ -121,8 +122,7 @@ final class ExpressionChecker {
     if (context.module().uses().containsKey(use.name())) {
       context.report(Diagnostic.error(Code.NOT_A_VALUE, "`" + use.name() + "` is a module, not a value", use.span(),
           "expected a value").help(
-              "Call one of its functions: `" + use.name() + ".f(…)`; `upg doc " + use.name()
-                  + "` lists them."));
+              "Call one of its functions: `" + use.name() + ".f(…)`. Run `upg doc " + use.name() + "` to list them."));
     } else if (context.module().isMissing(use.name())) {
       return Simple.UNKNOWN;
     } else if (context.module().function(use.name()).isPresent()) {
@@ -151,7 +151,7 @@ final class ExpressionChecker {
         var type = type(unary.operand(), context);
         if (type != Simple.INT && type != Simple.FLOAT && !Types.isOpen(type)) {
           context.report(
-              Diagnostic.error(Code.BAD_OPERANDS, "`-` doesn't fit " + TypeErrors.a(type), unary.operand().span(),
+              Diagnostic.error(Code.BAD_OPERANDS, "Can't apply `-` to " + TypeErrors.a(type), unary.operand().span(),
                   "expected a number"));
         }
         yield type;
@@ -181,8 +181,8 @@ final class ExpressionChecker {
     }
     if (binary.operator() == Expression.BinaryOperator.OR_ELSE && !(left instanceof Type.OptionalOf)
         && Narrowing.path(binary.left()).flatMap(context.variables()::narrowed).isPresent()) {
-      context.report(Diagnostic.warning(Code.BAD_OPERANDS, "Unneeded `??`", binary.left().span(),
-          "a condition above already rules out `none`").help("Leave out `?? …`."));
+      context.report(Diagnostic.warning(Code.BAD_OPERANDS, "Unnecessary `??`", binary.left().span(),
+          "a condition above already rules out `none`").help("Remove `?? …`."));
       return left;
     }
     if (binary.operator() == Expression.BinaryOperator.MATCHES) {
@@ -216,7 +216,7 @@ final class ExpressionChecker {
     var otherwise = type(conditional.otherwise(), wanted, context.knowing(facts.whenFalse()));
     boolean half = then == Simple.NOTHING ^ otherwise == Simple.NOTHING;
     return Types.common(then, otherwise).filter(common -> !half).orElseGet(() -> {
-      context.report(Diagnostic.error(Code.NO_COMMON_TYPE, "The two values of this `if` have different types",
+      context.report(Diagnostic.error(Code.NO_COMMON_TYPE, "The branches of this `if` have different types",
           conditional.otherwise().span(), "this is " + TypeErrors.a(otherwise))
           .related(conditional.then().span(), "this is " + TypeErrors.a(then)));
       return Simple.UNKNOWN;
@@ -233,7 +233,7 @@ final class ExpressionChecker {
       first = common == Simple.UNKNOWN ? item : first;
       var joined = common == null ? java.util.Optional.of(type) : Types.common(common, type);
       if (joined.isEmpty()) {
-        context.report(Diagnostic.error(Code.NO_COMMON_TYPE, "The items of a list have one type", item.span(),
+        context.report(Diagnostic.error(Code.NO_COMMON_TYPE, "All items in a list must have the same type", item.span(),
             "this is " + TypeErrors.a(type)).related(first.span(), "this is " + TypeErrors.a(common)));
         return new Type.ListOf(Simple.UNKNOWN);
       }
@@ -249,9 +249,9 @@ final class ExpressionChecker {
         var first = seen.putIfAbsent(key.constant().get(), key);
         if (first != null) {
           context.report(Diagnostic
-              .error(Code.ALREADY_DECLARED, "The key `" + key.constant().get() + "` is in this map already", key.span(),
-                  "the second time")
-              .related(first.span(), "the first time").help("Leave one of them out."));
+              .error(Code.ALREADY_DECLARED, "Duplicate key `" + key.constant().get() + "`", key.span(),
+                  "repeated here")
+              .related(first.span(), "first appears here").help("Remove one of them."));
         }
       }
     }
@@ -275,9 +275,10 @@ final class ExpressionChecker {
                   ? java.util.Optional.of(valueHint)
                   : java.util.Optional.empty());
       if (keys.isEmpty() || values.isEmpty()) {
-        context.report(Diagnostic.error(Code.NO_COMMON_TYPE, "The entries of a map have one type", entry.span(),
-            "this is `" + k + "` to `" + v + "`").related(map.entries().getFirst().span(),
-                "this is `" + key + "` to `" + value + "`"));
+        context
+            .report(Diagnostic.error(Code.NO_COMMON_TYPE, "All entries in a map must have the same type", entry.span(),
+                "this maps `" + k + "` to `" + v + "`").related(map.entries().getFirst().span(),
+                    "this maps `" + key + "` to `" + value + "`"));
         return Simple.UNKNOWN;
       }
       key = keys.get();
@@ -287,8 +288,8 @@ final class ExpressionChecker {
   }
 
   private static Type lambda(Expression.Lambda lambda, Context context) {
-    context.report(Diagnostic.error(Code.NOT_A_VALUE, "A lambda can only be an argument of a call", lambda.span(),
-        "nothing calls it here").help("Declare a function: `fun name(…) -> … { return … }`."));
+    context.report(Diagnostic.error(Code.NOT_A_VALUE, "A lambda can only be used as an argument", lambda.span(),
+        "not passed to a function").help("Declare a function: `fun name(…) -> … { return … }`."));
     return Simple.UNKNOWN;
   }
 
@@ -302,9 +303,9 @@ final class ExpressionChecker {
     }
     if (lambda.parameters().size() != parameters.size()) {
       context.report(Diagnostic.error(Code.WRONG_ARGUMENT_COUNT,
-          "This lambda is given " + parameters.size() + (parameters.size() == 1 ? " value" : " values") + ", but takes "
-              + lambda.parameters().size(),
-          lambda.span(), "it is given " + parameters.stream().map(TypeErrors::a).collect(Collectors.joining(" and "))));
+          "This lambda is called with " + parameters.size() + (parameters.size() == 1 ? " argument" : " arguments")
+              + ", but takes " + lambda.parameters().size(),
+          lambda.span(), "called with " + parameters.stream().map(TypeErrors::a).collect(Collectors.joining(" and "))));
     }
     var body = value(lambda.body(), result, context.with(variables));
     if (!Types.accepts(result, body)) {

@@ -24,7 +24,7 @@ final class LoopChecker {
           yield other;
         }
         context.report(TypeErrors.wrongType(loop.items(), new Type.ListOf(Simple.UNKNOWN), other,
-            "what `foreach` goes through"));
+            "the items of `foreach`"));
         yield Simple.UNKNOWN;
       }
     };
@@ -46,14 +46,14 @@ final class LoopChecker {
   private static void orderBy(Expression key, Context inner) {
     var type = ExpressionChecker.type(key, inner.condition("`order by`", key.span()));
     if (!Types.isOrdered(type)) {
-      inner.report(Diagnostic.error(Code.BAD_OPERANDS, TypeErrors.capitalA(type) + " has no order", key.span(),
-          "expected a number, text, version, duration or size"));
+      inner.report(Diagnostic.error(Code.BAD_OPERANDS, TypeErrors.capitalA(type) + " can't be sorted", key.span(),
+          "expected a number, string, version, duration or size"));
     }
   }
 
   private static void batch(Foreach.Batch batch, Context context) {
     if (batch.sizes().isEmpty()) {
-      context.report(Diagnostic.error(Code.BAD_BATCH, "There is no size in this list of batches", batch.span(),
+      context.report(Diagnostic.error(Code.BAD_BATCH, "The list of batch sizes is empty", batch.span(),
           "expected at least one size").help("Write `batch 2` or `batch [1, 25%]`."));
     }
     batch.sizes().forEach(size -> batchSize(size, context));
@@ -65,33 +65,33 @@ final class LoopChecker {
     var type = ExpressionChecker.type(key, place);
     if (type instanceof Type.FunctionOf || type == Simple.NOTHING || type == Simple.SECRET) {
       inner.report(Diagnostic.error(Code.BAD_OPERANDS, TypeErrors.capitalA(type) + " can't be compared", key.span(),
-          "expected what items of one batch must not share").help("Name it, as in `spread by node.zone`."));
+          "expected a value to group the items by").help("Use a node variable, as in `spread by node.zone`."));
     }
     if (loop.batch().isEmpty()) {
       inner.report(Diagnostic
-          .error(Code.BAD_BATCH, "`spread by` needs a `batch`", key.span(), "this loop goes one at a time anyway")
-          .help("Say how many at a time: `batch 3 spread by …`."));
+          .error(Code.BAD_BATCH, "`spread by` needs a `batch`", key.span(), "this loop already runs one item at a time")
+          .help("Add a batch size: `batch 3 spread by …`."));
     }
   }
 
   private static void stopAfter(Expression count, Foreach loop, Type item, Context context) {
-    ExpressionChecker.look(count, Simple.INT, "how many failures are too many", context);
+    ExpressionChecker.look(count, Simple.INT, "the failure limit", context);
     if (count instanceof Expression.IntLiteral(var span, var number) && number < 1) {
-      context.report(Diagnostic.error(Code.BAD_FAILURE_LIMIT, "A loop stops after one failure at the earliest", span,
-          "1 or more"));
+      context.report(Diagnostic.error(Code.BAD_FAILURE_LIMIT, "The failure limit must be at least 1", span,
+          "expected 1 or more"));
     }
     if (count instanceof Expression.IntLiteral(var span, var number)) {
       largest(loop).filter(most -> most < number).ifPresent(most -> context.report(Diagnostic
-          .warning(Code.BAD_FAILURE_LIMIT, "This loop ends before " + number + " nodes can fail", span,
-              "`batch` allows " + most + " down at once, and failed nodes count")
+          .warning(Code.BAD_FAILURE_LIMIT, "This loop stops before " + number + " nodes can fail", span,
+              "`batch` allows only " + most + " down at once, including failed nodes")
           .help((most == 1 ? "Remove `stop after`" : "Write `stop after " + most + " failures`")
-              + ", or allow more nodes at once.")));
+              + ", or increase the batch size.")));
     }
     if (!(item instanceof Type.NodeWith) && !Types.isOpen(item)) {
       context.report(Diagnostic.error(Code.BAD_FAILURE_LIMIT, "`stop after` is only for loops over nodes",
           loop.items().span(), "the items are " + TypeErrors.a(new Type.ListOf(item)))
-          .related(count.span(), "counts the nodes that failed")
-          .help("Leave out `stop after`, or use `try { … } rescue error { … }` in the loop."));
+          .related(count.span(), "this counts failed nodes")
+          .help("Remove `stop after`, or use `try { … } rescue error { … }` in the loop."));
     }
   }
 
@@ -106,9 +106,9 @@ final class LoopChecker {
   }
 
   private static void batchSize(Expression size, Context context) {
-    var type = ExpressionChecker.type(size, context.condition("the size of a batch", size.span()));
+    var type = ExpressionChecker.type(size, context.condition("the batch size", size.span()));
     if (type != Simple.INT && type != Simple.PERCENT && !Types.isOpen(type)) {
-      context.report(Diagnostic.error(Code.BAD_BATCH, "A batch is a number of nodes or a share of them", size.span(),
+      context.report(Diagnostic.error(Code.BAD_BATCH, "A batch size must be an integer or a percentage", size.span(),
           "this is " + TypeErrors.a(type)).help("Write `batch 2` or `batch 25%`."));
     }
     boolean zero = size instanceof Expression.IntLiteral(var span, var value) && value < 1
@@ -116,8 +116,8 @@ final class LoopChecker {
         || size instanceof Expression.PercentLiteral(var s, var share)
             && (share.signum() <= 0 || share.compareTo(java.math.BigDecimal.valueOf(100)) > 0);
     if (zero) {
-      context.report(Diagnostic.error(Code.BAD_BATCH, "A batch has at least one node and at most all", size.span(),
-          "1 or more, or above 0% and up to 100%"));
+      context.report(Diagnostic.error(Code.BAD_BATCH, "Batch size out of range", size.span(),
+          "expected 1 or more, or a percentage above 0% and up to 100%"));
     }
   }
 }

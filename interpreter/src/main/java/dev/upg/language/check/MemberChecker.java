@@ -28,8 +28,8 @@ final class MemberChecker {
 
   static Type member(Expression.Member member, Context context) {
     if (CallChecker.module(member.target(), context).isPresent()) {
-      context.report(Diagnostic.error(Code.NOT_A_VALUE, "`" + member.span().text() + "` isn't a value", member.span(),
-          "modules have functions only: call it with `(…)`"));
+      context.report(Diagnostic.error(Code.NOT_A_VALUE, "`" + member.span().text() + "` is not a value", member.span(),
+          "to call a module's function, add `(…)`"));
       return Simple.UNKNOWN;
     }
     var target = ExpressionChecker.type(member.target(), context);
@@ -67,7 +67,8 @@ final class MemberChecker {
       return fields.get(name);
     }
     context.report(CallChecker.isMethod(member, target, context)
-        ? Diagnostic.error(Code.UNKNOWN_FIELD, "`" + name + "` is a function of " + TypeErrors.a(target),
+        ? Diagnostic.error(Code.UNKNOWN_FIELD,
+            "`" + name + "` is a function, not a field",
             member.name().span(), "call it: `" + name + "(…)`")
         : TypeErrors.unknownField(member, target, fields.keySet(), context));
     return Simple.UNKNOWN;
@@ -77,18 +78,18 @@ final class MemberChecker {
     return switch (ExpressionChecker.type(index.target(), context)) {
       case Type.ListOf(var item) when item instanceof Type.NodeWith
           && index.index() instanceof Expression.Template name -> {
-        context.report(Diagnostic.error(Code.WRONG_TYPE, "Nodes of a group are numbered from 0", name.span(),
-            "a name doesn't pick one").help(
+        context.report(Diagnostic.error(Code.WRONG_TYPE, "A group can't be indexed by node name", name.span(),
+            "expected a position, starting at 0").help(
                 "Write `" + index.target().span().text() + ".where(node -> node.name == " + name.span().text()
                     + ")[0]`."));
         yield item;
       }
       case Type.ListOf(var item) -> {
-        ExpressionChecker.require(index.index(), Simple.INT, "the place in a list, from 0", context);
+        ExpressionChecker.require(index.index(), Simple.INT, "the list index", context);
         yield item;
       }
       case Type.MapOf(var key, var value) -> {
-        ExpressionChecker.require(index.index(), key == Simple.NEVER ? Simple.UNKNOWN : key, "the key of the map",
+        ExpressionChecker.require(index.index(), key == Simple.NEVER ? Simple.UNKNOWN : key, "the map key",
             context);
         yield Types.optional(value);
       }
@@ -106,14 +107,14 @@ final class MemberChecker {
   private static Diagnostic noPlaces(Expression.Index index, Type target) {
     var span = index.target().span();
     if (target instanceof Type.OptionalOf) {
-      return Diagnostic.error(Code.MAY_BE_NONE, "This may be `none`, which has no places to pick", span,
+      return Diagnostic.error(Code.MAY_BE_NONE, "Can't index a value that may be `none`", span,
           "this is " + TypeErrors.a(target)).help(TypeErrors.askFirst(index.target()));
     }
     if (target == Simple.JSON) {
       return Diagnostic.error(Code.JSON_NOT_NARROWED, "Convert this `json` value first", span,
-          "type unknown before the run").help("Use `.items()` of an array, `.get(\"…\")` of an object.");
+          "its type is only known at run time").help("Use `.items()` for an array or `.get(\"…\")` for an object.");
     }
-    return Diagnostic.error(Code.WRONG_TYPE, TypeErrors.capitalA(target) + " has no places to pick", span,
-        "`[…]` picks from a list or a map");
+    return Diagnostic.error(Code.WRONG_TYPE, TypeErrors.capitalA(target) + " can't be indexed", span,
+        "expected a list or a map");
   }
 }

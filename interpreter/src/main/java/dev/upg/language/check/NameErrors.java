@@ -44,13 +44,13 @@ final class NameErrors {
       Map.entry("False", "false"), Map.entry("FALSE", "false"), Map.entry("no", "false"), Map.entry("off", "false"));
   /** Variables that Ansible has by itself. */
   private static final Map<String, String> ANSIBLE = Map.of("groups",
-      "A group has a name of its own: `kv` for `groups['kv']`.",
-      "hostvars", "Variables are fields of their node: `node.home`; other nodes are in the groups.",
+      "Use the group name directly: `kv` instead of `groups['kv']`.",
+      "hostvars", "Host variables are fields of a node, such as `node.home`. Get other nodes from their group.",
       "inventory_hostname",
-      "Write `node.name`, with the name that `foreach` gives the node.", "ansible_host",
-      "Write `node.host`, with the name that `foreach` gives the node.", "ansible_play_hosts",
-      "Write the name of the group.", "play_hosts", "Write the name of the group.", "item",
-      "Write the name that `foreach` gives it.");
+      "Use `node.name`, where `node` is the `foreach` variable.", "ansible_host",
+      "Use `node.host`, where `node` is the `foreach` variable.", "ansible_play_hosts",
+      "Use the group name.", "play_hosts", "Use the group name.", "item",
+      "Use the `foreach` variable.");
   private static final Pattern LOOP = Pattern.compile("\\bforeach\\s+\\S+\\s+in\\s+$");
   private static final String UNKNOWN = "not defined here";
   private static final Set<String> VALUES = Set.of("true", "false", "none");
@@ -59,12 +59,12 @@ final class NameErrors {
 
   /** A sentence for a function of other languages. */
   static Optional<String> otherWord(String name) {
-    return Optional.ofNullable(OTHER_WORDS.get(name)).map(own -> "upg writes it `" + own + "`.");
+    return Optional.ofNullable(OTHER_WORDS.get(name)).map(own -> "In upg, write `" + own + "`.");
   }
 
   /** The same for what is called behind a dot, or stands there without a call. */
   static Optional<String> otherMethod(String name) {
-    return Optional.ofNullable(OTHER_METHODS.get(name)).map(own -> "upg writes it `" + own + "`.");
+    return Optional.ofNullable(OTHER_METHODS.get(name)).map(own -> "In upg, write `" + own + "`.");
   }
 
   static Diagnostic aliasAsValue(Span name) {
@@ -78,9 +78,9 @@ final class NameErrors {
     var name = module.unit().declarations().stream().map(Declaration::name).filter(one -> one.text().equals(member))
         .findFirst().orElseThrow();
     return Diagnostic
-        .error(Code.UNKNOWN_FUNCTION, "`" + name.text() + "` is known only in its own file", at,
-            "its name begins with `_`")
-        .related(name.span(), "declared here").help("Leave out the `_` there if other files may use it.");
+        .error(Code.UNKNOWN_FUNCTION, "`" + name.text() + "` is private to its module", at,
+            "names that start with `_` are private")
+        .related(name.span(), "declared here").help("To make it public, remove the leading `_`.");
   }
 
   static Diagnostic unknown(Expression.NameUse use, Context context) {
@@ -93,22 +93,22 @@ final class NameErrors {
       return Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "upg calls it `" + value + "`");
     }
     if (context.allowed().reason() == Allowed.Reason.DEFAULT) {
-      return Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "a default can't use other names")
-          .help("Write the value itself.");
+      return Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "a default value can't refer to other names")
+          .help("Use a literal value.");
     }
     var let = topLevelLet(use.name(), context);
     if (let.isPresent()) {
       var error = Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "not defined here")
-          .related(let.get().name().span(), "only defined below this line");
+          .related(let.get().name().span(), "only available after this line");
       return context.result().isPresent() || context.allowed().reason() == Allowed.Reason.FUNCTION
           ? error.help(
-              "A function sees the playbook's parameters and groups, not its `let`s: pass it as an argument.")
+              "A function can read the playbook's parameters and groups, but not its `let` values. Pass the value as an argument.")
           : error;
     }
     if (context.modules().libraryModules().contains(use.name())) {
       context.module().missing(use.name());
-      return Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "a library module that this file doesn't use yet")
-          .help("Name it at the top of the file: `use " + use.name() + "`.");
+      return Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "this library module is not imported")
+          .help("Add `use " + use.name() + "` at the top of the file.");
     }
     var known = new TreeSet<>(context.variables().names());
     known.addAll(context.module().uses().keySet());
@@ -118,10 +118,10 @@ final class NameErrors {
     return ANSIBLE.containsKey(use.name())
         ? error.help(ANSIBLE.get(use.name()))
         : isOfNodes(use.name(), context)
-            ? error.help("It is a variable of nodes: `node." + use.name() + "`, with the name that the node has here.")
+            ? error.help("This is a node variable. Read it from a node: `node." + use.name() + "`.")
             : hasNoGroups(context) && isLikeGroup(use.span()) && error.at().orElseThrow().text().equals(UNKNOWN)
                 ? error.help(
-                    "Declare a group of the inventory first: `inventory { group " + use.name() + " { nodes 1.. } }`.")
+                    "Declare the group first: `inventory { group " + use.name() + " { nodes 1.. } }`.")
                 : error;
   }
 
@@ -133,7 +133,7 @@ final class NameErrors {
     return isExplained
         ? error
         : Diagnostic.error(Code.UNKNOWN_NAME, error.title(), use.span(), UNKNOWN)
-            .help("Put text in quotes: `\"" + use.name() + "\"`.");
+            .help("If you meant a string, add quotes: `\"" + use.name() + "\"`.");
   }
 
   private static boolean hasNoGroups(Context context) {

@@ -29,7 +29,7 @@ final class NodeParameters {
       return fix(parameter.get(), List.of(missing));
     }
     return context.result().isPresent() || context.allowed().reason() == Allowed.Reason.FUNCTION
-        ? "Say so in the type of the parameter: `node { " + missing + " }`."
+        ? "Add it to the parameter's type: `node { " + missing + " }`."
         : "Declare it in the `inventory` block: `group … { " + missing + " }`.";
   }
 
@@ -39,7 +39,7 @@ final class NodeParameters {
     return missing.isEmpty()
         ? Optional.empty()
         : parameter(node, context).map(parameter -> Diagnostic
-            .error(Code.MISSING_VARIABLE, "This parameter may lack a variable: " + purpose, node.span(),
+            .error(Code.MISSING_VARIABLE, "Missing node variable for " + purpose, node.span(),
                 "expected " + TypeErrors.a(wanted) + ", found " + TypeErrors.a(actual))
             .help(fix(parameter, missing)));
   }

@@ -36,8 +36,8 @@ final class Operators {
       return isTest(binary) ? Simple.BOOL : Simple.NEVER;
     }
     if (binary.operator() == BinaryOperator.DIVIDE && isZero(binary.right())) {
-      context.report(Diagnostic.warning(Code.BAD_OPERANDS, "Nothing can be divided by zero", binary.right().span(),
-          "a run that comes here fails"));
+      context.report(Diagnostic.warning(Code.BAD_OPERANDS, "Division by zero", binary.right().span(),
+          "this would fail at run time"));
     }
     var type = result(binary, left, right);
     if (type.isEmpty()) {
@@ -150,21 +150,21 @@ final class Operators {
     }
     return switch (binary.operator()) {
       case OR_ELSE -> left instanceof Type.OptionalOf(var item)
-          ? Diagnostic.error(Code.NO_COMMON_TYPE, "The default has another type", binary.right().span(),
+          ? Diagnostic.error(Code.NO_COMMON_TYPE, "The default value has the wrong type", binary.right().span(),
               "expected " + TypeErrors.a(item) + ", found " + TypeErrors.a(right))
               .related(binary.left().span(), "this is " + TypeErrors.a(left))
-          : Diagnostic.error(Code.BAD_OPERANDS, "Unneeded `??`", binary.left().span(),
-              "this is " + TypeErrors.a(left) + ", it is never `none`").help("Leave out `?? …`.");
+          : Diagnostic.error(Code.BAD_OPERANDS, "Unnecessary `??`", binary.left().span(),
+              "this is " + TypeErrors.a(left) + ", which is never `none`").help("Remove `?? …`.");
       case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> helped(Diagnostic
           .error(Code.BAD_OPERANDS, TypeErrors.capitalA(left) + " and " + TypeErrors.a(right) + " can't be compared",
               binary.span(),
               Types.common(left, right).isPresent()
-                  ? "values of this type have no order"
-                  : "left is " + TypeErrors.a(left) + ", right is " + TypeErrors.a(right)),
+                  ? "values of this type can't be ordered"
+                  : TypeErrors.a(left) + " on the left, " + TypeErrors.a(right) + " on the right"),
           binary, left, right);
       default -> helped(Diagnostic.error(Code.BAD_OPERANDS,
-          "`" + symbol + "` doesn't fit " + TypeErrors.a(left) + " and " + TypeErrors.a(right), binary.span(),
-          "left is " + TypeErrors.a(left) + ", right is " + TypeErrors.a(right)), binary, left, right);
+          "Can't apply `" + symbol + "` to " + TypeErrors.a(left) + " and " + TypeErrors.a(right), binary.span(),
+          TypeErrors.a(left) + " on the left, " + TypeErrors.a(right) + " on the right"), binary, left, right);
     };
   }
 
@@ -174,18 +174,18 @@ final class Operators {
 
   private static Diagnostic helped(Diagnostic diagnostic, Binary binary, Type left, Type right) {
     if (left == Simple.DURATION && right == Simple.INT || left == Simple.INT && right == Simple.DURATION) {
-      return diagnostic.help("Write the unit: `30s`, `5m`, `500ms`.");
+      return diagnostic.help("Add a unit: `30s`, `5m`, `500ms`.");
     }
     if (binary.operator() == BinaryOperator.ADD && (Types.isText(left) || Types.isText(right))) {
-      return diagnostic.help("Put the value into the string: `\"… ${value}\"`.");
+      return diagnostic.help("Use string interpolation: `\"… ${value}\"`.");
     }
     if (present(left) == Simple.VERSION && Types.isText(right)
         || present(right) == Simple.VERSION && Types.isText(left)) {
-      return diagnostic.help("Make the text a version: `version(\"2.5.0\")`.");
+      return diagnostic.help("Convert the string to a version: `version(\"2.5.0\")`.");
     }
     if (present(left) == Simple.VERSION && number(right) || present(right) == Simple.VERSION && number(left)) {
       var number = (number(left) ? binary.left() : binary.right()).span().text();
-      return diagnostic.help("A version isn't a number: `version(\"" + number + "\")`.");
+      return diagnostic.help("Write the version as `version(\"" + number + "\")`.");
     }
     if (left instanceof Type.NodeWith && Types.isText(right) || right instanceof Type.NodeWith && Types.isText(left)) {
       return diagnostic.help("Compare the node's name: `.name`.");

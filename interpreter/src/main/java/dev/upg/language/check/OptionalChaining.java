@@ -32,7 +32,8 @@ final class OptionalChaining {
 
   /** The help for a plain {@code .} after a value that may be {@code none}. */
   static String help(Expression.Member member) {
-    return TypeErrors.askFirst(member.target()) + " Or use `?." + member.name().text() + "` to get an optional result.";
+    return TypeErrors.askFirst(member.target()) + " You can also use `?." + member.name().text()
+        + "`, which returns `none` in that case.";
   }
 
   /** One character must not be enough to skip a change or a health check without a trace. */

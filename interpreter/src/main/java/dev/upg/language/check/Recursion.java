@@ -78,13 +78,14 @@ final class Recursion {
     circle.forEach(step -> finished.add(step.getKey()));
     var last = circle.getLast();
     var error = Diagnostic.error(Code.RECURSION, "`" + repeated + "` calls itself"
-        + (circle.size() > 1 ? " by way of " + String.join(", ", names(circle.subList(1, circle.size()))) : ""),
+        + (circle.size() > 1 ? " through " + String.join(", ", names(circle.subList(1, circle.size()))) : ""),
         last.getValue(), "calls `" + repeated + "` again");
     for (var step : circle.subList(0, circle.size() - 1)) {
-      error = error.related(step.getValue(), "`" + step.getKey() + "` calls on");
+      error = error.related(step.getValue(), "called from `" + step.getKey() + "`");
     }
     diagnostics
-        .add(error.help("A run must always end: use `foreach` over a list or `wait until … timeout`."));
+        .add(error
+            .help("Recursion is not allowed, so that every run finishes. Use `foreach` or `wait until … timeout`."));
   }
 
   private static List<String> names(List<Map.Entry<String, Span>> circle) {

@@ -28,7 +28,7 @@ final class StatementChecker {
     for (int i = 0; i < statements.size() - 1; i++) {
       if (ends(statements.get(i))) {
         context.report(Diagnostic.warning(Code.NEVER_REACHED, "Unreachable code", statements.get(i + 1).span(),
-            "never runs").related(statements.get(i).span(), "always ends here"));
+            "never runs").related(statements.get(i).span(), "execution never gets past this"));
         return;
       }
     }
@@ -45,7 +45,7 @@ final class StatementChecker {
         condition(require.condition(), "the condition of `require`", context);
         var facts = Narrowing.of(require.condition(), context);
         require.message()
-            .ifPresent(message -> text(message, "the reason after `else`", context.knowing(facts.whenFalse())));
+            .ifPresent(message -> text(message, "the message after `else`", context.knowing(facts.whenFalse())));
         context.variables().narrow(facts.whenTrue());
       }
       case Statement.Ensure ensure -> {
@@ -57,26 +57,26 @@ final class StatementChecker {
       case Statement.Guard guard -> {
         condition(guard.condition(), "the condition of `guard`", context);
         context.use(Effect.PROBE, "`guard`", guard.span());
-        guard.every().ifPresent(every -> WaitChecker.duration(every, "the time between two checks", context));
-        guard.message().ifPresent(message -> text(message, "the reason after `else`", context));
+        guard.every().ifPresent(every -> WaitChecker.duration(every, "the check interval", context));
+        guard.message().ifPresent(message -> text(message, "the message after `else`", context));
         block(guard.body(), context);
       }
       case Statement.With with -> with(with, context);
       case Statement.Step step -> {
-        text(step.title(), "the title of a step", context);
+        text(step.title(), "the step title", context);
         block(step.body(), context);
       }
       case Statement.Try attempt -> attempt(attempt, context);
       case Statement.If branch -> branch(branch, context);
-      case Statement.Fail fail -> text(fail.message(), "the reason of `fail`", context);
-      case Statement.Say say -> text(say.message(), "what `say` says", context);
+      case Statement.Fail fail -> text(fail.message(), "the `fail` message", context);
+      case Statement.Say say -> text(say.message(), "the `say` message", context);
       case Statement.Confirm confirm -> {
         context.use(Effect.ACTION, "`confirm`", confirm.span());
-        text(confirm.message(), "the question of `confirm`", context);
+        text(confirm.message(), "the `confirm` prompt", context);
       }
       case Statement.Pause pause -> {
         context.use(Effect.PROBE, "`pause`", pause.span());
-        ExpressionChecker.look(pause.duration(), Simple.DURATION, "how long to pause", context);
+        ExpressionChecker.look(pause.duration(), Simple.DURATION, "the length of the pause", context);
       }
       case Statement.Return back -> giveBack(back, context);
     }
@@ -101,7 +101,7 @@ final class StatementChecker {
     if (type == Simple.NOTHING) {
       context
           .report(Diagnostic.error(Code.WRONG_TYPE, "This call returns no value", let.value().span(), "no value")
-              .help("Leave out `let " + let.name().text() + " =`."));
+              .help("Remove `let " + let.name().text() + " =`."));
     }
     if (ExitCodes.isAlwaysZero(let.value())) {
       context.module().neverFailed(let.name().span());
@@ -119,9 +119,9 @@ final class StatementChecker {
       return;
     }
     context.variables().find(name.text()).ifPresent(first -> context
-        .report(Diagnostic.error(Code.ALREADY_DECLARED, "`" + name.text() + "` is declared already", name.span(),
-            "the second time").related(first.declared(), "the first time")
-            .help("Choose another name for one of them.")));
+        .report(Diagnostic.error(Code.ALREADY_DECLARED, "`" + name.text() + "` is already declared", name.span(),
+            "repeated here").related(first.declared(), "first appears here")
+            .help("Rename one of them.")));
   }
 
   private static void evaluate(Statement.Evaluate evaluate, Context context) {
@@ -136,7 +136,7 @@ final class StatementChecker {
     if (!mayStandAlone) {
       context.report(Diagnostic.error(Code.RESULT_UNUSED, "This value is not used", evaluate.span(),
           "this is " + TypeErrors.a(type) + ", and computing it changes nothing")
-          .help("Name it with `let`, test it with `require`, or leave it out."));
+          .help("Store it with `let`, check it with `require`, or remove it."));
     }
   }
 
@@ -146,12 +146,13 @@ final class StatementChecker {
         CallChecker.type(call, true, context);
       } else if (scope instanceof Expression.NameUse use && context.variables().find(use.name()).isEmpty()
           && context.module().function(use.name()).isPresent()) {
-        context.report(Diagnostic.error(Code.NOT_A_SCOPE, "`with` needs a call of a scope", scope.span(),
-            "only its name").help("Write `with " + use.name() + "(…) { … }`."));
+        context.report(Diagnostic.error(Code.NOT_A_SCOPE, "The scope after `with` needs parentheses", scope.span(),
+            "expected a call").help("Write `with " + use.name() + "(…) { … }`."));
       } else {
         ExpressionChecker.type(scope, context);
-        context.report(Diagnostic.error(Code.NOT_A_SCOPE, "`with` needs a scope", scope.span(), "not a call of a scope")
-            .help("Write it as a call: `with cluster.meta_level(\"steady\") { … }`."));
+        context.report(
+            Diagnostic.error(Code.NOT_A_SCOPE, "`with` needs a scope", scope.span(), "expected a call to a scope")
+                .help("Write it as a call: `with cluster.meta_level(\"steady\") { … }`."));
       }
     }
     block(with.body(), context);
@@ -178,14 +179,15 @@ final class StatementChecker {
     var wanted = context.result().get();
     if (back.value().isPresent()) {
       if (wanted == Simple.NOTHING) {
-        context.report(Diagnostic.error(Code.WRONG_TYPE, "This function is declared without a result",
-            back.value().get().span(), "a value").help("Declare its type after the parameters: `-> int`."));
+        context.report(Diagnostic.error(Code.WRONG_TYPE, "This function has no return type",
+            back.value().get().span(), "unexpected return value")
+            .help("Add a return type after the parameters, such as `-> int`."));
       } else {
-        ExpressionChecker.require(back.value().get(), wanted, "the result of this function", context);
+        ExpressionChecker.require(back.value().get(), wanted, "the return value", context);
       }
     } else if (wanted != Simple.NOTHING) {
       context.report(
-          Diagnostic.error(Code.WRONG_TYPE, "Expected " + TypeErrors.a(wanted) + ": the result of this function",
+          Diagnostic.error(Code.WRONG_TYPE, "Expected " + TypeErrors.a(wanted) + " for the return value",
               back.span(), "no value"));
     }
   }

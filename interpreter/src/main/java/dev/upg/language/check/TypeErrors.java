@@ -57,83 +57,85 @@ final class TypeErrors {
   static String askFirst(Expression expression) {
     if (expression instanceof Expression.Call call && call.arguments().isEmpty()
         && call.callee() instanceof Expression.Member member && member.name().text().equals("first")) {
-      return "Write `" + member.target().span().text().lines().findFirst().orElse("…")
-          + "[0]` where there always is one; else name it with `let` and ask first: `if name != none { … }`.";
+      return "Use `" + member.target().span().text().lines().findFirst().orElse("…")
+          + "[0]` if the list is never empty. Otherwise store the value with `let` and check it: `if name != none { … }`.";
     }
     return Narrowing.path(expression)
-        .map(path -> "Check first, `if " + path + " != none { … }`, or give a default: `" + path + " ?? …`.")
+        .map(path -> "Check it with `if " + path + " != none { … }`, or provide a default: `" + path + " ?? …`.")
         .orElse(
-            "Give a default: `… ?? value`; or name it with `let` and check first: `if name != none { … }`.");
+            "Provide a default with `?? value`, or store the value with `let` and check it: `if name != none { … }`.");
   }
 
   /** @param purpose what the value is for: {@code the timeout} */
   static Diagnostic wrongType(Expression expression, Type wanted, Type actual, String purpose) {
     var span = expression.span();
     if (actual == Simple.NOTHING) {
-      return Diagnostic.error(Code.WRONG_TYPE, "This returns no value: " + purpose, span, "expected " + a(wanted));
+      return Diagnostic.error(Code.WRONG_TYPE, "Expected a value for " + purpose + ", but this returns nothing", span,
+          "expected " + a(wanted));
     }
     if (wanted instanceof Type.FunctionOf && actual instanceof Type.FunctionOf) {
-      return Diagnostic.error(Code.WRONG_TYPE, "Wrong lambda type: " + purpose, span,
+      return Diagnostic.error(Code.WRONG_TYPE, "Wrong lambda type for " + purpose, span,
           "expected a `" + wanted + "`, found a `" + actual + "`");
     }
     var label = "expected " + a(wanted) + ", found " + a(actual);
     if (wanted == Simple.DURATION && (actual == Simple.INT || actual == Simple.FLOAT)) {
-      return Diagnostic.error(Code.MISSING_UNIT, "A duration needs a unit: " + purpose, span, label)
+      return Diagnostic.error(Code.MISSING_UNIT, "Missing time unit for " + purpose, span, label)
           .help(
-              "Write the unit: `" + sample(expression) + "ms`, `" + sample(expression) + "s` or `" + sample(expression)
+              "Add a unit: `" + sample(expression) + "ms`, `" + sample(expression) + "s` or `" + sample(expression)
                   + "m`.");
     }
     if (wanted == Simple.SIZE && actual == Simple.INT) {
-      return Diagnostic.error(Code.MISSING_UNIT, "A size needs a unit: " + purpose, span, label)
-          .help("Write the unit: `" + sample(expression) + "MiB` or `" + sample(expression) + "GiB`.");
+      return Diagnostic.error(Code.MISSING_UNIT, "Missing size unit for " + purpose, span, label)
+          .help("Add a unit: `" + sample(expression) + "MiB` or `" + sample(expression) + "GiB`.");
     }
     if (actual instanceof Type.OptionalOf(var item) && Types.accepts(wanted, item) || actual == Simple.NONE) {
-      var error = Diagnostic.error(Code.MAY_BE_NONE, "This may be `none`: " + purpose, span, label);
+      var error = Diagnostic.error(Code.MAY_BE_NONE, "A value that may be `none` can't be used for " + purpose, span,
+          label);
       return actual == Simple.NONE ? error : error.help(askFirst(expression));
     }
     if (actual == Simple.JSON) {
       return Diagnostic
-          .error(Code.JSON_NOT_NARROWED, "Convert this `json` value first: " + purpose, span, label)
+          .error(Code.JSON_NOT_NARROWED, "Convert this `json` value before using it for " + purpose, span, label)
           .help(
               "Use `.text()`, `.int()`, `.float()`, `.bool()`, `.items()`, `.entries()`, or `.get(\"…\")` for a field.");
     }
     if (actual == Simple.SECRET) {
-      return Diagnostic.error(Code.SECRET_SHOWN, "A secret goes only into `stdin` or `env`: " + purpose, span, label)
+      return Diagnostic.error(Code.SECRET_SHOWN, "A secret can't be used for " + purpose, span, label)
           .help(
-              "A text with a secret in it is a secret, too: neither is shown or logged, or seen in a list of processes.");
+              "Secrets, and strings that contain them, can only be passed through `stdin` or `env`. This keeps them out of logs and process lists.");
     }
     if (wanted instanceof Type.Literals literals && actual instanceof Type.Literals given) {
-      return Diagnostic.error(Code.WRONG_TYPE, "Value not allowed: " + purpose,
+      return Diagnostic.error(Code.WRONG_TYPE, "This string is not allowed for " + purpose,
           Words.place(expression, offending(literals, given)).span(),
-          Spelling.label(offending(literals, given), literals.values(), "this may be `\"" + offending(literals, given)
-              + "\"`"))
+          Spelling.label(offending(literals, given), literals.values(),
+              "found `\"" + offending(literals, given) + "\"`"))
           .note("Allowed: `" + wanted + "`.");
     }
-    var error = Diagnostic.error(Code.WRONG_TYPE, "Expected " + a(wanted) + ": " + purpose, span, label);
+    var error = Diagnostic.error(Code.WRONG_TYPE, "Expected " + a(wanted) + " for " + purpose, span, label);
     if (wanted.toString().equals(actual.toString())) {
-      return error.note("They are two records of the same name, each from another file.");
+      return error.note("These are two different records with the same name, declared in different files.");
     }
     if (wanted == Simple.FLOAT && expression instanceof Expression.IntLiteral(var place, var value)) {
-      return error.help("Write it with a point: `" + value + ".0`.");
+      return error.help("Add a decimal point: `" + value + ".0`.");
     }
     if (wanted instanceof Type.Literals literals && Types.isText(actual)) {
       var word = "\"" + literals.values().iterator().next() + "\"";
       return error
-          .help("Only words written in the program are accepted: `if … == " + word + " then " + word + " else …`.");
+          .help("Only the listed string literals are accepted. Convert other strings explicitly: `if … == " + word
+              + " then " + word + " else …`.");
     }
     if (wanted == Simple.STRING && actual == Simple.COMMAND_RESULT) {
-      return error.help("Take what it printed: `.stdout.trim()`.");
+      return error.help("Use the command's output: `.stdout.trim()`.");
     }
     var quoted = expression instanceof Expression.Template template ? template.constant() : Optional.<String>empty();
     if (quoted.filter(text -> isLiteral(text, wanted)).isPresent()) {
-      return error.help("Write it without quotes: `" + quoted.get() + "`.");
+      return error.help("Remove the quotes: `" + quoted.get() + "`.");
     }
     if (wanted == Simple.STRING && notShown(expression, actual).isEmpty()) {
-      return error.help("Put the value into a string: `\"${"
-          + span.text().lines().findFirst().orElse("…") + "}\"`.");
+      return error.help("Use string interpolation: `\"${" + span.text().lines().findFirst().orElse("…") + "}\"`.");
     }
     if (wanted == Simple.BOOL && actual == Simple.COMMAND_RESULT) {
-      return error.help("Compare its exit code, `.code == 0`, with `accept [0, 1]` before the text of the command.");
+      return error.help("Compare the exit code with `.code == 0`, and add `accept [0, 1]` before the command string.");
     }
     if (wanted instanceof Type.FunctionOf(var parameters, var result)) {
       return error.help(parameters.size() == 1 ? "Write it as `item -> …`." : "Write it as `(a, b) -> …`.");
@@ -141,21 +143,20 @@ final class TypeErrors {
     if (wanted instanceof Type.NodeWith && actual instanceof Type.ListOf(var item) && item instanceof Type.NodeWith) {
       var list = expression.span().text().lines().findFirst().orElse("…");
       return error
-          .help("Go through the nodes one by one: `foreach node in " + list + " { … }`, or in a condition `" + list
+          .help("Loop over the nodes with `foreach node in " + list + " { … }`. In a condition, use `" + list
               + ".all(node -> …)`.");
     }
     if (wanted instanceof Type.NodeWith && Types.isText(actual)) {
-      return error.help("A node comes from a group of the `inventory` block: `foreach node in group { … }`.");
+      return error.help("Get nodes from a group in the `inventory` block: `foreach node in group { … }`.");
     }
     if (wanted == Simple.VERSION && Types.isText(actual)) {
-      return error.help("Make the text a version: `version(\"2.5.0\")`.");
+      return error.help("Convert the string to a version: `version(\"2.5.0\")`.");
     }
     var missing = missing(wanted, actual);
     if (!missing.isEmpty()) {
-      return Diagnostic.error(Code.MISSING_VARIABLE, "These nodes have no such variable: " + purpose, span, label)
-          .help("Add "
-              + String.join(", ", missing.stream().map(one -> "`" + one + "`").toList())
-              + " to their group in the `inventory` block.");
+      return Diagnostic.error(Code.MISSING_VARIABLE, "Missing node variable for " + purpose, span, label)
+          .help("Add " + String.join(", ", missing.stream().map(one -> "`" + one + "`").toList())
+              + " to the group in the `inventory` block.");
     }
     return wanted instanceof Type.ListOf(var inner) && actual instanceof Type.ListOf(var given)
         && inner instanceof Type.NodeWith && given instanceof Type.NodeWith
@@ -206,16 +207,20 @@ final class TypeErrors {
     return switch (type) {
       case Type.OptionalOf(var item) -> Optional
           .of(Diagnostic
-              .error(Code.MAY_BE_NONE, "This may be `none`, which has no text", span, "this is " + a(type))
+              .error(Code.MAY_BE_NONE, "A value that may be `none` can't be used in a string", span,
+                  "this is " + a(type))
               .help(askFirst(expression)));
       case Type.FunctionOf ignored ->
-        Optional.of(Diagnostic.error(Code.WRONG_TYPE, "A function has no text", span, "this is " + a(type)));
+        Optional
+            .of(Diagnostic.error(Code.WRONG_TYPE, "A function can't be used in a string", span, "this is " + a(type)));
       case Simple simple -> switch (simple) {
         case SECRET -> Optional.of(Diagnostic
             .error(Code.SECRET_SHOWN, "A secret can't be part of a command", span, "this is a `secret`")
-            .help("Pass it by `stdin` or `env`: neither is shown, logged, or seen in a list of processes."));
-        case NOTHING -> Optional.of(Diagnostic.error(Code.WRONG_TYPE, "This returns no value", span, "no value"));
-        case NONE -> Optional.of(Diagnostic.error(Code.MAY_BE_NONE, "`none` has no text", span, "always `none`"));
+            .help("Pass it through `stdin` or `env`, which keeps it out of logs and process lists."));
+        case NOTHING ->
+          Optional.of(Diagnostic.error(Code.WRONG_TYPE, "This expression returns no value", span, "no value"));
+        case NONE ->
+          Optional.of(Diagnostic.error(Code.MAY_BE_NONE, "`none` can't be used in a string", span, "always `none`"));
         case BOOL, INT, FLOAT, STRING, DURATION, SIZE, PERCENT, VERSION, PATH, JSON, COMMAND_RESULT, UNKNOWN, NEVER ->
           Optional.empty();
       };
@@ -229,8 +234,8 @@ final class TypeErrors {
   }
 
   private static Diagnostic hidesSecret(Expression expression, Type type) {
-    return Diagnostic.error(Code.SECRET_SHOWN, "There is a secret in this, so it can't be part of a text",
-        expression.span(), "this is " + a(type)).help("Name the part you mean.");
+    return Diagnostic.error(Code.SECRET_SHOWN, "A value that contains a secret can't be used in a string",
+        expression.span(), "this is " + a(type)).help("Use only the fields or items you need.");
   }
 
   private static Optional<Diagnostic> notShownInside(Expression expression, Type type) {
@@ -239,12 +244,12 @@ final class TypeErrors {
     }
     if (Types.holds(type, part -> part == Simple.NONE || part instanceof Type.OptionalOf)) {
       return Optional.of(Diagnostic
-          .error(Code.MAY_BE_NONE, "Something in this may be `none`, which has no text", expression.span(),
+          .error(Code.MAY_BE_NONE, "A value that may contain `none` can't be used in a string", expression.span(),
               "this is " + a(type))
-          .help("Name the part you mean, and give a default: `… ?? \"unknown\"`."));
+          .help("Use a single field or item, with a default: `… ?? \"unknown\"`."));
     }
     return Types.holds(type, Type.FunctionOf.class::isInstance)
-        ? Optional.of(Diagnostic.error(Code.WRONG_TYPE, "There is a function in this, which has no text",
+        ? Optional.of(Diagnostic.error(Code.WRONG_TYPE, "A value that contains a function can't be used in a string",
             expression.span(), "this is " + a(type)))
         : Optional.empty();
   }
@@ -253,31 +258,36 @@ final class TypeErrors {
       Context context) {
     var name = member.name().text();
     if (target instanceof Type.OptionalOf) {
-      return Diagnostic.error(Code.MAY_BE_NONE, "This may be `none`, which has no `" + name + "`",
+      return Diagnostic.error(Code.MAY_BE_NONE, "Can't use `." + name + "` on a value that may be `none`",
           member.target().span(), "this is " + a(target)).help(OptionalChaining.help(member));
     }
     if (target == Simple.JSON) {
-      return Diagnostic.error(Code.JSON_NOT_NARROWED, "A `json` value has no fields of its own", member.name().span(),
-          "not known before it runs").help("Ask for it: `.get(\"" + name + "\")`.");
+      return Diagnostic
+          .error(Code.JSON_NOT_NARROWED, "The fields of a `json` value can't be read with `.`", member.name().span(),
+              "only known at run time")
+          .help("Use `.get(\"" + name + "\")`.");
     }
     var foreign = target instanceof Type.NodeWith
         ? OTHER_FIELDS.get(name)
         : target == Simple.COMMAND_RESULT ? OTHER_RESULTS.get(name) : null;
-    var error = Diagnostic.error(Code.UNKNOWN_FIELD, capitalA(target) + " has no `" + name + "`", member.name().span(),
-        foreign != null ? "upg calls it `" + foreign + "`" : Spelling.label(name, fields, "not one of its fields"));
+    var error = Diagnostic.error(Code.UNKNOWN_FIELD, capitalA(target) + " has no field `" + name + "`",
+        member.name().span(),
+        foreign != null ? "upg calls it `" + foreign + "`" : Spelling.label(name, fields, "unknown field"));
     if (!fields.isEmpty()) {
-      error = error.note("It has " + String.join(", ", fields.stream().map(field -> "`" + field + "`").toList()) + ".");
+      error = error
+          .note("Available: " + String.join(", ", fields.stream().map(field -> "`" + field + "`").toList()) + ".");
     }
     if (target instanceof Type.ListOf(var item) && MemberChecker.fields(item).containsKey(name)) {
-      return error.help("Its items have it: `.map(item -> item." + name + ")`.");
+      return error.help("To read it from each item, use `.map(item -> item." + name + ")`.");
     }
     if (target == Simple.COMMAND_RESULT && OUTCOMES.contains(name)) {
       return error
-          .help("A command that fails ends the run, unless `accept [0, 1]` names its exit code: then ask `.code`.");
+          .help(
+              "A failed command stops the run. To handle the failure yourself, add `accept [0, 1]` and check `.code`.");
     }
     if (target instanceof Type.MapOf) {
-      return error.help("Write `" + member.target().span().text() + "[\"" + name
-          + "\"]`; it is `none` where the map has no such key.");
+      return error.help(
+          "Use `" + member.target().span().text() + "[\"" + name + "\"]`, which returns `none` if the key is missing.");
     }
     if (target instanceof Type.NodeWith && foreign == null) {
       return error.help(NodeParameters.remedy(member.target(), name, context));

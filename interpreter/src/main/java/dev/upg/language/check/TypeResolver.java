@@ -63,9 +63,9 @@ final class TypeResolver {
   Type resolve(TypeName written, List<Name> typeVariables) {
     var type = ofParameter(written, typeVariables);
     if (Types.holds(type, Type.FunctionOf.class::isInstance)) {
-      diagnostics.add(Diagnostic.error(Code.NOT_A_VALUE, "A function can't be kept", written.span(),
-          "only the parameter of a function, a probe, an action or a scope takes one")
-          .help("Store its result, or pass the lambda where it is called."));
+      diagnostics.add(Diagnostic.error(Code.NOT_A_VALUE, "A function can't be stored or returned", written.span(),
+          "function types are only allowed for parameters of functions and scopes")
+          .help("Store its result instead, or pass the lambda directly as an argument."));
       return Simple.UNKNOWN;
     }
     return type;
@@ -109,10 +109,10 @@ final class TypeResolver {
           known.addAll(List.of("list", "map"));
           known.addAll(records.keySet());
           known.addAll(aliases.names());
-          diagnostics.add(Diagnostic.error(Code.UNKNOWN_TYPE, "There is no type `" + name + "`", named.name().span(),
+          diagnostics.add(Diagnostic.error(Code.UNKNOWN_TYPE, "Type `" + name + "` is not defined", named.name().span(),
               FOREIGN.containsKey(name)
                   ? "upg calls it `" + FOREIGN.get(name) + "`"
-                  : Spelling.label(name, known, "not a type")));
+                  : Spelling.label(name, known, "unknown type")));
         }
         yield simple.filter(type -> arguments(named, 0, name)).orElse(Simple.UNKNOWN);
       }
@@ -123,9 +123,9 @@ final class TypeResolver {
     var used = module.uses().get(prefix.text());
     if (used == null) {
       if (!module.isMissing(prefix.text())) {
-        diagnostics.add(Diagnostic.error(Code.UNKNOWN_MODULE, "There is no module `" + prefix.text() + "` here",
-            prefix.span(), Spelling.label(prefix.text(), module.uses().keySet(), "not used in this file"))
-            .help("Name it at the top of the file: `use " + prefix.text() + "`."));
+        diagnostics.add(Diagnostic.error(Code.UNKNOWN_MODULE, "Module `" + prefix.text() + "` is not imported",
+            prefix.span(), Spelling.label(prefix.text(), module.uses().keySet(), "no `use` for this module"))
+            .help("Add `use " + prefix.text() + "` at the top of the file."));
       }
       return Simple.UNKNOWN;
     }
@@ -137,7 +137,7 @@ final class TypeResolver {
     if (!types.containsKey(name.text())) {
       diagnostics
           .add(Diagnostic.error(Code.UNKNOWN_TYPE, "Module `" + prefix.text() + "` has no type `" + name.text() + "`",
-              name.span(), Spelling.label(name.text(), types.keySet(), "not a type")));
+              name.span(), Spelling.label(name.text(), types.keySet(), "unknown type")));
     } else if (name.text().startsWith("_")) {
       diagnostics.add(NameErrors.isPrivate(used, name.text(), name.span()));
     } else if (used.aliases().containsKey(name.text())) {
@@ -150,8 +150,9 @@ final class TypeResolver {
     if (named.arguments().size() != wanted) {
       diagnostics.add(Diagnostic.error(Code.UNKNOWN_TYPE,
           wanted == 0
-              ? "`" + named.name().text() + "` takes no types in angle brackets"
-              : "`" + named.name().text() + "` needs " + (wanted == 1 ? "the type of its items" : "two types"),
+              ? "`" + named.name().text() + "` takes no type arguments"
+              : "The call to `" + named.name().text() + "` is missing "
+                  + (wanted == 1 ? "an item type" : "a key type and a value type"),
           named.span(), "write `" + example + "`"));
       return false;
     }

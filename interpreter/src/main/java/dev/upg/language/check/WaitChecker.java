@@ -18,12 +18,13 @@ final class WaitChecker {
     StatementChecker.condition(wait.condition(), EffectErrors.WAIT, context);
     context.use(Effect.PROBE, "`wait until`", wait.span());
     wait.times().ifPresent(times -> {
-      ExpressionChecker.require(times, Simple.INT, "how many times in a row", context);
+      ExpressionChecker.require(times, Simple.INT, "the number of consecutive checks", context);
       if (times instanceof Expression.IntLiteral(var span, var count) && count < 1) {
-        context.report(Diagnostic.error(Code.UNBOUNDED_WAIT, "A wait checks at least once", span, "1 or more"));
+        context.report(
+            Diagnostic.error(Code.UNBOUNDED_WAIT, "A wait must check at least once", span, "expected 1 or more"));
       }
     });
-    wait.every().ifPresent(every -> duration(every, "the time between two checks", context));
+    wait.every().ifPresent(every -> duration(every, "the check interval", context));
     wait.timeout().ifPresentOrElse(timeout -> duration(timeout, "the timeout", context),
         () -> context.report(Diagnostic.error(Code.UNBOUNDED_WAIT, "This wait has no timeout", wait.condition().span(),
             "may never become true").help("Add a timeout: `wait until … timeout 5m`.")));
@@ -42,8 +43,8 @@ final class WaitChecker {
   static void duration(Expression expression, String purpose, Context context) {
     ExpressionChecker.look(expression, Simple.DURATION, purpose, context);
     if (constant(Optional.of(expression)).filter(Duration::isZero).isPresent()) {
-      context.report(Diagnostic.error(Code.UNBOUNDED_WAIT, "This time is zero", expression.span(),
-          purpose + " must be longer"));
+      context.report(Diagnostic.error(Code.UNBOUNDED_WAIT, "This duration can't be zero", expression.span(),
+          purpose + " must be greater than zero"));
     }
   }
 
@@ -53,7 +54,7 @@ final class WaitChecker {
     if (interval.isPresent() && limit.isPresent() && limit.get().isPositive()
         && interval.get().compareTo(limit.get()) >= 0) {
       context.report(Diagnostic.error(Code.POLL_LONGER_THAN_TIMEOUT, "This wait times out before its second check",
-          every.orElseThrow().span(), "as long as the timeout, or longer")
+          every.orElseThrow().span(), "not shorter than the timeout")
           .related(timeout.orElseThrow().span(), "the timeout"));
     }
   }
@@ -66,10 +67,10 @@ final class WaitChecker {
         && limit.isPresent() && interval.get().compareTo(limit.get()) < 0
         && times - 1 > limit.get().toMillis() / Math.max(1, interval.get().toMillis())) {
       context.report(Diagnostic
-          .error(Code.POLL_LONGER_THAN_TIMEOUT, "This wait times out before it has checked so often",
+          .error(Code.POLL_LONGER_THAN_TIMEOUT, "This wait times out before it can run enough checks",
               span, times + " checks take longer than the timeout")
           .related(wait.timeout().orElseThrow().span(), "the timeout")
-          .help("Raise the timeout, check more often, or require fewer times."));
+          .help("Increase the timeout, check more often, or lower `times`."));
     }
   }
 

@@ -48,7 +48,7 @@ final class Words {
       return true;
     }
     context.report(TypeErrors.wrongType(leftIsWritten ? binary.left() : binary.right(), wanted, given,
-        "the other side"));
+        "this comparison"));
     return false;
   }
 

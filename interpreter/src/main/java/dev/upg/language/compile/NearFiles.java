@@ -27,8 +27,8 @@ final class NearFiles {
     }
     boolean isFile = missing.equals(path);
     var name = missing.getFileName().toString();
-    var error = Diagnostic.error(Code.UNKNOWN_MODULE, "There is no module `" + written + "`", use.span(),
-        isFile ? "no such file" : "there is no folder `" + name + "`");
+    var error = Diagnostic.error(Code.UNKNOWN_MODULE, "Module `" + written + "` not found", use.span(),
+        isFile ? "no such file" : "no such directory: `" + name + "`");
     var around = entries(missing.getParent(), !isFile);
     var near = Spelling.nearest(name, around).or(() -> withEnding(name, around));
     if (near.isPresent()) {
@@ -38,8 +38,8 @@ final class NearFiles {
       return error;
     }
     return around.isEmpty() || !isFile
-        ? error.help("The path is relative to the file it is written in.")
-        : error.note("That folder has " + String.join(", ", around.stream().limit(MOST_SHOWN)
+        ? error.help("The path is relative to the file that contains the `use`.")
+        : error.note("That directory contains " + String.join(", ", around.stream().limit(MOST_SHOWN)
             .map(file -> "`" + file + "`").toList()) + (around.size() > MOST_SHOWN ? ", …" : "") + ".");
   }
 

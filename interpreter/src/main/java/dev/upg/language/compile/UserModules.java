@@ -83,14 +83,14 @@ final class UserModules implements ModuleSource {
   private static Diagnostic cycle(Use use, List<Open> files) {
     var first = "`" + files.getFirst().shown + "`";
     if (files.size() == 1) {
-      return Diagnostic.error(Code.MODULE_CYCLE, first + " uses itself", use.span(), "this very file")
-          .help("Remove this line: a file knows its own names.");
+      return Diagnostic.error(Code.MODULE_CYCLE, first + " imports itself", use.span(), "this is the current file")
+          .help("Remove this line. A file can already use its own declarations.");
     }
     var chain = new ArrayList<>(files.stream().map(file -> "`" + file.shown + "`").toList());
     chain.add(first);
-    return Diagnostic.error(Code.MODULE_CYCLE, "These files use each other in a circle", use.span(),
-        "this leads back to " + first).note(String.join(" uses ", chain) + ".")
-        .help("Move what they need of each other into one more file.");
+    return Diagnostic.error(Code.MODULE_CYCLE, "Circular import", use.span(),
+        "this leads back to " + first).note(String.join(" imports ", chain) + ".")
+        .help("Move the shared declarations into a separate module.");
   }
 
   private Optional<CheckedModule> load(Open file, Use use, Diagnostics diagnostics) {
@@ -110,8 +110,8 @@ final class UserModules implements ModuleSource {
     }
     if (!(unit.get() instanceof SourceUnit.Module module)) {
       diagnostics.add(Diagnostic.error(Code.UNKNOWN_MODULE, "`" + use.path().orElseThrow()
-          + "` is a playbook, not a module", use.span(), "only modules can be used")
-          .help("Begin that file with `module " + use.name().text() + "`, and leave only declarations in it."));
+          + "` is a playbook, not a module", use.span(), "only modules can be imported")
+          .help("Start that file with `module " + use.name().text() + "`, and keep only declarations in it."));
       return Optional.empty();
     }
     open.add(file);
@@ -124,7 +124,7 @@ final class UserModules implements ModuleSource {
 
   /** What the reader says of a file, at the place that names the file. */
   private static Diagnostic unusable(Use use, Diagnostic why) {
-    var error = Diagnostic.error(Code.UNKNOWN_MODULE, "The module `" + use.path().orElseThrow() + "` can't be read",
+    var error = Diagnostic.error(Code.UNKNOWN_MODULE, "Can't read the module `" + use.path().orElseThrow() + "`",
         use.span(), why.title());
     for (var note : why.notes()) {
       error = error.with(note);

@@ -52,9 +52,10 @@ public final class Library implements ModuleSource {
     if (paths.containsKey(name)) {
       return Optional.of(load(name));
     }
-    diagnostics.add(Diagnostic.error(Code.UNKNOWN_MODULE, "There is no module `" + name + "` in the library",
-        use.name().span(), Spelling.label(name, paths.keySet(), "not one of the library's modules"))
-        .help("`upg doc` lists them; for a file of your own write `use \"./" + name + ".upg\" as " + name + "`."));
+    diagnostics.add(Diagnostic.error(Code.UNKNOWN_MODULE, "The standard library has no module `" + name + "`",
+        use.name().span(), Spelling.label(name, paths.keySet(), "unknown module"))
+        .help("Run `upg doc` to list the modules. To import your own file, write `use \"./" + name + ".upg\" as " + name
+            + "`."));
     return Optional.empty();
   }
 

@@ -111,8 +111,9 @@ public final class LibraryFolder implements ModuleSource {
     if (part.name().text().equals(name)) {
       return true;
     }
-    diagnostics.add(Diagnostic.error(Code.UNKNOWN_MODULE, "This file is a part of `" + name + "`", part.name().span(),
-        "`" + Parts.LIST + "` lists it so").help("Write `module " + name + "`, or list the file elsewhere."));
+    diagnostics
+        .add(Diagnostic.error(Code.UNKNOWN_MODULE, "This file belongs to the module `" + name + "`", part.name().span(),
+            "according to `" + Parts.LIST + "`").help("Write `module " + name + "`, or list the file elsewhere."));
     return false;
   }
 
@@ -123,7 +124,7 @@ public final class LibraryFolder implements ModuleSource {
       return built.find(use, diagnostics);
     }
     if (open.contains(name)) {
-      diagnostics.add(Diagnostic.error(Code.MODULE_CYCLE, "These modules use each other in a circle", use.span(),
+      diagnostics.add(Diagnostic.error(Code.MODULE_CYCLE, "Circular import", use.span(),
           "this leads back to `" + name + "`"));
       return Optional.empty();
     }

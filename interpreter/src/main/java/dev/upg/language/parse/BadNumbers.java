@@ -39,18 +39,18 @@ final class BadNumbers {
     var digits = number.group(1);
     var unit = number.group(2);
     if (unit.startsWith(".")) {
-      return error("`" + span.text() + "` isn't a number", span, "more than one dot")
-          .help("Write a version as `version(\"" + span.text() + "\")`, an address as a string.");
+      return error("Invalid number `" + span.text() + "`", span, "more than one dot")
+          .help("For a version, write `version(\"" + span.text() + "\")`. For an IP address, use a string.");
     }
     if (EXPONENT.matcher(unit).matches() || GROUPED.matcher(unit).matches()
         || digits.equals("0") && unit.matches("[xXbo][0-9a-fA-F]+")) {
-      return error("`" + span.text() + "` isn't a number", span, "only digits and one dot can be written")
-          .help("Write all digits.");
+      return error("Invalid number `" + span.text() + "`", span, "only digits and a decimal point are allowed")
+          .help("Write the number in plain decimal digits.");
     }
     var plain = unit(unit).orElse(null);
     var title = Literals.isUnit(unit)
-        ? "A number with the unit `" + unit + "` has no fraction"
-        : "`" + unit + "` isn't a unit";
+        ? "The unit `" + unit + "` requires a whole number"
+        : "Unknown unit `" + unit + "`";
     var label = plain == null ? "expected a unit such as `s`, `m` or `MiB`" : "write `" + whole(digits, plain) + "`";
     return error(title, span, label)
         .help("Durations: `ms`, `s`, `m`, `h`, `d`. Sizes: `B`, `kB`, `MB`, `GB`, `TB`, `KiB`, `MiB`, `GiB`, `TiB`.");

@@ -156,9 +156,10 @@ final class Brackets {
           && !closesLater(closerOf(open.getLast().getType()), index)) {
         var opener = open.removeLast();
         reports.add(Diagnostic
-            .error(Code.UNEXPECTED, "`" + spans.text(closer) + "` doesn't close `" + spans.text(opener) + "`",
+            .error(Code.UNEXPECTED,
+                "Mismatched brackets: `" + spans.text(opener) + "` is closed by `" + spans.text(closer) + "`",
                 spans.of(closer), "expected `" + sign(closerOf(opener.getType())) + "`")
-            .related(spans.of(opener), "for this one"));
+            .related(spans.of(opener), "opened here"));
         put(StringLexer.empty(closerOf(opener.getType()), closer));
       } else {
         extraBraces += type == RBRACE ? 1 : 0;
@@ -171,9 +172,9 @@ final class Brackets {
         var sign = spans.text(closer);
         var opener = opening(closer.getType());
         reports.add(Diagnostic
-            .error(Code.UNEXPECTED, "This `" + sign + "` closes nothing", spans.of(closer),
+            .error(Code.UNEXPECTED, "Unmatched `" + sign + "`", spans.of(closer),
                 "no `" + opener + "` is open here")
-            .help("Remove it, or write the `" + opener + "` it belongs to."));
+            .help("Remove it, or add the missing `" + opener + "`."));
         if (closer.getType() != RBRACE) {
           muteStatement(closer);
         }
@@ -265,7 +266,8 @@ final class Brackets {
         reportUnclosed();
         if (reports.size() > before) {
           reports
-              .add(reports.removeLast().related(spans.of(token), "this line isn't indented like a part of the block"));
+              .add(reports.removeLast().related(spans.of(token),
+                  "the indentation suggests that the block ends before this line"));
         }
         muted.add(spans.of(unclosed));
       }
@@ -295,7 +297,7 @@ final class Brackets {
         reports.add(Diagnostic
             .error(Code.MISSING_CLAUSE, "`" + spans.text(word) + "` needs a block", place,
                 "expected `{`, found the end of the line")
-            .related(spans.of(closer), "this closes the block").help("Write `{` at the end of the line."));
+            .related(spans.of(closer), "this closes the block").help("Add `{` at the end of the line."));
         output.add(end + 1, emptyAfter(LBRACE, output.get(end)));
         return true;
       }
@@ -346,9 +348,9 @@ final class Brackets {
       var last = output.getLast();
       if (reports.size() < MOST_REPORTS) {
         reports.add(Diagnostic
-            .error(Code.UNCLOSED, "`" + sign + "` isn't closed", spans.of(opener),
-                "this `" + sign + "` has no `" + sign(closer) + "`")
-            .help("Write `" + sign(closer) + "` where it ends."));
+            .error(Code.UNCLOSED, "Unclosed `" + sign + "`", spans.of(opener),
+                "this `" + sign + "` has no matching `" + sign(closer) + "`")
+            .help("Add the closing `" + sign(closer) + "`."));
       }
       muted.add(spans.of(opener, last));
       output.add(emptyAfter(closer, last));

@@ -138,8 +138,8 @@ final class Building {
   /** A clause that may be written once. */
   Diagnostic twice(Token again, Token first) {
     return Diagnostic
-        .error(Code.MISPLACED, "`" + spans.text(again) + "` is said twice", spans.of(again), "the second one")
-        .related(spans.of(first), "the first one").help("Keep one of the two.");
+        .error(Code.MISPLACED, "Duplicate `" + spans.text(again) + "`", spans.of(again), "repeated here")
+        .related(spans.of(first), "first appears here").help("Remove one of them.");
   }
 
   /** The statements that could be read; the others are already reported. */

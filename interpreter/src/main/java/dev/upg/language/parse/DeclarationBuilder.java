@@ -51,9 +51,9 @@ final class DeclarationBuilder extends Family<Declaration> {
   private Optional<OnResume> onResume(NativeDeclarationContext context) {
     if (context.onResume() != null && context.kind.getType() != UpgParser.ACTION) {
       building.report(Diagnostic
-          .error(Code.MISPLACED, "Only an action has `on resume`", span(context.onResume()),
+          .error(Code.MISPLACED, "`on resume` is only allowed on an action", span(context.onResume()),
               "`" + span(context.name).text() + "` changes nothing")
-          .help("Leave it out."));
+          .help("Remove it."));
     }
     return Optional.ofNullable(context.onResume()).map(building::onResume);
   }
@@ -62,9 +62,9 @@ final class DeclarationBuilder extends Family<Declaration> {
   public Declaration visitFunctionDeclaration(FunctionDeclarationContext context) {
     if (context.typeVariables() != null) {
       building.report(Diagnostic
-          .error(Code.MISPLACED, "Only a `native` function may have type variables", span(context.typeVariables()),
-              "`" + span(context.name).text() + "` is written in upg")
-          .help("Write the types it works with."));
+          .error(Code.MISPLACED, "Only a `native` function can have type parameters", span(context.typeVariables()),
+              "`" + span(context.name).text() + "` is not `native`")
+          .help("Use concrete types instead."));
     }
     return new Declaration.Function(span(context), kind(context.kind), name(context.name), List.of(),
         parameters(context.parameters()), Optional.ofNullable(context.result).map(building::type),
@@ -108,14 +108,14 @@ final class DeclarationBuilder extends Family<Declaration> {
   private void misplacedMember(ScopeMemberContext member) {
     if (member instanceof StatementMemberContext statement) {
       building.report(Diagnostic
-          .error(Code.MISPLACED, "The statements of a scope come before `enter`", span(statement),
-              "after a block")
+          .error(Code.MISPLACED, "Statements in a scope must come before `enter`", span(statement),
+              "not allowed here")
           .help("Move it above `enter`, or into one of the two blocks."));
     } else {
       building.report(Diagnostic
-          .error(Code.MISPLACED, "A scope has one `enter` and after it one `leave`", span(member.start),
-              "one too many, or in the wrong order")
-          .help("Put what is to be done into one `enter { … }` and one `leave { … }`."));
+          .error(Code.MISPLACED, "A scope needs exactly one `enter`, followed by one `leave`", span(member.start),
+              "repeated or out of order")
+          .help("Use a single `enter { … }`, then a single `leave { … }`."));
     }
   }
 
@@ -125,7 +125,7 @@ final class DeclarationBuilder extends Family<Declaration> {
       building.report(Diagnostic
           .error(Code.MISSING_CLAUSE, "The scope `" + span(scope.name).text() + "` has no `" + word + "`", end,
               "expected `" + word + " { … }` before this")
-          .help("A scope says what it changes in `enter { … }` and how to restore it in `leave { … }`."));
+          .help("A scope makes its change in `enter { … }` and undoes it in `leave { … }`."));
     }
     return new Block(end, List.of());
   }
@@ -169,9 +169,9 @@ final class DeclarationBuilder extends Family<Declaration> {
     var name = template.constant().filter(text -> !text.isBlank());
     if (name.isEmpty()) {
       building.report(Diagnostic
-          .error(Code.MISPLACED, "Behind `from` stands a name of the inventory", template.span(),
-              template.constant().isEmpty() ? "this text has a `${`" : "this is empty")
-          .help("Write the name as it is there, such as `from \"kafka-broker\"`."));
+          .error(Code.MISPLACED, "`from` needs a name from the inventory", template.span(),
+              template.constant().isEmpty() ? "`${…}` is not allowed here" : "this is empty")
+          .help("Write the name exactly as it appears in the inventory, such as `from \"kafka-broker\"`."));
     }
     return name;
   }

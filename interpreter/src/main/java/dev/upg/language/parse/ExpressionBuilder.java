@@ -78,9 +78,9 @@ final class ExpressionBuilder extends Family<Expression> {
     if (context.comparisonOperator().size() > 1) {
       building.report(Diagnostic
           .error(Code.MISPLACED, "Comparisons can't be chained", span(context.comparisonOperator(1)),
-              "the second comparison")
-          .related(span(context.comparisonOperator(0)), "the first one")
-          .help("Write two comparisons with `and` between them, such as `1 < n and n < 5`."));
+              "second comparison")
+          .related(span(context.comparisonOperator(0)), "first comparison")
+          .help("Join two comparisons with `and`, such as `1 < n and n < 5`."));
     }
     return chain(context.sum(), i -> operator(context.comparisonOperator(i)));
   }

@@ -85,10 +85,11 @@ final class FileBuilder {
 
   private boolean addHeader(ItemContext item) {
     if (item != header) {
-      building.report(misplaced("A file has one header", item, "the second one").related(first(header), "the first one")
-          .help("Remove one of the two; a module has a file of its own."));
+      building.report(misplaced("A file can have only one `playbook` or `module` line", item, "repeated here")
+          .related(first(header), "first appears here")
+          .help("Remove one of them. Each module needs its own file."));
     } else if (afterUses != null || !uses.isEmpty()) {
-      building.report(misplaced("`" + first(item).text() + "` has to be the first line", item, "this comes too late")
+      building.report(misplaced("`" + first(item).text() + "` must come first in the file", item, "move this up")
           .help("Move it to the top of the file."));
     }
     return false;
@@ -96,8 +97,9 @@ final class FileBuilder {
 
   private boolean addUse(UseItemContext use) {
     if (afterUses != null) {
-      building.report(misplaced("`use` belongs at the top of the file", use, "this comes too late")
-          .related(first(afterUses), "the file starts here").help("Move it below the header line."));
+      building.report(misplaced("`use` must be at the top of the file", use, "move this up")
+          .related(first(afterUses), "`use` must come before this")
+          .help("Move it directly below the `playbook` or `module` line."));
     }
     var alias = Optional.ofNullable(use.alias).map(this::name);
     if (use.path == null) {
@@ -107,16 +109,16 @@ final class FileBuilder {
     var template = building.template(use.path);
     if (template.constant().isEmpty()) {
       building.report(Diagnostic
-          .error(Code.MISPLACED, "The path of a module is fixed", template.span(), "this text has a `${`")
-          .help("Write the path as it is, such as `\"./lib/minos.upg\"`."));
+          .error(Code.MISPLACED, "A module path must be a plain string", template.span(), "`${…}` is not allowed here")
+          .help("Write a literal path, such as `\"./lib/minos.upg\"`."));
     } else if (alias.isEmpty() && !template.constant().get().matches(".*(/|\\.upg$).*")) {
       building.report(Diagnostic
-          .error(Code.MISSING_CLAUSE, "A module of the library is named without quotes", template.span(),
-              "this is the path of a file")
+          .error(Code.MISSING_CLAUSE, "Library modules are imported without quotes", template.span(),
+              "quotes make this a file path")
           .help("Write `use " + template.constant().get() + "`, or `use \"./file.upg\" as name` for a file."));
     } else if (alias.isEmpty()) {
       building.report(Diagnostic
-          .error(Code.MISSING_CLAUSE, "A module from a file needs a name", building.spans().after(use.stop),
+          .error(Code.MISSING_CLAUSE, "An imported file needs a name", building.spans().after(use.stop),
               "expected `as` and a name")
           .help("Write `use " + template.span().text() + " as name`."));
     } else {
@@ -128,10 +130,11 @@ final class FileBuilder {
   private boolean addInventory(InventoryItemContext block) {
     if (header instanceof ModuleItemContext) {
       building.report(misplaced("A module can't have an inventory", block, "this belongs in a playbook")
-          .related(first(header), "this file is a module").help("Take nodes as parameters of functions instead."));
+          .related(first(header), "this file is a module")
+          .help("Pass nodes to the module's functions as arguments instead."));
     } else if (inventory != null) {
-      building.report(misplaced("A playbook has one `inventory` block", block, "the second one")
-          .related(first(inventory), "the first one").help("Put all groups into one block."));
+      building.report(misplaced("A playbook can have only one `inventory` block", block, "repeated here")
+          .related(first(inventory), "first appears here").help("Put all groups into one block."));
     } else {
       beforeStatements(block, "inventory");
       inventory = block;
@@ -169,7 +172,7 @@ final class FileBuilder {
     var help = "A top-level `env` applies to the whole file. To limit it to some commands, put it in a block with them, such as a `step`.";
     if (first.start() != span(item).start()) {
       building.report(misplaced("A file can have only one top-level `env`", item, "duplicate")
-          .related(first, "first used here").help(help));
+          .related(first, "first appears here").help(help));
     } else if (firstStatement != null) {
       building.report(misplaced("A top-level `env` must come before the statements", item, "move this up")
           .related(first(firstStatement), "first statement").help(help));
@@ -179,8 +182,8 @@ final class FileBuilder {
 
   private void beforeStatements(ItemContext item, String word) {
     if (firstStatement != null) {
-      building.report(misplaced("`" + word + "` belongs before the statements", item, "this comes too late")
-          .related(first(firstStatement), "the statements begin here").help("Move it above them."));
+      building.report(misplaced("`" + word + "` must come before the statements", item, "move this up")
+          .related(first(firstStatement), "first statement").help("Move it above the first statement."));
     }
   }
 
@@ -190,9 +193,10 @@ final class FileBuilder {
       return false;
     }
     if (header instanceof ModuleItemContext) {
-      building.report(misplaced("A module can't have statements", item, "this would run in a playbook only")
-          .related(first(header), "this file is a module")
-          .help("Put it into a function of the module, or into a playbook."));
+      building.report(
+          misplaced("A module can't have top-level statements", item, "only allowed in a playbook or a function")
+              .related(first(header), "this file is a module")
+              .help("Move it into a function or a playbook."));
     }
     var statement = building.statement(item.statement());
     statements.add(statement);
@@ -210,8 +214,8 @@ final class FileBuilder {
     }
     var at = file.item().isEmpty() ? new Span(building.spans().file(), 0, 0) : first(file.item(0));
     building.report(Diagnostic
-        .error(Code.MISSING_CLAUSE, "The file has no header", at, "expected `playbook` or `module` first")
-        .help("Begin the file with `playbook \"what it does\"`, or with `module name` when it only declares."));
+        .error(Code.MISSING_CLAUSE, "Missing `playbook` or `module` line", at, "expected `playbook` or `module` first")
+        .help("Start the file with `playbook \"title\"`, or with `module name` if it only contains declarations."));
   }
 
   private String doc() {

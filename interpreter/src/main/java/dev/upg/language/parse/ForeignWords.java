@@ -24,22 +24,23 @@ final class ForeignWords {
       Map.entry("vars", "let"), Map.entry("variables", "let"), Map.entry("handler", "action"),
       Map.entry("retry", "wait until"), Map.entry("repeat", "wait until"), Map.entry("parallel", "foreach"));
 
-  private static final String FUNCTION = "`action name(node: node) { … }` changes nodes, `probe` looks at them, `fun` only computes.";
+  private static final String FUNCTION = "Use `action name(node: node) { … }` to change nodes, `probe` to read from them, or `fun` to compute a value.";
 
   private static final String CHOICE = "Write `if … { … } else if … { … } else { … }`.";
-  private static final String VALUES = "`let name = value` for a fixed value, `param name: type` for one that is given at the start.";
-  private static final String AGAIN = "For a condition, `wait until … timeout 5m`; `upg run --on-failure retry=3` repeats a statement that fails.";
+  private static final String VALUES = "Use `let name = value` for a fixed value, or `param name: type` for one that is passed to the run.";
+  private static final String AGAIN = "To wait for a condition, use `wait until … timeout 5m`. To retry failed statements, use `upg run --on-failure retry=3`.";
 
   private static final Map<String, String> HELPS = Map.ofEntries(Map.entry("while",
-      "A loop is over a list, `foreach item in list { … }`, or a wait with an end, `wait until … timeout 5m`."),
+      "Loop over a list with `foreach item in list { … }`, or poll with `wait until … timeout 5m`."),
       Map.entry("switch", CHOICE), Map.entry("match", CHOICE), Map.entry("case", CHOICE),
-      Map.entry("sleep", "Write `pause 10s`, with a unit; to wait for something, `wait until … timeout 5m`."),
-      Map.entry("from", "Write `use module`, and `module.name` for what is in it."),
+      Map.entry("sleep", "Write `pause 10s`. To wait for a condition, use `wait until … timeout 5m`."),
+      Map.entry("from", "Write `use module`, then call its functions as `module.name(…)`."),
       Map.entry("sudo", "Write `remote node as \"root\" \"command\"`."), Map.entry("def", FUNCTION),
       Map.entry("function", FUNCTION), Map.entry("vars", VALUES), Map.entry("variables", VALUES),
       Map.entry("retry", AGAIN), Map.entry("repeat", AGAIN),
       Map.entry("parallel", "`foreach node in nodes batch 3 { … }` works on three nodes at a time."),
-      Map.entry("exit", "Write `fail \"why\"`; a run that has nothing more to do ends by itself."));
+      Map.entry("exit",
+          "Use `fail \"why\"` to stop with an error. A successful run finishes after its last statement."));
 
   /** They have a condition before a block, so that a mistake may be found far behind them. */
   private static final Set<String> WITH_BLOCK = Set.of("while", "until", "for", "unless", "switch", "match", "case");

@@ -28,7 +28,7 @@ final class Forms {
       form(AliasDeclarationContext.class, "`type`", "type Server = node { home: path; port: int }"),
       form(NativeDeclarationContext.class, "`native`", "native fun name(parameter: type) -> type"),
       form(FunctionDeclarationContext.class, "a function", "fun name(parameter: type) -> type { … }"),
-      form(ScopeDeclarationContext.class, "`scope`", "scope name(parameter: type) { enter { … } leave { … } }"),
+      form(ScopeDeclarationContext.class, "`scope`", "scope name(parameter: type) { enter { … }; leave { … } }"),
       form(EnterMemberContext.class, "`enter`",
           "enter [on resume rerun] { … }` or `enter on resume ensure condition { … }"),
       form(LeaveMemberContext.class, "`leave`", "leave [on failure skip] { … }"),
@@ -57,7 +57,7 @@ final class Forms {
       form(ConditionalContext.class, "`if`", "if condition then value else value"),
       form(NameLambdaContext.class, "a lambda", "name -> value"),
       form(NamesLambdaContext.class, "a lambda", "(name, name) -> value"),
-      form(ParenthesesPrimaryContext.class, "the value in parentheses", ""),
+      form(ParenthesesPrimaryContext.class, "the expression in parentheses", ""),
       form(ListPrimaryContext.class, "a list", "[value, value]"),
       form(MapPrimaryContext.class, "a map", "{ name: value, \"text\": value }"),
       form(CallSuffixContext.class, "a call", "f(value, name: value)"),
@@ -89,7 +89,7 @@ final class Forms {
   /** Adds how the part is written. */
   static Diagnostic helped(RuleContext context, Diagnostic diagnostic) {
     return around(context).filter(form -> !form.form().isEmpty())
-        .map(form -> diagnostic.help("Write it as `" + form.form() + "`.")).orElse(diagnostic);
+        .map(form -> diagnostic.help("The syntax is `" + form.form() + "`.")).orElse(diagnostic);
   }
 
   static String sentence(String text) {

@@ -146,7 +146,7 @@ final class Habits {
         foreign.orElse("not a statement"));
     var help = ForeignWords.help(text).or(() -> foreign.isPresent()
         ? Optional.empty()
-        : Optional.of("To call a function, write parentheses: `" + text + "(…)`."));
+        : Optional.of("To call a function, add parentheses: `" + text + "(…)`."));
     return Optional.of(help.map(error::help).orElse(error));
   }
 
@@ -193,7 +193,7 @@ final class Habits {
     return wrong.context instanceof EvaluateStatementContext && wrong.isBehind(Set.of(UpgParser.NAME))
         && TokenNames.beginsValue(wrong.token.getType()) && wrong.previous.getLine() == wrong.token.getLine()
             ? Optional.of(Diagnostic
-                .error(Code.UNEXPECTED, "A function is called with parentheses", spans.of(wrong.token), "expected `(`")
+                .error(Code.UNEXPECTED, "A function call needs parentheses", spans.of(wrong.token), "expected `(`")
                 .help("Write `" + spans.of(wrong.context.start, wrong.previous).text() + "(…)`."))
             : Optional.empty();
   }
@@ -205,8 +205,8 @@ final class Habits {
     }
     if (TELLING.contains(wrong.context.start.getType()) && TokenNames.beginsValue(wrong.token.getType())) {
       return Optional.of(Diagnostic
-          .error(Code.UNEXPECTED, "Text needs quotes", spans.of(wrong.previous, wrong.token),
-              "this is read as names")
+          .error(Code.UNEXPECTED, "A string needs quotes", spans.of(wrong.previous, wrong.token),
+              "without quotes, these are names")
           .help("Write `" + spans.text(wrong.context.start) + " \"…\"`."));
     }
     return inside(wrong, RemotePrimaryContext.class) && wrong.expects(UpgParser.STRING_START)
@@ -222,7 +222,7 @@ final class Habits {
         && Words.CLAUSES.contains(wrong.token.getType())
             ? Optional.of(Diagnostic.error(Code.UNEXPECTED,
                 "Unexpected `" + spans.text(wrong.token) + "`", spans.of(wrong.token),
-                "the statement before this takes no `" + spans.text(wrong.token) + "`"))
+                "the previous statement has no `" + spans.text(wrong.token) + "` clause"))
             : Optional.empty();
   }
 
@@ -232,7 +232,7 @@ final class Habits {
         && !wrong.expects(wrong.token.getType()) && wrong.expects(UpgParser.STRING_START)
             ? Optional.of(Diagnostic
                 .error(Code.UNEXPECTED, "An expression in a command clause needs parentheses", spans.of(wrong.token),
-                    "the value ends before this")
+                    "the clause ends before this")
                 .help("Write `(… " + spans.text(wrong.token) + " …)`."))
             : Optional.empty();
   }
@@ -240,14 +240,14 @@ final class Habits {
   private Optional<Diagnostic> range(Wrong wrong) {
     return wrong.isBehind(NUMBERS)
         ? Optional.of(Diagnostic.error(Code.UNEXPECTED, "`..` is only for the number of nodes in a group",
-            spans.of(wrong.token), "this isn't a list").help("Write the items out: `[1, 2, 3]`."))
+            spans.of(wrong.token), "can't be used to build a list").help("List the items: `[1, 2, 3]`."))
         : Optional.empty();
   }
 
   private Optional<Diagnostic> duration(Wrong wrong) {
     return wrong.isBehind(Set.of(UpgParser.WAIT))
-        ? Optional.of(Diagnostic.error(Code.UNEXPECTED, "`wait` waits for a condition", spans.of(wrong.token),
-            "expected `until`").help("Write `pause " + spans.text(wrong.token) + "` to let time pass."))
+        ? Optional.of(Diagnostic.error(Code.UNEXPECTED, "`wait` needs a condition", spans.of(wrong.token),
+            "expected `until`").help("To wait for a fixed time, write `pause " + spans.text(wrong.token) + "`."))
         : Optional.empty();
   }
 
@@ -256,15 +256,17 @@ final class Habits {
     var text = spans.text(wrong.token);
     var operator = ForeignWords.operator(text);
     if (operator.isPresent() && wrong.expects(UpgParser.EQUAL)) {
-      return Optional.of(Diagnostic.error(Code.UNEXPECTED, "`" + text + "` doesn't compare", spans.of(wrong.token),
-          "write `" + operator.get() + "`"));
+      return Optional
+          .of(Diagnostic.error(Code.UNEXPECTED, "`" + text + "` is not a comparison operator", spans.of(wrong.token),
+              "write `" + operator.get() + "`"));
     }
     var place = spans.of(wrong.token);
     // `{a: 1 b: 2}` lacks a comma.
     if (wrong.isBehind(NUMBERS) && !place.file().text().startsWith(":", place.end())) {
       var number = spans.text(wrong.previous);
       return BadNumbers.unit(text)
-          .map(unit -> Diagnostic.error(Code.BAD_UNIT, "No space between a number and its unit", spans.of(wrong.token),
+          .map(unit -> Diagnostic.error(Code.BAD_UNIT, "Unexpected space between a number and its unit",
+              spans.of(wrong.token),
               "write `" + number + unit + "`"));
     }
     if (wrong.previous != null && spans.text(wrong.previous).equals("lambda")) {
@@ -286,15 +288,16 @@ final class Habits {
   private Optional<Diagnostic> colon(Wrong wrong) {
     if (wrong.isBehind(Words.CLAUSES)) {
       var clause = spans.text(wrong.previous);
-      return Optional.of(Diagnostic.error(Code.UNEXPECTED, "`" + clause + "` has no `:`", spans.of(wrong.token),
-          "remove this").help("Write `" + clause + "` and its value, with a space between."));
+      return Optional
+          .of(Diagnostic.error(Code.UNEXPECTED, "Unexpected `:` after `" + clause + "`", spans.of(wrong.token),
+              "remove this").help("Separate `" + clause + "` from its value with a space."));
     }
     if (wrong.context.start.getType() == UpgParser.LET) {
-      return Optional.of(Diagnostic.error(Code.UNEXPECTED, "`let` has no type", spans.of(wrong.token),
-          "expected `=`").help("Write `let name = value`; the type is that of the value."));
+      return Optional.of(Diagnostic.error(Code.UNEXPECTED, "`let` doesn't take a type", spans.of(wrong.token),
+          "expected `=`").help("Write `let name = value`. The type is inferred from the value."));
     }
     if (inside(wrong, FunctionDeclarationContext.class) && wrong.expects(UpgParser.ARROW)) {
-      return Optional.of(Diagnostic.error(Code.UNEXPECTED, "The result type comes after `->`",
+      return Optional.of(Diagnostic.error(Code.UNEXPECTED, "The return type comes after `->`",
           spans.of(wrong.token), "expected `->` or `{`").help("Write `fun name(…) -> type { … }`."));
     }
     return wrong.expects(UpgParser.LBRACE) && !wrong.expects(UpgParser.NAME)
@@ -306,9 +309,9 @@ final class Habits {
   private Optional<Diagnostic> then(Wrong wrong) {
     return inside(wrong, ConditionalBlockContext.class) && wrong.expects(UpgParser.LBRACE)
         ? Optional.of(Diagnostic
-            .error(Code.UNEXPECTED, "The block of `if` needs braces, not `then`", spans.of(wrong.token),
+            .error(Code.UNEXPECTED, "An `if` statement needs braces, not `then`", spans.of(wrong.token),
                 "expected `{`")
-            .help("Write `if condition { … }`; `then` is for a value: `let x = if condition then a else b`."))
+            .help("Write `if condition { … }`. `then` is only for expressions: `let x = if condition then a else b`."))
         : Optional.empty();
   }
 
@@ -316,22 +319,23 @@ final class Habits {
     return wrong.expects(UpgParser.OR_ELSE)
         ? Optional.of(Diagnostic
             .error(Code.UNEXPECTED, "Unknown operator `?`", spans.of(wrong.token), "not an operator")
-            .help("Write `if condition then value else value`; `a ?? b` takes `b` where `a` is `none`."))
+            .help(
+                "Write `if condition then value else value`. For a value that may be `none`, use `a ?? default` or `a?.field`."))
         : Optional.empty();
   }
 
   private Optional<Diagnostic> parenthesis(Wrong wrong) {
     return wrong.isBehind(Set.of(UpgParser.FOREACH))
-        ? Optional.of(Diagnostic.error(Code.UNEXPECTED, "`foreach` has no parentheses", spans.of(wrong.token),
+        ? Optional.of(Diagnostic.error(Code.UNEXPECTED, "`foreach` doesn't take parentheses", spans.of(wrong.token),
             "expected a name").help("Write `foreach node in nodes { … }`."))
         : Optional.empty();
   }
 
   private Optional<Diagnostic> pipe(Wrong wrong) {
     return wrong.isBehind(Set.of(UpgParser.STRING_END, UpgParser.RAW_END)) && !wrong.expects(UpgParser.PIPE)
-        ? Optional.of(Diagnostic.error(Code.UNEXPECTED, "A pipe belongs inside the quotes of the command",
+        ? Optional.of(Diagnostic.error(Code.UNEXPECTED, "A pipe must be inside the command string",
             spans.of(wrong.token), "the command ends before this")
-            .help("Write it between the quotes: `remote node \"… | …\"`."))
+            .help("Move it inside the quotes: `remote node \"… | …\"`."))
         : Optional.empty();
   }
 
@@ -341,8 +345,8 @@ final class Habits {
         && (wrong.token.getType() == UpgParser.ASSIGN || wrong.token.getType() == wrong.previous.getType());
     return counts && wrong.context.start.getType() != UpgParser.LET
         ? Optional.of(Diagnostic
-            .error(Code.UNEXPECTED, "A value can't change", spans.of(wrong.previous, wrong.token),
-                "there is no assignment")
+            .error(Code.UNEXPECTED, "Values can't be modified", spans.of(wrong.previous, wrong.token),
+                "upg has no assignment")
             .help("Give the new value its own name: `let more = …`."))
         : Optional.empty();
   }
@@ -360,9 +364,8 @@ final class Habits {
         : "";
     var type = value.isEmpty() ? UsualType.of(name) : UsualType.ofValue(name, value);
     var help = type.equals("node") && wrong.context instanceof ParameterContext
-        ? "Write `" + name + ": node`, or `" + name + ": node { home: path }` for a node of which `" + name
-            + ".home` is used."
-        : "Write `" + name + ": " + type + "`, or another type.";
+        ? "Write `" + name + ": node`, or `" + name + ": node { home: path }` if the function uses `" + name + ".home`."
+        : "Add a type, such as `" + name + ": " + type + "`.";
     var what = wrong.context instanceof FieldContext ? "A field" : "A parameter";
     return Optional.of(Diagnostic
         .error(Code.MISSING_CLAUSE, what + " needs a type", spans.after(wrong.previous), "expected `:` and a type")

@@ -32,7 +32,7 @@ final class Literals {
     try {
       return Long.parseLong(span.text());
     } catch (NumberFormatException tooLarge) {
-      return tooLarge(span, "the largest whole number is " + Long.MAX_VALUE);
+      return tooLarge(span, "the largest integer is " + Long.MAX_VALUE);
     }
   }
 
@@ -45,16 +45,16 @@ final class Literals {
         long unit = MILLISECONDS.get(parts.group(2));
         if (unit >= lastUnit) {
           problems.syntax(Diagnostic
-              .error(Code.BAD_UNIT, "The units of a duration go from the largest to the smallest", span,
-                  "`" + parts.group(2) + "` is in the wrong place")
-              .help("Write it like `1h30m`."));
+              .error(Code.BAD_UNIT, "Duration units must go from largest to smallest", span,
+                  "`" + parts.group(2) + "` is out of order")
+              .help("For example: `1h30m`."));
           break;
         }
         lastUnit = unit;
         total = Math.addExact(total, Math.multiplyExact(Long.parseLong(parts.group(1)), unit));
       }
     } catch (ArithmeticException | NumberFormatException tooLarge) {
-      total = tooLarge(span, "longer than upg can count");
+      total = tooLarge(span, "exceeds the maximum duration");
     }
     return new Expression.DurationLiteral(span, Duration.ofMillis(total));
   }
@@ -69,7 +69,7 @@ final class Literals {
     try {
       bytes = Math.multiplyExact(Long.parseLong(text.substring(0, digits)), BYTES.get(text.substring(digits)));
     } catch (ArithmeticException | NumberFormatException tooLarge) {
-      bytes = tooLarge(span, "more bytes than upg can count");
+      bytes = tooLarge(span, "exceeds the maximum size");
     }
     return new Expression.SizeLiteral(span, bytes);
   }
@@ -82,14 +82,14 @@ final class Literals {
   Expression floating(Span span) {
     double value = Double.parseDouble(span.text());
     if (Double.isInfinite(value)) {
-      value = tooLarge(span, "larger than a `float` can be");
+      value = tooLarge(span, "out of range for a `float`");
     }
     return new Expression.FloatLiteral(span, value);
   }
 
   private long tooLarge(Span span, String label) {
     problems.syntax(Diagnostic.error(Code.NUMBER_TOO_LARGE, "This number is too large", span, label)
-        .help("Write a smaller number."));
+        .help("Use a smaller number."));
     return 0;
   }
 }

@@ -51,9 +51,9 @@ final class Nesting {
       }
       if (depth + chain > LIMIT) {
         problems.cause(Diagnostic
-            .error(Code.NESTED_TOO_DEEP, "The program is nested too deep here", spans.of(token),
-                "too many brackets and operators inside one another")
-            .help("Give parts of it names with `let`, or move them into functions."));
+            .error(Code.NESTED_TOO_DEEP, "This code is nested too deeply", spans.of(token),
+                "too many nested brackets or operators")
+            .help("Split it up with `let`, or move parts of it into functions."));
         return false;
       }
     }

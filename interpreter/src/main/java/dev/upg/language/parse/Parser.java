@@ -191,7 +191,7 @@ public final class Parser {
 
   /** Files of another kind, given by mistake: one message says so, instead of one for each line. */
   private static final class OtherFiles {
-    private static final String ANSIBLE = "a playbook of Ansible";
+    private static final String ANSIBLE = "an Ansible playbook";
     private static final Pattern PLAY = Pattern
         .compile("(?m)^(- |  )(hosts|import_playbook|ansible\\.builtin\\.import_playbook):");
     private static final Pattern ENTRY = Pattern.compile("[\\w.-]+:(\\s|$)");
@@ -208,12 +208,12 @@ public final class Parser {
       }
       problems.only(Diagnostic
           .error(Code.MISSING_CLAUSE,
-              "This looks like " + kind + ", not like " + (kind.equals(ANSIBLE) ? "one of upg" : "a playbook"),
+              "This looks like " + kind + ", not " + (kind.equals(ANSIBLE) ? "a upg playbook" : "a playbook"),
               spans.of(first),
               "expected `playbook` or `module` first")
           .help(kind.equals(ANSIBLE)
-              ? "upg has a language of its own: `upg new NAME` writes a first playbook. Inventories of Ansible are taken as they are, by `-i`."
-              : "A playbook begins with `playbook \"what it does\"`; an inventory is given with `-i`."));
+              ? "upg has its own language. Run `upg new NAME` to create a playbook. Ansible inventories work unchanged with `-i`."
+              : "A playbook starts with `playbook \"title\"`. Pass an inventory with `-i`."));
       return true;
     }
 

@@ -94,9 +94,9 @@ final class PrimaryBuilder extends Family<Expression> {
     var onResume = onResume(context.remoteClause());
     if (!changes) {
       onResume.ifPresent(clause -> building.report(Diagnostic
-          .error(Code.MISPLACED, "Only a change has `on resume`", span(clause),
+          .error(Code.MISPLACED, "`on resume` is only allowed on a `remote` command", span(clause),
               "a probe changes nothing, so it always runs again")
-          .help("Leave it out.")));
+          .help("Remove it.")));
     }
     return new Expression.RemoteCommand(span(context), changes, building.expressions().visit(context.target),
         clause(clauses, UpgParser.AS), clause(clauses, UpgParser.IN),

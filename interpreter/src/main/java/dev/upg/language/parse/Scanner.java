@@ -95,15 +95,17 @@ final class Scanner {
       case UpgLexer.FOREIGN_OPERATOR -> lookalike(token, Lookalikes.of(spans.text(token)).orElseThrow());
       case UpgLexer.FOREIGN_COMMENT -> {
         var sign = spans.text(token).substring(0, 2);
-        found.add(Diagnostic.error(Code.BAD_CHARACTER, "`" + sign + "` doesn't begin a comment", spans.of(token),
-            "a comment begins with `#`").help("Write `#` at the beginning of each line of it."));
+        found.add(Diagnostic.error(Code.BAD_CHARACTER, "`" + sign + "` doesn't start a comment", spans.of(token),
+            "comments start with `#`").help("Start each line of the comment with `#`."));
         token.setChannel(UpgLexer.COMMENTS);
         tokens.add(token);
       }
       case UpgLexer.FOREIGN_COMMAND -> {
         found.add(Diagnostic
-            .error(Code.BAD_CHARACTER, "Nothing is run by backticks", spans.of(token), "a command runs on a node")
-            .help("Write `probe node \"…\"` for a command that looks, `remote node \"…\"` for one that changes."));
+            .error(Code.BAD_CHARACTER, "Backticks don't run commands", spans.of(token),
+                "a command needs a node to run on")
+            .help(
+                "Use `probe node \"…\"` for a read-only command, or `remote node \"…\"` for one that makes changes."));
         token.setType(UpgLexer.NONE);
         tokens.add(token);
       }
@@ -182,7 +184,7 @@ final class Scanner {
     }
     lookalikes.computeIfAbsent(token.getLine(), line -> new ArrayList<>())
         .add(new Label(spans.of(token), isEmptyBrackets(token)
-            ? "expected the type of the items between the brackets"
+            ? "expected an item type between the brackets"
             : "write `" + meant.wanted() + "`"));
     token.setType(meant.type());
     tokens.add(token);
@@ -203,7 +205,7 @@ final class Scanner {
     var span = spans.of(token);
     found.add(Diagnostic.error(Code.BAD_CHARACTER, "Use double quotes for strings", span,
         "found " + (span.text().startsWith("'") ? "single" : "typographic") + " quotes")
-        .help("Write `\"` at both ends."));
+        .help("Use `\"` at both ends."));
     tokens.add(part(token, UpgLexer.STRING_START, token.getStartIndex(), token.getStartIndex()));
     if (token.getStopIndex() - token.getStartIndex() > 1) {
       tokens.add(part(token, UpgLexer.TEXT, token.getStartIndex() + 1, token.getStopIndex() - 1));
@@ -222,8 +224,8 @@ final class Scanner {
   private void badEscape(Token token) {
     var span = spans.of(token);
     found.add(Diagnostic
-        .error(Code.BAD_ESCAPE, "`" + span.text() + "` is not a known escape", span, "unknown escape")
-        .help("Write `\\\\` for a backslash; the others are `\\n`, `\\t`, `\\\"` and `\\$`."));
+        .error(Code.BAD_ESCAPE, "Unknown escape sequence `" + span.text() + "`", span, "unknown escape")
+        .help("Write `\\\\` for a backslash. The other escapes are `\\n`, `\\t`, `\\\"` and `\\$`."));
   }
 
   private void reportBadCharacters() {
@@ -234,8 +236,9 @@ final class Scanner {
     firstBad = null;
     var space = space(span);
     found.add(space.map(name -> Diagnostic
-        .error(Code.BAD_CHARACTER, "There is " + name + " in the program", span, "this isn't a plain space")
-        .help(name.startsWith("a zero-width") ? "Remove it; it can't be seen." : "Replace it by a plain space."))
+        .error(Code.BAD_CHARACTER, "The file contains " + name, span, "not a regular space")
+        .help(
+            name.startsWith("a zero-width") ? "Delete this invisible character." : "Replace it with a regular space."))
         .orElseGet(() -> stray(span)));
   }
 
@@ -247,16 +250,16 @@ final class Scanner {
         "not valid here");
     return switch (span.text()) {
       case "$" -> error.help(next.startsWith("(")
-          ? "Write `(probe node \"command\").stdout.trim()` for what a command prints on a node."
+          ? "To get a command's output, write `(probe node \"command\").stdout.trim()`."
           : ENVIRONMENT.matcher(next).lookingAt()
-              ? "A variable of your shell is given as a parameter: `param name: string`, and `--set name=\"$NAME\"`."
-              : "Write the name alone; only inside a string, `${name}` puts its value in.");
-      case "\\" -> error.help("No line continuation is needed: clauses may begin the next line.");
+              ? "To use a shell variable, declare `param name: string` and pass `--set name=\"$NAME\"`."
+              : "Write the name without `$`. `${name}` only works inside a string.");
+      case "\\" -> error.help("Remove the backslash. A clause can start on the next line without it.");
       case "%" -> error.help(before.endsWith("\"")
-          ? "Put the value into the string: `\"… ${value} …\"`."
-          : "Write a percentage without a space: `25%`; for a remainder use `.modulo(…)`.");
-      case "'" -> error.help("A string stands in `\"`, one of several lines in `\"\"\"`.");
-      case "&" -> error.help("Write `and`; what belongs to a command goes inside its quotes.");
+          ? "Use string interpolation: `\"… ${value} …\"`."
+          : "Write a percentage without a space: `25%`. For a remainder, use `.modulo(…)`.");
+      case "'" -> error.help("Use `\"` for strings, or `\"\"\"` for multi-line strings.");
+      case "&" -> error.help("Use `and` in conditions. Shell syntax goes inside the command string.");
       default -> error.help("Remove it, or put it into a string.");
     };
   }
@@ -276,23 +279,23 @@ final class Scanner {
   private Diagnostic unclosed(StringLexer.Unclosed unclosed) {
     if (unclosed.hole() != null) {
       return Diagnostic
-          .error(Code.UNCLOSED, "`${` isn't closed", spans.of(unclosed.hole()), "this `${` has no `}`")
-          .help("Write `}` behind the value; for the two signs themselves, write `\\${`.");
+          .error(Code.UNCLOSED, "Unclosed `${`", spans.of(unclosed.hole()), "this `${` has no matching `}`")
+          .help("Add `}` after the value. For a literal `${`, write `\\${`.");
     }
     var start = spans.of(unclosed.start());
     if (isRaw(unclosed)) {
       return Diagnostic
-          .error(Code.UNCLOSED_STRING, "A string isn't closed", start, "this `\"\"\"` has no second one")
-          .help("Write `\"\"\"` where the string ends; if it does end here, one is missing above.");
+          .error(Code.UNCLOSED_STRING, "Unterminated string", start, "no closing `\"\"\"`")
+          .help("Add the closing `\"\"\"`. If this is the closing one, an earlier `\"\"\"` is missing.");
     }
     boolean atEnd = start.file().lineText(start.line()).substring(start.end() - start.file().lineStart(start.line()))
         .isBlank();
     return atEnd
         ? Diagnostic
-            .error(Code.UNCLOSED_STRING, "A `\"` is missing in this line", start, "this `\"` has no other half")
-            .help("Write `\"` where the string begins, or remove this one.")
+            .error(Code.UNCLOSED_STRING, "Missing `\"` on this line", start, "unmatched `\"`")
+            .help("Add the opening `\"`, or remove this one.")
         : Diagnostic
-            .error(Code.UNCLOSED_STRING, "A string isn't closed", start, "no `\"` follows on this line")
-            .help("Write `\"` where the string ends; for several lines use `\"\"\"`.");
+            .error(Code.UNCLOSED_STRING, "Unterminated string", start, "no closing `\"` on this line")
+            .help("Add the closing `\"`. For a multi-line string, use `\"\"\"`.");
   }
 }

@@ -3,6 +3,7 @@ package dev.upg.language.parse;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.source.FileErrors;
 import dev.upg.language.source.OtherEncoding;
 import dev.upg.language.source.SourceFile;
 
@@ -31,15 +32,15 @@ public final class SourceReader {
   public static Optional<SourceFile> read(Path path, Path shown, Diagnostics diagnostics) {
     try {
       if (Files.isDirectory(path)) {
-        return refuse(diagnostics, shown, "is a folder", "Name a file in it.");
+        return refuse(diagnostics, shown, "is a directory", "Pass the path of a `.upg` file.");
       }
       try (var in = Files.newInputStream(path)) {
         return read(in, shown, diagnostics);
       }
     } catch (NoSuchFileException e) {
-      return refuse(diagnostics, shown, "doesn't exist", "Look at the path; it is taken from the current folder.");
+      return refuse(diagnostics, shown, "doesn't exist", "Check the path. It is relative to the current directory.");
     } catch (IOException e) {
-      return refuse(diagnostics, shown, "can't be read", "The system says: " + e);
+      return refuse(diagnostics, shown, "can't be read", "Reason: " + FileErrors.reason(e) + ".");
     }
   }
 
@@ -47,7 +48,7 @@ public final class SourceReader {
   public static Optional<SourceFile> read(InputStream in, Path shown, Diagnostics diagnostics) throws IOException {
     var bytes = in.readNBytes(LARGEST + 1);
     return bytes.length > LARGEST
-        ? refuse(diagnostics, shown, "is larger than 10 MB", "Programs are small; look whether this is one.")
+        ? refuse(diagnostics, shown, "is larger than 10 MB", "Check that this is the right file.")
         : text(shown, bytes, diagnostics);
   }
 
@@ -64,15 +65,15 @@ public final class SourceReader {
       for (int i = 0; i < buffer.position(); i++) {
         line += bytes[i] == '\n' ? 1 : 0;
       }
-      return refuse(diagnostics, path, "isn't text in UTF-8",
+      return refuse(diagnostics, path, "is not valid UTF-8",
           "See line " + line + ". " + OtherEncoding.help(path.toString(), bytes));
     }
   }
 
   private static Optional<SourceFile> notText(Path path, byte[] bytes, Diagnostics diagnostics) {
     return OtherEncoding.utf16(bytes).isPresent()
-        ? refuse(diagnostics, path, "isn't text in UTF-8", OtherEncoding.help(path.toString(), bytes))
-        : refuse(diagnostics, path, "isn't a text", "It has a byte 0 in it; look whether this is a program.");
+        ? refuse(diagnostics, path, "is not valid UTF-8", OtherEncoding.help(path.toString(), bytes))
+        : refuse(diagnostics, path, "is not a text file", "It contains a NUL byte. Check that this is the right file.");
   }
 
   private static Optional<SourceFile> refuse(Diagnostics diagnostics, Path path, String why, String help) {

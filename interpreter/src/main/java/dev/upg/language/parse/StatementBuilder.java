@@ -82,9 +82,9 @@ final class StatementBuilder extends Family<Statement> {
     var message = once(clauses, GuardElseClauseContext.class).map(clause -> building.expression(clause.message));
     if (every.isEmpty()) {
       building.report(Diagnostic
-          .error(Code.MISSING_CLAUSE, "`guard` needs an `every`", building.spans().of(context.condition),
-              "how often is this checked?")
-          .help("Write `guard condition every 30s { … }`: it is also checked before each change."));
+          .error(Code.MISSING_CLAUSE, "`guard` needs an `every` clause", building.spans().of(context.condition),
+              "no check interval")
+          .help("Write `guard condition every 30s { … }`. The condition is also checked before each change."));
     }
     return new Statement.Guard(span(context), building.expression(context.condition), every, message,
         building.block(context.block()));
@@ -105,10 +105,10 @@ final class StatementBuilder extends Family<Statement> {
   public Statement visitTryStatement(TryStatementContext context) {
     if (context.rescue == null && context.always == null) {
       building.report(Diagnostic
-          .error(Code.MISSING_CLAUSE, "`try` needs a `rescue` or an `always`", building.spans().after(context.stop),
+          .error(Code.MISSING_CLAUSE, "`try` needs a `rescue` or `always` block", building.spans().after(context.stop),
               "expected `rescue` or `always`")
           .help(
-              "Write `rescue error { … }` for what is done on a failure, `always { … }` for what is done either way."));
+              "Add `rescue error { … }` to handle a failure, or `always { … }` to clean up either way."));
     }
     var rescue = Optional.ofNullable(context.rescue)
         .map(block -> new Statement.Rescue(name(context.error), building.block(block)));
@@ -167,12 +167,13 @@ final class StatementBuilder extends Family<Statement> {
     } else if (ForeignWords.leavesBlock(span(context).text())) {
       building.report(Diagnostic
           .error(Code.UNEXPECTED, "Unknown statement `" + span(context).text() + "`", span(context),
-              "a loop or block can't be left early")
-          .help("Put the rest into an `if`, or filter the items with `where`; a block may be empty."));
+              "upg has no way to exit a loop or block early")
+          .help(
+              "Wrap the remaining statements in an `if`, or filter the items with `where`. Empty blocks are allowed."));
     } else if (!isDone(expression)) {
       building.report(Diagnostic
-          .error(Code.MISPLACED, "A value on a line of its own does nothing", span(context), "nothing uses this value")
-          .help("Give it a name with `let name = …`, or use it in a statement."));
+          .error(Code.MISPLACED, "This expression has no effect", span(context), "its value is not used")
+          .help("Store it with `let name = …`, or use it in a statement."));
     }
     return new Statement.Evaluate(span(context), expression);
   }

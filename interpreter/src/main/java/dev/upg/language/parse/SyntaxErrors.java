@@ -119,8 +119,8 @@ final class SyntaxErrors {
     var left = new TreeSet<>(expected);
     left.removeAll(ENDS);
     return Forms.helped(context, Diagnostic.error(Code.MISSING_CLAUSE,
-        Forms.around(context).map(form -> Forms.sentence(form.name()) + " isn't finished")
-            .orElse("Something is missing here"),
+        Forms.around(context).map(form -> Forms.sentence(form.name()) + " is incomplete")
+            .orElse("Incomplete statement"),
         place, "expected " + TokenNames.list(left.isEmpty() ? expected : left) + ", found " + end(wrong)));
   }
 
@@ -130,19 +130,20 @@ final class SyntaxErrors {
     }
     if (around(context, EvaluateStatementContext.class).isPresent()) {
       return Optional.of(Diagnostic
-          .error(Code.UNEXPECTED, "A name gets its value with `let`", spans.of(wrong), "there is no assignment")
+          .error(Code.UNEXPECTED, "Use `let` to define a name", spans.of(wrong), "upg has no assignment")
           .help(countsOn(wrong)
-              ? "A value can't change. To count or add up, ask the list: `nodes.count(node -> …)`, `numbers.sum()`."
-              : "Write `let name = …`; a value can't change later."));
+              ? "Values can't be modified. To count or add up, use a list function: `nodes.count(node -> …)`, `numbers.sum()`."
+              : "Write `let name = …`. The value can't be changed later."));
     }
     if (around(context, CallSuffixContext.class).isPresent()) {
       return Optional.of(Diagnostic
-          .error(Code.UNEXPECTED, "An argument gets its name with `:`", spans.of(wrong), "expected `:` or `==`")
-          .help("Write `name: value` for a named argument, `==` to compare."));
+          .error(Code.UNEXPECTED, "Named arguments use `:`, not `=`", spans.of(wrong), "expected `:` or `==`")
+          .help("Write `name: value` for a named argument, or `==` to compare."));
     }
     return expected.contains(UpgParser.EQUAL)
-        ? Optional.of(Diagnostic.error(Code.UNEXPECTED, "`=` doesn't compare", spans.of(wrong), "expected `==`")
-            .help("Write `==` to compare; `=` gives a name its value."))
+        ? Optional
+            .of(Diagnostic.error(Code.UNEXPECTED, "`=` is not a comparison operator", spans.of(wrong), "expected `==`")
+                .help("Use `==` to compare values."))
         : Optional.empty();
   }
 
@@ -168,8 +169,8 @@ final class SyntaxErrors {
     }
     var word = spans.text(wrong);
     return Optional.of(Diagnostic
-        .error(Code.UNEXPECTED, "`" + word + "` comes before the text of a command", spans.of(wrong),
-            "too late here")
+        .error(Code.UNEXPECTED, "`" + word + "` must come before the command string", spans.of(wrong),
+            "move this clause")
         .help("Write `remote node " + word + " … \"command\"`."));
   }
 
@@ -192,7 +193,7 @@ final class SyntaxErrors {
                 .error(Code.UNEXPECTED, "`" + word + "` takes a string after `else`", spans.of(map.start),
                     "expected a string, found a block")
                 .help("Write `" + word + " condition" + (word.equals("guard") ? " every 30s" : "")
-                    + " else \"why\"`; it fails with this text.")));
+                    + " else \"why\"`. The string becomes the failure message.")));
   }
 
   /** {@code n -> { return n.alive }}. */
@@ -204,7 +205,7 @@ final class SyntaxErrors {
         .map(arrow -> Diagnostic
             .error(Code.UNEXPECTED, "A lambda is a single expression, not a block", spans.of(arrow, wrong),
                 "expected a value after `->`")
-            .help("Write `item -> value`, without `return`; a longer one is a `fun` that the lambda calls."));
+            .help("Write `item -> value`, without `return`. Move longer code into a `fun` and call that."));
   }
 
   /** The statements with {@code else "why"}. */
@@ -221,8 +222,8 @@ final class SyntaxErrors {
       return Optional.empty();
     }
     return TokenNames.beginsValue(wrong.getType()) || wrong.getType() == UpgParser.NEWLINE
-        ? Optional.of(Diagnostic.error(Code.MISSING_CLAUSE, "A comma is missing", place, "expected `,`")
-            .help("Write `,` between the values."))
+        ? Optional.of(Diagnostic.error(Code.MISSING_CLAUSE, "Missing comma", place, "expected `,`")
+            .help("Separate the values with `,`."))
         : Optional.empty();
   }
 
@@ -235,12 +236,12 @@ final class SyntaxErrors {
     var word = spans.text(wrong);
     if (expected.contains(UpgParser.INT) && Words.BEGINNING.contains(wrong.getType())) {
       return Optional.of(Diagnostic.error(Code.UNEXPECTED, "`" + word + "` is not a value", spans.of(wrong),
-          "a keyword"));
+          "this is a keyword"));
     }
     return Optional.of(Diagnostic
-        .error(Code.UNEXPECTED, "`" + word + "` can't be a name", spans.of(wrong), "a keyword")
+        .error(Code.UNEXPECTED, "`" + word + "` can't be used as a name", spans.of(wrong), "this is a keyword")
         .help(around(context, GroupContext.class).isPresent()
-            ? "Choose another name, and say what the inventory calls it: `group " + word + "_ from \"" + word + "\"`."
+            ? "Choose another name and map it to the inventory's group: `group " + word + "_ from \"" + word + "\"`."
             : "Choose another name, such as `" + word + "_`."));
   }
 
@@ -250,16 +251,16 @@ final class SyntaxErrors {
       return Optional.of(Diagnostic
           .error(Code.UNEXPECTED, "`" + spans.text(wrong) + "` needs its own line", spans.of(wrong),
               "expected the end of the line before this")
-          .help("Write it on the next line, or `;` before it."));
+          .help("Move it to the next line, or add `;` before it."));
     }
     if (!expected.contains(Expected.END) || !Words.BEGINNING.contains(wrong.getType())
         && wrong.getType() != UpgParser.REMOTE && wrong.getType() != UpgParser.IF) {
       return Optional.empty();
     }
     return Optional.of(Diagnostic
-        .error(Code.UNEXPECTED, "A statement begins on a line of its own", spans.of(wrong),
+        .error(Code.UNEXPECTED, "Two statements on one line", spans.of(wrong),
             "expected the end of the line before this")
-        .help("Write it on the next line, or `;` before it."));
+        .help("Move it to the next line, or add `;` before it."));
   }
 
   private static <C> Optional<C> around(ParserRuleContext context, Class<C> kind) {

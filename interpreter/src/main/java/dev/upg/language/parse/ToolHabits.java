@@ -29,7 +29,7 @@ final class ToolHabits {
       Map.entry("shell", "remote node \"…\""), Map.entry("vars", "let name = value"),
       Map.entry("serial", "foreach node in group batch 1 { … }"), Map.entry("become", "remote node as \"root\" \"…\""),
       Map.entry("become_user", "remote node as \"user\" \"…\""), Map.entry("when", "if condition { … }"),
-      Map.entry("register", "let said = remote node \"…\""), Map.entry("until", "wait until condition timeout 5m"),
+      Map.entry("register", "let result = remote node \"…\""), Map.entry("until", "wait until condition timeout 5m"),
       Map.entry("block", "try { … } rescue problem { … }"), Map.entry("pause", "pause 30s"),
       Map.entry("debug", "say \"…\""), Map.entry("msg", "say \"…\""), Map.entry("fail", "fail \"…\""));
 
@@ -37,7 +37,8 @@ final class ToolHabits {
       "gather_facts");
 
   /** What stands behind a task there, or behind a command in a script. */
-  private static final Map<String, String> BEHIND_COMMANDS = Map.of("register", "let said = remote node \"…\"", "when",
+  private static final Map<String, String> BEHIND_COMMANDS = Map.of("register", "let result = remote node \"…\"",
+      "when",
       "if condition { remote node \"…\" }", "if", "if condition { remote node \"…\" }", "unless",
       "if not condition { remote node \"…\" }", "ignore_errors", "remote node accept [0, 1] \"…\"", "failed_when",
       "remote node accept [0, 1] \"…\"", "changed_when", "probe node \"…\"", "until",
@@ -63,7 +64,7 @@ final class ToolHabits {
     var test = SHELL_TEST.matcher(line);
     return test.matches()
         ? Optional
-            .of(error("A shell test must run on a node", part(at, test.start(3), test.end(3)), "upg doesn't run this")
+            .of(error("A shell test must run on a node", part(at, test.start(3), test.end(3)), "this is shell syntax")
                 .help("Write `if (probe node accept [0, 1] \"test -f /path\").code == 0 { … }`."))
         : Optional.empty();
   }
@@ -79,7 +80,7 @@ final class ToolHabits {
     var key = entry.group(2);
     return Optional.of(error("upg playbooks aren't YAML", part(at, entry.start(2), entry.end(2) + 1),
         LISTS.contains(key)
-            ? "leave this out: statements follow each other"
+            ? "remove this and list the statements directly"
             : "write `" + KEYWORDS.getOrDefault(key, "let " + key + " = value") + "`"));
   }
 
@@ -100,8 +101,9 @@ final class ToolHabits {
   /** {@code say {{ version }}}. */
   private Optional<Diagnostic> jinja(Habits.Wrong wrong) {
     return wrong.token().getType() == UpgParser.LBRACE && isRightBehind(wrong, Set.of(UpgParser.LBRACE))
-        ? Optional.of(error("`{{ … }}` isn't upg syntax", spans.of(wrong.previous(), wrong.token()), "from Ansible")
-            .help("Write the name alone; in a text `\"… ${name} …\"`."))
+        ? Optional.of(
+            error("`{{ … }}` isn't upg syntax", spans.of(wrong.previous(), wrong.token()), "this is a Jinja template")
+                .help("Write just the name. Inside a string, use `\"… ${name} …\"`."))
         : Optional.empty();
   }
 
@@ -110,7 +112,7 @@ final class ToolHabits {
     return Set.of(UpgParser.STRING_START, UpgParser.RAW_START).contains(wrong.token().getType())
         && isRightBehind(wrong, Set.of(UpgParser.NAME)) && PREFIXES.contains(spans.text(wrong.previous()))
             ? Optional.of(error("Strings take no prefix", spans.of(wrong.previous()), "remove this")
-                .help("`${name}` puts a value into any string: `\"… ${name} …\"`."))
+                .help("Interpolation works in every string: `\"… ${name} …\"`."))
             : Optional.empty();
   }
 
@@ -121,8 +123,8 @@ final class ToolHabits {
     return own != null && wrong.isBehind(Set.of(UpgParser.STRING_END, UpgParser.RAW_END))
         && wrong.previous().getLine() == wrong.token().getLine()
         && (first == UpgParser.REMOTE || first == UpgParser.PROBE)
-            ? Optional.of(error("Nothing can follow the command's text", spans.of(wrong.token()),
-                "the command has ended before this")
+            ? Optional.of(error("Nothing can follow the command string", spans.of(wrong.token()),
+                "the command ends before this")
                 .help("Write `" + own + "`."))
             : Optional.empty();
   }
@@ -133,7 +135,8 @@ final class ToolHabits {
         && wrong.previous().getLine() == wrong.token().getLine()
         && !(wrong.context() instanceof EvaluateStatementContext)
             ? Optional
-                .of(error("`if` comes before the values", spans.of(wrong.token()), "the value has ended before this")
+                .of(error("`if` must come first in a conditional expression", spans.of(wrong.token()),
+                    "the expression ends before this")
                     .help("Write `if condition then value else value`."))
             : Optional.empty();
   }
@@ -146,7 +149,7 @@ final class ToolHabits {
     var sign = spans.of(wrong.previous());
     return sign.file().text().substring(0, sign.start()).stripTrailing().endsWith("\"")
         ? Optional
-            .of(error("Put the redirection inside the command's quotes", sign, "the command has ended before this")
+            .of(error("A redirection must be inside the command string", sign, "the command ends before this")
                 .help("Write `remote node \"… " + sign.text() + " /path\"`."))
         : Optional.empty();
   }
@@ -157,9 +160,10 @@ final class ToolHabits {
     boolean isList = wrong.token().getType() == UpgParser.LBRACKET && wrong.isBehind(Set.of(UpgParser.COLON))
         && Habits.around(wrong, GroupContext.class).isPresent();
     return isFile || isList
-        ? Optional.of(error("The hosts stand in an inventory file", spans.of(wrong.token()), "not in the playbook")
+        ? Optional.of(error("Hosts belong in an inventory file, passed with `-i`", spans.of(wrong.token()),
+            "not allowed in a playbook")
             .help(
-                "Write which groups it must have, `inventory { group kv { nodes 3.. } }`, and name the file at the start: `-i hosts.ini`."))
+                "Declare only the groups here: `inventory { group kv { nodes 3.. } }`. Then run with `-i hosts.ini`."))
         : Optional.empty();
   }
 
@@ -171,7 +175,7 @@ final class ToolHabits {
             && spans.between(step.start.getStopIndex() + 1, map.get().start.getStartIndex()).text().isBlank())
         .map(step -> Diagnostic
             .error(Code.MISSING_CLAUSE, "`step` needs a title", spans.after(step.start), "expected a string")
-            .help("Write `step \"restart\" { … }`: a run reports it under this name."));
+            .help("Write `step \"restart\" { … }`. The title appears in the run's output."));
   }
 
   /** {@code say("x", version)}. */
@@ -184,7 +188,7 @@ final class ToolHabits {
     var telling = Pattern.compile("\\s*(say|fail|confirm)\\s*").matcher(line);
     return telling.lookingAt() && telling.end() == brackets.start.getCharPositionInLine()
         ? Optional.of(error("`" + telling.group(1) + "` takes one string", spans.of(wrong.token()), "expected `)`")
-            .help("Put the values into it: `" + telling.group(1) + " \"… ${value} …\"`."))
+            .help("Use string interpolation: `" + telling.group(1) + " \"… ${value} …\"`."))
         : Optional.empty();
   }
 
@@ -195,9 +199,8 @@ final class ToolHabits {
         && ForeignWords.beginning(spans.text(call.start)).isEmpty()
             ? Optional.of(error("Declare a function with `action`, `probe` or `fun`", spans.of(call.start),
                 "this is read as a call")
-                .help("Write `action " + spans.text(call.start)
-                    + "(node: node) { … }` for what changes nodes, `probe` for what looks,"
-                    + " `fun` for what computes."))
+                .help("Use `action " + spans.text(call.start)
+                    + "(node: node) { … }` to change nodes, `probe` to read from them, or `fun` to compute a value."))
             : Optional.empty();
   }
 

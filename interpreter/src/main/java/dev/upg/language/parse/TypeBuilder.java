@@ -46,8 +46,8 @@ final class TypeBuilder extends Family<TypeName> {
       var text = building.template(template);
       text.constant().ifPresentOrElse(values::add,
           () -> building.report(Diagnostic
-              .error(Code.MISPLACED, "A type can't depend on a value", text.span(), "this text has a `${`")
-              .help("Write the texts that are allowed, such as `\"steady\" | \"lively\"`.")));
+              .error(Code.MISPLACED, "A type can't depend on a value", text.span(), "`${…}` is not allowed here")
+              .help("List the allowed strings, such as `\"steady\" | \"lively\"`.")));
     }
     return new TypeName.Literals(span(context), values);
   }

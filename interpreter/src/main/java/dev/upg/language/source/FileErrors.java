@@ -11,9 +11,9 @@ public final class FileErrors {
 
   public static String reason(IOException e) {
     return switch (e) {
-      case NoSuchFileException missing -> "there is no such file";
-      case AccessDeniedException denied -> "no permission";
-      case NotDirectoryException file -> "it isn't a folder";
+      case NoSuchFileException missing -> "no such file";
+      case AccessDeniedException denied -> "permission denied";
+      case NotDirectoryException file -> "not a directory";
       default -> e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     };
   }

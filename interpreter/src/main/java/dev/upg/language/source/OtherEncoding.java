@@ -26,10 +26,10 @@ public final class OtherEncoding {
   public static String help(String file, byte[] bytes) {
     var wide = utf16(bytes);
     if (wide.isPresent()) {
-      return "This is UTF-16. Save it as UTF-8: " + conversion(wide.get(), file) + " prints the text.";
+      return "The file is UTF-16. Convert it to UTF-8 with " + conversion(wide.get(), file) + ".";
     }
     if (isMostlyUtf8(bytes)) {
-      return "The rest of the file is UTF-8: correct this character.";
+      return "The rest of the file is valid UTF-8, so fix just this character.";
     }
     var fitting = (hasPairs(bytes) ? CHINESE_FIRST : WESTERN_FIRST).stream()
         .filter(name -> isText(bytes, Charset.forName(name))).toList();
@@ -38,7 +38,7 @@ public final class OtherEncoding {
     }
     var others = fitting.stream().skip(1).collect(Collectors.joining(" or "));
     return "Save it as UTF-8. It may be " + fitting.getFirst() + ": check that " + conversion(fitting.getFirst(), file)
-        + " prints the text correctly" + (others.isEmpty() ? "." : ", else try " + others + ".");
+        + " prints the text correctly" + (others.isEmpty() ? "." : ". If not, try " + others + ".");
   }
 
   /** By the mark at the beginning; without one, every second byte of plain letters is zero. */

@@ -84,11 +84,11 @@ final class Arithmetic {
     try {
       return Searched.matcher(Pattern.compile(regex), text).find();
     } catch (PatternSyntaxException e) {
-      throw Failure.of(Code.BAD_VALUE, "This is not a regular expression: " + e.getDescription(),
+      throw Failure.of(Code.BAD_VALUE, "Invalid regular expression: " + e.getDescription(),
           binary.right().span(), "`" + regex + "`");
     } catch (StackOverflowError | Searched.TooHard e) {
-      throw Failure.of(Code.BAD_VALUE, "This regular expression is too hard for so long a text", binary.span(),
-          "gave up");
+      throw Failure.of(Code.BAD_VALUE, "This regular expression is too complex for input of this length", binary.span(),
+          "matching was aborted");
     }
   }
 
@@ -101,7 +101,7 @@ final class Arithmetic {
   }
 
   private static Failure tooLarge(Expression computed) {
-    return Failure.of(Code.BAD_VALUE, "The result is too large", computed.span(), "more than 64 bits can hold");
+    return Failure.of(Code.BAD_VALUE, "The result is too large", computed.span(), "doesn't fit in 64 bits");
   }
 
   /** {@code -number}. */
@@ -126,7 +126,7 @@ final class Arithmetic {
   private static Value compute(Binary binary, Value left, Value right) {
     var operator = binary.operator();
     if (operator == BinaryOperator.DIVIDE && isZero(right)) {
-      throw Failure.of(Code.BAD_VALUE, "Nothing can be divided by zero", binary.span(),
+      throw Failure.of(Code.BAD_VALUE, "Division by zero", binary.span(),
           "the right side is " + right.show());
     }
     return switch (left) {
@@ -183,7 +183,7 @@ final class Arithmetic {
 
   private static double finite(double number) {
     if (!Double.isFinite(number)) {
-      throw new ArithmeticException("beyond a 64-bit floating-point number");
+      throw new ArithmeticException("out of range for a `float`");
     }
     return number;
   }

@@ -108,7 +108,7 @@ public final class Batches {
       case Value other -> throw new IllegalStateException("batch of " + other);
     };
     if (wanted < 1) {
-      throw Failure.of(Code.BAD_VALUE, "A batch has at least one node", size.span(), "this is " + evaluated.show());
+      throw Failure.of(Code.BAD_VALUE, "The batch size must be at least 1", size.span(), "this is " + evaluated.show());
     }
     return (int) Math.min(wanted, total);
   }

@@ -44,7 +44,7 @@ public final class Calls {
       throw failure.calledAt(call.span());
     } catch (StackOverflowError e) {
       // Here nothing is half done: scopes are left, and the run ends like any other that failed.
-      throw Failure.of(Code.BAD_VALUE, "Too many calls inside each other", call.span(), "this is one too many");
+      throw Failure.of(Code.BAD_VALUE, "Calls are nested too deeply", call.span(), "the limit was reached here");
     }
   }
 
@@ -179,7 +179,7 @@ public final class Calls {
           : java.call(nativeCall);
     } catch (NativeFailure e) {
       var diagnostic = Diagnostic.failed(Code.BAD_VALUE, e.getMessage(),
-          call.span(), "`" + function.qualifiedName() + "` has no result");
+          call.span(), "`" + function.qualifiedName() + "` failed");
       var told = e.help().map(diagnostic::help).orElse(diagnostic);
       if (e.isTransport()) {
         throw Failure.ofTransport(told);

@@ -50,7 +50,7 @@ final class Commands {
   private static Duration timeout(Expression expression, Frame frame) {
     var timeout = Evaluator.duration(expression, frame);
     if (!timeout.isPositive()) {
-      throw Failure.of(Code.BAD_VALUE, "A command needs time to run", expression.span(), "this is "
+      throw Failure.of(Code.BAD_VALUE, "A command's timeout must be greater than zero", expression.span(), "this is "
           + Show.duration(timeout));
     }
     return timeout;
@@ -76,7 +76,7 @@ final class Commands {
           ? ShellQuote.words(items.stream().map(Value::show).toList())
           : ShellQuote.word(value.show());
     } catch (IllegalArgumentException e) {
-      throw Failure.of(Code.BAD_VALUE, "This value can't be a word of a command", span,
+      throw Failure.of(Code.BAD_VALUE, "This value can't be used as a command argument", span,
           e.getMessage());
     }
   }
@@ -101,8 +101,8 @@ final class Commands {
     for (var value : values) {
       long code = ((Value.Int) value).value();
       if (code < 0 || code > 255) {
-        throw Failure.of(Code.BAD_VALUE, "No command ends with this exit code", at,
-            "this is " + code + "; an exit code is a number from 0 to 255");
+        throw Failure.of(Code.BAD_VALUE, "Invalid exit code", at,
+            "expected a number from 0 to 255, found " + code);
       }
       codes.add((int) code);
     }

@@ -115,8 +115,9 @@ public final class Evaluator {
       case Value.Items(var values) -> {
         long at = ((Value.Int) key).value();
         if (at < 0 || at >= values.size()) {
-          throw Failure.of(Code.BAD_VALUE, "A list of " + values.size() + " has no item " + at, index.span(),
-              "the first item is 0");
+          throw Failure.of(Code.BAD_VALUE, "Index " + at + " is out of range for a list of size " + values.size(),
+              index.span(),
+              "indexes start at 0");
         }
         yield values.get((int) at);
       }

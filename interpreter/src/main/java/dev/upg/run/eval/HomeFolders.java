@@ -72,8 +72,8 @@ final class HomeFolders {
     var result = (Value.Fields) frame.context().effects().look(probe, frame.unrecorded(), at);
     var folder = result.values().get("stdout").show().strip();
     if (!folder.startsWith("/")) {
-      throw Failure.of(Code.BAD_VALUE, "`" + home + "` is no folder on `" + node.name() + "`", at,
-          "the user has no home folder there, or doesn't exist");
+      throw Failure.of(Code.BAD_VALUE, "Can't expand `" + home + "` on `" + node.name() + "`", at,
+          "the user doesn't exist or has no home directory");
     }
     return folder;
   }

@@ -65,7 +65,7 @@ public final class Polling {
 
   private static Duration positive(Expression written, Duration value) {
     if (!value.isPositive()) {
-      throw Failure.of(Code.BAD_VALUE, "The times of a wait must be above zero", written.span(),
+      throw Failure.of(Code.BAD_VALUE, "A wait's timeout and interval must be greater than zero", written.span(),
           "this is " + Show.duration(value));
     }
     return value;

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * thread.
  */
 final class Watched {
-  private static final Value NOT_ASKED = Value.text("not asked");
+  private static final Value NOT_ASKED = Value.text("not checked");
 
   private final IdentityHashMap<Expression, Value> values = new IdentityHashMap<>();
   /** Whether a call has to be true, or to give many, so that the condition holds. */

@@ -63,7 +63,7 @@ record Series(String name, List<Point> points, boolean isNumeric) {
   }
 
   private static boolean isUnknown(String text) {
-    return text.equals("none") || text.equals("not asked");
+    return text.equals("none") || text.equals("not checked") || text.equals("not asked");
   }
 
   /** Of the known values. */

@@ -32,14 +32,14 @@ final class SourceReaderTest {
   void namesTheLineThatIsNotUtf8() throws IOException {
     var path = folder.resolve("gbk.upg");
     Files.write(path, "playbook \"x\"\n\nsay \"升级\"\n".getBytes(Charset.forName("GB18030")));
-    assertRefused(path, "isn't text in UTF-8", "line 3");
+    assertRefused(path, "is not valid UTF-8", "line 3");
   }
 
   @Test
   void refusesBinaryFiles() throws IOException {
     var path = folder.resolve("upg.jar");
     Files.write(path, new byte[]{'P', 'K', 3, 4, 0, 0});
-    assertRefused(path, "isn't a text", "");
+    assertRefused(path, "is not a text file", "");
   }
 
   @Test
@@ -49,7 +49,7 @@ final class SourceReaderTest {
 
   @Test
   void refusesFolders() {
-    assertRefused(folder, "is a folder", "");
+    assertRefused(folder, "is a directory", "");
   }
 
   @Test

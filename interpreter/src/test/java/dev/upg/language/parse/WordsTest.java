@@ -41,7 +41,7 @@ final class WordsTest {
   @Test
   void otherWordsMayNot() {
     for (var word : words(UpgLexer.PLAYBOOK, UpgLexer.NONE)) {
-      assertTrue(errors("let " + word + " = 1").contains("`" + word + "` can't be a name"), word);
+      assertTrue(errors("let " + word + " = 1").contains("`" + word + "` can't be used as a name"), word);
     }
   }
 

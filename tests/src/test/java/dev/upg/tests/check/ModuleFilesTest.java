@@ -37,7 +37,7 @@ final class ModuleFilesTest {
   void aCircleThroughALinkIsFound() throws IOException {
     write("lib/first.upg", "module first\nuse \"./second.upg\" as second\n");
     Files.createSymbolicLink(folder.resolve("lib/second.upg"), folder.resolve("lib/first.upg"));
-    assertTold("UPG2009", "use \"./lib/first.upg\" as first\n", "`lib/first.upg` uses itself");
+    assertTold("UPG2009", "use \"./lib/first.upg\" as first\n", "`lib/first.upg` imports itself");
   }
 
   @Test
@@ -51,21 +51,21 @@ final class ModuleFilesTest {
   @Test
   void aFolderIsNoModule() throws IOException {
     Files.createDirectories(folder.resolve("lib.upg"));
-    assertTold("UPG2005", "use \"./lib.upg\" as lib\n", "`lib.upg` is a folder");
+    assertTold("UPG2005", "use \"./lib.upg\" as lib\n", "`lib.upg` is a directory");
   }
 
   @Test
   void bytesThatAreNoTextAreTold() throws IOException {
     Files.write(folder.resolve("old.upg"), "module old\n# für\n".getBytes(StandardCharsets.ISO_8859_1));
-    assertTold("UPG2005", "use \"./old.upg\" as old\n", "isn't text in UTF-8");
+    assertTold("UPG2005", "use \"./old.upg\" as old\n", "is not valid UTF-8");
     Files.write(folder.resolve("nul.upg"), new byte[]{'m', 0});
-    assertTold("UPG2005", "use \"./nul.upg\" as nul\n", "isn't a text");
+    assertTold("UPG2005", "use \"./nul.upg\" as nul\n", "is not a text file");
   }
 
   @Test
   void aLinkToNothingIsNoModule() throws IOException {
     Files.createSymbolicLink(folder.resolve("gone.upg"), folder.resolve("nowhere.upg"));
-    assertTold("UPG2005", "use \"./gone.upg\" as gone\n", "There is no module `./gone.upg`");
+    assertTold("UPG2005", "use \"./gone.upg\" as gone\n", "Module `./gone.upg` not found");
   }
 
   private void write(String name, String text) throws IOException {

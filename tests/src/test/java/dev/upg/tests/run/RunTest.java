@@ -83,7 +83,7 @@ final class RunTest {
     }
     var file = Files.writeString(folder.resolve("deep.upg"), program + "say \"${f4000()}\"\n");
     var log = run(file);
-    assertTrue(log.contains("failed[UPG9012]: Too many calls inside each other"), log);
+    assertTrue(log.contains("failed[UPG9012]: Calls are nested too deeply"), log);
   }
 
   /** Whoever waits for the end of a failed run needn't wait for a node that doesn't answer. */
