@@ -44,8 +44,9 @@ public final class Opposites {
 
   /** What undoes it, for a message: {@code kubectl uncordon}. */
   public static String undo(String key) {
-    var parts = key.split(" ");
-    return parts[1] + " … " + WORDS.get(parts[2]).getFirst();
+    int last = key.lastIndexOf(' ');
+    var program = key.substring("$ ".length(), last);
+    return (CommandText.hasHole(program) ? "" : program + " ") + "… " + WORDS.get(key.substring(last + 1)).getFirst();
   }
 
   private static Set<String> keys(CommandText text, Function<String, List<String>> set) {
