@@ -141,7 +141,7 @@ final class LintConfigFile {
 
   private boolean isTrue(Node node) {
     if (!text(node).equals("true") && !text(node).equals("false")) {
-      report("`strict` must be true or false", node, "this uses `" + text(node) + "`", "");
+      report("`strict` must be true or false", node, "found `" + text(node) + "`", "");
     }
     return text(node).equals("true");
   }

@@ -98,7 +98,7 @@ final class TwoOperatorsTest {
       }
       try (var second = UpgProcess.start(bo, "resume")) {
         assertEquals(2, second.end(), second.seen());
-        assertTrue(second.seen().contains("run " + name(ann) + " of ") && second.seen().contains(" changed h4, "),
+        assertTrue(second.seen().contains("run " + name(ann) + " by ") && second.seen().contains(" changed h4, "),
             second.seen());
       }
       try (var second = UpgProcess.start(bo, "resume", "--accept-changes")) {
