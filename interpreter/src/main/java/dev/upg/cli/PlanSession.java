@@ -17,7 +17,7 @@ import dev.upg.run.plan.Planning;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.PlanFile;
 import dev.upg.run.worstcase.WorstCase;
-import dev.upg.show.view.LookingLine;
+import dev.upg.show.view.ProbeProgress;
 import dev.upg.show.view.PlanJson;
 import dev.upg.show.view.PlanText;
 
@@ -67,7 +67,7 @@ final class PlanSession {
 
   private int plan(Bound bound, RunTarget target, StopSignals signals) {
     try (var connector = preparation.connector(target)) {
-      var line = new LookingLine(environment.err(), environment.errIsTerminal(), clock.now());
+      var line = new ProbeProgress(environment.err(), environment.errIsTerminal(), clock.now());
       var run = new Planning(new Program(bound, parts.natives()), connector, clock, line::on);
       if (!signals.attach(run)) {
         return Exit.STOPPED;

@@ -133,7 +133,7 @@ public final class CommandEffect extends Effect<Failure> {
     var command = new Command(request.text(), request.user().or(node()::become), request.directory(),
         request.environment(), request.stdin(), request.stdinFile(), dispatch.limit(request.timeout()),
         attempt.flatMap(Attempt::job), request.repl());
-    var told = new ToldOutput((stream, line) -> dispatch.output(node().name(), stream, line));
+    var told = new ReportedOutput((stream, line) -> dispatch.output(node().name(), stream, line));
     var listener = new OutputListener() {
       @Override
       public void line(Stream stream, String line) {

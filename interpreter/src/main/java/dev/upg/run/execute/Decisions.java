@@ -134,7 +134,7 @@ final class Decisions {
   /** As if the run were resumed at this statement: what it finished isn't done again, and what was cut is settled. */
   private void tryAgain(Frame frame) {
     try {
-      new Settlement(run, bound, questions, false).settle(ledger.cut(frame.place()));
+      new InterruptedChanges(run, bound, questions, false).settle(ledger.cut(frame.place()));
       ledger.verdicts().unsettle(frame.place());
       ledger.again(List.of(frame.place()));
     } catch (IOException e) {

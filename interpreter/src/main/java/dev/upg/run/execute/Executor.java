@@ -56,7 +56,7 @@ final class Executor implements Interpreter {
   private final Questions questions;
   private final HealthGates gates;
   private final Decisions decisions;
-  private final Doubts doubts;
+  private final RepeatPolicy repeatPolicy;
   private final Waits waits;
   private final Loops loops;
   private final Guards guards;
@@ -74,8 +74,8 @@ final class Executor implements Interpreter {
     this.gates = gates;
     this.loops = loops;
     this.decisions = new Decisions(run, program.bound(), questions, onFailure);
-    this.doubts = new Doubts(run, questions);
-    this.waits = new Waits(run, gates, doubts);
+    this.repeatPolicy = new RepeatPolicy(run, questions);
+    this.waits = new Waits(run, gates, repeatPolicy);
     this.guards = new Guards(run, gates);
     this.scopes = new Scopes(run);
   }
@@ -111,7 +111,7 @@ final class Executor implements Interpreter {
       var statement = statements.get(i);
       var at = frame.at(frame.place().statement(i));
       try {
-        var returned = decisions.run(statement, at, () -> doubts.run(statement, at, () -> runOnce(
+        var returned = decisions.run(statement, at, () -> repeatPolicy.run(statement, at, () -> runOnce(
             statement, at)));
         if (returned.isPresent()) {
           return returned;
@@ -316,7 +316,7 @@ final class Executor implements Interpreter {
       return Optional.empty();
     }
     ledger.requireScopes(frame.place());
-    doubts.reconsider(frame, ensure.condition(), () -> false);
+    repeatPolicy.reconsider(frame, ensure.condition(), () -> false);
     var returned = frame.at(frame.place().settling()).run(ensure.body());
     if (returned.isPresent()) {
       return returned;

@@ -49,8 +49,8 @@ public final class Run implements Stoppable {
   private final NodeFailures nodeFailures = new NodeFailures();
   private volatile String why = "";
   private Optional<Code> cause = Optional.empty();
-  private Optional<Settlement> settlement = Optional.empty();
-  private volatile List<LastLook> lastLooks = List.of();
+  private Optional<InterruptedChanges> interruptedChanges = Optional.empty();
+  private volatile List<FinalHealthCheck> lastLooks = List.of();
 
   public Run(Program program, Cluster cluster, Clock clock, EventListener listener, Operator operator,
       Recording recording) {
@@ -117,7 +117,7 @@ public final class Run implements Stoppable {
   /** The cluster is given to others after that, so nothing of this run may be at work there. */
   private Outcome aborted() {
     try {
-      settlement.ifPresent(Settlement::settleUnreached);
+      interruptedChanges.ifPresent(InterruptedChanges::settleUnreached);
     } catch (Failure failure) {
       failed(failure.diagnostic());
       return Outcome.FAILED;
@@ -202,8 +202,8 @@ public final class Run implements Stoppable {
             History.item(skip.key()), statement, RunEvent.Decision.SKIP, skip.why()))));
     // First, so that who is stopped while this settles doesn't say that all was put back.
     ledger.mustLeave();
-    settlement = Optional.of(new Settlement(run, program.bound(), questions, recording.aborting()));
-    settlement.get().settle();
+    interruptedChanges = Optional.of(new InterruptedChanges(run, program.bound(), questions, recording.aborting()));
+    interruptedChanges.get().settle();
     if (recording.aborting()) {
       ledger.abort();
     }
@@ -255,8 +255,8 @@ public final class Run implements Stoppable {
   private void tellWhatDiedSince() {
     var held = gates.heldBefore(clock.now().minus(JUST_NOW));
     cluster.lastCheck().ifPresent(limit -> {
-      lastLooks = held.stream().map(gate -> new LastLook(run, gate, limit)).toList();
-      LastLook.failing(lastLooks, limit)
+      lastLooks = held.stream().map(gate -> new FinalHealthCheck(run, gate, limit)).toList();
+      FinalHealthCheck.failing(lastLooks, limit)
           .forEach((node, text) -> reporter.report(now -> new RunEvent.CheckFailing(now, node,
               text)));
     });
@@ -264,9 +264,9 @@ public final class Run implements Stoppable {
 
   /** How the cluster is left, with its health check asked again. */
   private ClusterStatus status(Code code) {
-    cluster.lastCheck().ifPresent(limit -> lastLooks = gates.last().map(gate -> new LastLook(run, gate, limit))
+    cluster.lastCheck().ifPresent(limit -> lastLooks = gates.last().map(gate -> new FinalHealthCheck(run, gate, limit))
         .stream().toList());
-    lastLooks.stream().map(LastLook::ask).forEach(answer -> ledger.write(now -> new Entry.Moment(now, answer
+    lastLooks.stream().map(FinalHealthCheck::ask).forEach(answer -> ledger.write(now -> new Entry.Moment(now, answer
         .what(), reporter.hideSecrets(answer.text()))));
     return report().status(code);
   }
@@ -274,7 +274,7 @@ public final class Run implements Stoppable {
   @Override
   public void stop(String by) {
     if (!lastLooks.isEmpty()) {
-      lastLooks.forEach(LastLook::end);
+      lastLooks.forEach(FinalHealthCheck::end);
       return;
     }
     reporter.report(now -> new RunEvent.StopAsked(now, by));
@@ -290,7 +290,7 @@ public final class Run implements Stoppable {
   @Override
   public void stopNow(String by) {
     if (!lastLooks.isEmpty()) {
-      lastLooks.forEach(LastLook::end);
+      lastLooks.forEach(FinalHealthCheck::end);
       return;
     }
     reporter.report(now -> new RunEvent.StopAsked(now, by));

@@ -18,13 +18,13 @@ final class Waits {
   private final Ledger ledger;
   private final Stopping stopping;
   private final HealthGates gates;
-  private final Doubts doubts;
+  private final RepeatPolicy repeatPolicy;
 
-  Waits(RunServices run, HealthGates gates, Doubts doubts) {
+  Waits(RunServices run, HealthGates gates, RepeatPolicy repeatPolicy) {
     this.ledger = run.ledger();
     this.stopping = run.stopping();
     this.gates = gates;
-    this.doubts = doubts;
+    this.repeatPolicy = repeatPolicy;
   }
 
   Optional<Value> run(WaitUntil wait, Frame frame) {
@@ -32,7 +32,7 @@ final class Waits {
     finishWayBack(frame);
     ledger.forget(frame.place());
     var first = new Polling(wait, frame);
-    doubts.reconsider(frame, wait.condition(), first::begin);
+    repeatPolicy.reconsider(frame, wait.condition(), first::begin);
     // Who was asked meanwhile has taken nothing of the wait's time.
     var polling = first.hasFailed() ? new Polling(wait, frame) : first;
     boolean held = poll(polling, wait, frame);

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeoutException;
  * Asks the health check of a run again when the run has failed: whoever goes to bed wants to know how the cluster is now, not how it was. It only looks,
  * and whatever it comes to, the run ends in time.
  */
-final class LastLook {
+final class FinalHealthCheck {
   private static final int AT_ONCE = 32;
 
   private final RunServices run;
@@ -48,7 +48,7 @@ final class LastLook {
   }
 
   /** @param limit by this machine's clock */
-  LastLook(RunServices run, HealthGates.Gate gate, Duration limit) {
+  FinalHealthCheck(RunServices run, HealthGates.Gate gate, Duration limit) {
     this.run = run;
     this.gate = gate;
     this.limit = limit;
@@ -60,7 +60,7 @@ final class LastLook {
    * @param looks at one node each
    * @return by node, what doesn't hold any more, or can't be asked; without those for which there was no time
    */
-  static Map<String, String> failing(List<LastLook> looks, Duration limit) {
+  static Map<String, String> failing(List<FinalHealthCheck> looks, Duration limit) {
     var failing = new LinkedHashMap<String, String>();
     try (var threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
       var answers = threads.invokeAll(looks.stream().<Callable<Answer>>map(look -> look::ask).toList(),

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** What a plan looks at right now, in a line of a terminal that goes away when the plan is there. */
-public final class LookingLine {
+public final class ProbeProgress {
   private static final String ERASE_LINE = "\r\u001b[2K";
 
   private final PrintWriter terminal;
@@ -17,7 +17,7 @@ public final class LookingLine {
   private int looks;
 
   /** @param isShown false where nobody would see it */
-  public LookingLine(PrintWriter terminal, boolean isShown, Instant start) {
+  public ProbeProgress(PrintWriter terminal, boolean isShown, Instant start) {
     this.terminal = terminal;
     this.isShown = isShown;
     this.start = start;

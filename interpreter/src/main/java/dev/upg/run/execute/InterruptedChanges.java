@@ -32,7 +32,7 @@ import java.util.Set;
  * Finds out what became of the changes that were cut, before a run goes on. One that only puts settings back makes none of them again:
  * what nobody knows then is told, and keeps it from nothing.
  */
-final class Settlement {
+final class InterruptedChanges {
   private final RunServices run;
   private final Reporter reporter;
   private final Ledger ledger;
@@ -43,7 +43,7 @@ final class Settlement {
   private final Set<String> neverStarted = new HashSet<>();
   private final List<Entry.Intent> unreached = new ArrayList<>();
 
-  Settlement(RunServices run, Bound bound, Questions questions, boolean aborting) {
+  InterruptedChanges(RunServices run, Bound bound, Questions questions, boolean aborting) {
     this.run = run;
     this.reporter = run.reporter();
     this.ledger = run.ledger();

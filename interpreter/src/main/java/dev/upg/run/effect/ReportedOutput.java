@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
  * What a run tells of a command's output: all of it, unless it is very much. Then its beginning, and the last lines of each further
  * piece, so that nobody waits for a log that nobody reads. Thread-safe.
  */
-final class ToldOutput {
+final class ReportedOutput {
   private static final int BEGINNING = 4 * 1024 * 1024;
   /** What a line costs beside its text: in the log it has a time and a node. */
   private static final int LINE = 40;
@@ -25,7 +25,7 @@ final class ToldOutput {
   private long piece;
   private long leftOut;
 
-  ToldOutput(BiConsumer<Stream, String> tell) {
+  ReportedOutput(BiConsumer<Stream, String> tell) {
     this.tell = tell;
   }
 

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 
-final class ToldOutputTest {
+final class ReportedOutputTest {
   private final List<String> told = new ArrayList<>();
-  private final ToldOutput output = new ToldOutput((stream, line) -> told.add(line));
+  private final ReportedOutput output = new ReportedOutput((stream, line) -> told.add(line));
 
   /** Its beginning as a whole, then now and then the last lines, and its end. */
   @Test

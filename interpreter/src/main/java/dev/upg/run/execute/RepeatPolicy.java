@@ -44,13 +44,13 @@ import java.util.function.Supplier;
  * that say {@code on resume rerun} at once, of the others a person is asked. A change whose own answer was found wanting counts as one that
  * failed, and is always made again. What this process did itself is never made again without a person's retry.
  */
-final class Doubts {
+final class RepeatPolicy {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
   private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
   private final Ledger ledger;
   private final Questions questions;
 
-  Doubts(RunServices run, Questions questions) {
+  RepeatPolicy(RunServices run, Questions questions) {
     this.ledger = run.ledger();
     this.questions = questions;
   }
