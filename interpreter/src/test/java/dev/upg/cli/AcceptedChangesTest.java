@@ -3,16 +3,12 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.JournalFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
 
 /** A run fails, its playbook is mended, and it goes on with {@code --accept-changes}. */
 final class AcceptedChangesTest extends CommandsInFolder {
@@ -62,27 +58,6 @@ final class AcceptedChangesTest extends CommandsInFolder {
     assertEquals("web-1 one, web-1 zero, web-2 zero, web-2 one", log());
     compare(Path.of("src/test/resources/cli/accepted-changes.txt"));
     assertEquals(Exit.FINE, run("report").code());
-  }
-
-  /** A user can't undo a change to the library, so the advice differs. Using one more module is no such change. */
-  @Test
-  void aRunFromAnotherLibraryIsBestFinishedByItsOwnUpg() throws IOException {
-    write("a.upg", PLAYBOOK.replace("param folder", "use package\nparam folder") + "say package.unpacked(folder)\n");
-    assertTrue(run("resume").err().contains("Undo the changes"));
-    try (var runs = Files.list(folder.resolve(".upg/runs"))) {
-      var path = runs.findFirst().orElseThrow().resolve("journal");
-      var contents = JournalFile.read(path);
-      var identity = new HashMap<>(contents.opened().identity());
-      identity.put("file stdlib/package/package.upg", "0");
-      try (var journal = JournalFile.append(path, contents)) {
-        journal.keep(new Entry.Revised(contents.opened().at(), identity, contents.opened().secrets(), new HashMap<>(),
-            List.of(), List.of()));
-      }
-    }
-    var refused = run("resume");
-    assertEquals(Exit.REFUSED, refused.code());
-    assertTrue(refused.err().contains("can fail while a node is down"), refused.err());
-    assertTrue(refused.err().contains("Use the upg that started the run (upg "), refused.err());
   }
 
   /** What was accepted once is what the run has from then on. */

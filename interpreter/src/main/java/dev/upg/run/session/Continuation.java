@@ -46,23 +46,6 @@ public record Continuation(RunFolder folder, JournalFile.Contents contents, bool
     var record = RunRecord.of(folder, contents.entries(), false);
     differences.addAll(new NodeChanges(identity(), RunIdentity.of(bound), record.nodes(), record.scopes()).told());
     secrets.flatMap(SecretMark::parse).flatMap(mark -> mark.difference(bound)).ifPresent(differences::add);
-    if (hasOtherLibrary(bound)) {
-      differences.add("this upg has a different library: its checks will run again, and can fail while a node is down");
-    }
     return differences;
-  }
-
-  /** What to do about the {@link #differences}. */
-  String remedy(Bound bound) {
-    return (hasOtherLibrary(bound)
-        ? "Use the upg that started the run (" + contents.opened().upg() + ")"
-        : "Undo the changes") + ", or continue anyway with `--accept-changes`.";
-  }
-
-  /** A file that only one side has doesn't count, because editing a {@code use} has the same effect. */
-  private boolean hasOtherLibrary(Bound bound) {
-    var used = RunIdentity.files(bound);
-    return RunIdentity.changedFiles(identity(), bound).stream().filter(RunIdentity::isOfLibrary)
-        .anyMatch(file -> used.containsKey(file) && identity().containsKey(RunIdentity.FILE + file));
   }
 }

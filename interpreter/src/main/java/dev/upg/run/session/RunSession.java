@@ -66,7 +66,7 @@ public final class RunSession {
     }
     try {
       if (!isApproved("The playbook or its inputs changed since the run started", differences(),
-          continuation.map(going -> going.remedy(bound)).orElse(""))) {
+          "Undo the changes, or continue anyway with `--accept-changes`.")) {
         return RunResult.REFUSED;
       }
       // This comes before the journal is opened: reading that one would release its file lock.
