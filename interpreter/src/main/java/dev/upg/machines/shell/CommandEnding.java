@@ -24,7 +24,7 @@ final class CommandEnding {
   private static final int POLLS_AFTER_KILL = 20;
   private static final long POLL_MILLIS = 100;
   /** A machine at the end of its strength still begins a shell within it. */
-  private static final long ANSWER_SECONDS = 30;
+  static final long ANSWER_SECONDS = 30;
   /** Who ends a command has lost patience already. */
   private static final long ENDING_SECONDS = 10;
 
@@ -55,8 +55,8 @@ final class CommandEnding {
         boolean kill = poll >= POLLS_AFTER_TERM;
         keeper.ifPresent(living::remove);
         var script = poll == 0 || kill
-            ? signal(kill ? "KILL" : "TERM", living) + ProcessTable.SCRIPT
-            : ProcessTable.SCRIPT;
+            ? signal(kill ? "KILL" : "TERM", living) + NodeScript.PROCESSES.text()
+            : NodeScript.PROCESSES.text();
         keeper.ifPresent(living::add);
         living = ProcessTable.of(ask(script, user)).belongingTo(living);
         if (living.isEmpty()) {
@@ -78,7 +78,7 @@ final class CommandEnding {
   }
 
   private ProcessTable table(Optional<String> user) throws HostFailure, IOException, InterruptedException {
-    return ProcessTable.of(ask(ProcessTable.SCRIPT, user));
+    return ProcessTable.of(ask(NodeScript.PROCESSES.text(), user));
   }
 
   private String ask(String script, Optional<String> user) throws HostFailure, IOException, InterruptedException {

@@ -15,6 +15,9 @@ import java.util.concurrent.Executor;
 
 /** Runs commands on one machine by the rules of this package. Thread-safe. */
 public final class CommandRunner {
+  /** An older shell gets no new command: its login environment may be outdated, and its connection may have died unnoticed. */
+  private static final Duration MAX_SHELL_AGE = Duration.ofSeconds(15);
+
   private final CommandSupervisor supervisor;
   private final Jobs jobs;
   private final Repls repls;
@@ -32,13 +35,19 @@ public final class CommandRunner {
    * @param threads must not be bounded: a command takes two or three
    */
   public static CommandRunner on(Machine machine, Executor threads) throws HostFailure, InterruptedException {
+    return on(machine, threads, MAX_SHELL_AGE);
+  }
+
+  static CommandRunner on(Machine machine, Executor threads, Duration maxShellAge)
+      throws HostFailure, InterruptedException {
     try {
-      var answer = CommandEnding.answer(machine, ShellProfile.PLAIN, Launch.line(ShellProfile.QUESTION.strip()),
+      var answer = CommandEnding.answer(machine, ShellProfile.PLAIN, Launch.line(NodeScript.DETECT.text()),
           threads, Machine.Purpose.WORK);
       var profile = ShellProfile.of(answer).orElseThrow(() -> FinishedCommand.noShell(machine.name(), answer));
-      var ahead = new ShellPool(machine, profile, threads);
+      var ahead = new ShellPool(machine, profile, threads, maxShellAge);
       ahead.fill();
-      return new CommandRunner(new CommandSupervisor(machine, profile, threads, ahead));
+      return new CommandRunner(new CommandSupervisor(machine, profile, threads, ahead,
+          new ResidentShells(machine, profile, threads, maxShellAge)));
     } catch (IOException e) {
       throw new HostFailure.ConnectionLost(machine.name(),
           "The connection to `" + machine.name() + "` was lost while detecting its shell", e);

@@ -17,7 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Starts command lines on a machine and stays with each to its end, or ends it. Thread-safe. */
-record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads, ShellPool ahead) {
+record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads, ShellPool ahead,
+    ResidentShells residents) {
   /** How long a command that is to be ended may take to say its process id. */
   private static final Duration BEGINNING = Duration.ofSeconds(3);
   /** Output of a command that is over is read as long as more of it comes at least so often, */
@@ -44,18 +45,34 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
 
   /** @throws HostFailure when it couldn't be started, was ended, or its way is broken */
   FinishedCommand supervise(Task task, OutputListener listener) throws HostFailure, InterruptedException {
-    var shell = ahead.take();
     var launch = task.launch;
-    try (var started = shell.isPresent()
-        ? shell.get()
-        : machine.start(launch.commandLine(), Machine.Purpose.WORK)) {
+    if (launch.request().isPresent()) {
+      var response = residents.request(launch.request().get());
+      if (response.isPresent()) {
+        return supervise(task, listener, response.get(), new byte[0]);
+      }
+    }
+    var shell = ahead.take();
+    return shell.isPresent()
+        ? supervise(task, listener, shell.get(), launch.stdinOfAhead())
+        : supervise(task, listener, machine.start(launch.commandLine(), Machine.Purpose.WORK), launch.stdin());
+  }
+
+  /** Completes when the command has exited and both of its streams have been read. */
+  CompletableFuture<Void> read(StartedCommand started, CommandOutput output) {
+    return CompletableFuture.allOf(started.ended(), reading(output::readStdout, started.stdout()),
+        reading(output::readStderr, started.stderr()));
+  }
+
+  private FinishedCommand supervise(Task task, OutputListener listener, StartedCommand started, byte[] stdin)
+      throws HostFailure, InterruptedException {
+    try (started) {
       long start = System.nanoTime();
-      var output = new CommandOutput(listener, launch.marks(), task.job.isPresent());
-      var end = CompletableFuture.allOf(started.ended(), reading(output::readStdout, started.stdout()),
-          reading(output::readStderr, started.stderr()));
+      var output = new CommandOutput(listener, task.launch.marks(), task.job.isPresent());
+      var end = read(started, output);
       Optional<Ending> ending = Optional.empty();
       try {
-        send(started, shell.isPresent() ? launch.stdinOfAhead() : launch.stdin(), task.file);
+        send(started, stdin, task.file);
         ahead.fillIfNone();
         end.get(nanos(task.left) - (System.nanoTime() - start), TimeUnit.NANOSECONDS);
       } catch (TimeoutException e) {

@@ -7,10 +7,15 @@ import dev.upg.machines.host.ShellQuote;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /** What to start for a job, and what to send to its stdin. */
 final class JobLaunch {
   private static final String NOBODY = "-";
+  /** Gives the command's shell its stderr; see {@code keeper.sh}. */
+  private static final String TAKE_STDERR = "exec 2>&9 9>&-;";
+  /** A shell reads a request one byte at a time, so more input than this is cheaper on a channel of its own. */
+  private static final int LONGEST_INLINE_INPUT = 8 * 1024;
 
   private JobLaunch() {}
 
@@ -21,7 +26,7 @@ final class JobLaunch {
   static Launch starting(String host, Command command, String job, long fileBytes, ShellProfile profile)
       throws HostFailure.CannotRun {
     Launch.refuse(host, command, profile);
-    var script = (command.user().isPresent() ? Launch.MARK_STDERR : JobScripts.BEGIN) + Launch.script(command, profile);
+    var script = (command.user().isPresent() ? Launch.MARK_STDERR : TAKE_STDERR) + Launch.script(command, profile);
     boolean onALine = Launch.mayBeOnALine(script, command, profile);
     var input = new ByteArrayOutputStream();
     if (!onALine) {
@@ -29,34 +34,56 @@ final class JobLaunch {
     }
     input.writeBytes(command.stdin().orElse("").getBytes(StandardCharsets.UTF_8));
     var shell = onALine ? profile.shell() + " -c " + ShellQuote.word(script) : profile.waitingShell();
-    var about = ShellQuote.words(List.of(job, command.user().orElse(NOBODY),
-        String.valueOf(input.size() + fileBytes), command.stdinFile().isPresent() ? "flow" : "whole"));
-    var words = command.user().map(Launch::sudo).orElse("") + shell;
-    // A shell that was started ahead has the scripts already.
-    var ahead = "exec sh -c \"$1\" upg " + about + " \"$2\" " + words;
-    return launch(JobScripts.START, about + " " + ShellQuote.word(JobScripts.KEEPER) + " " + words, input.toByteArray(),
-        command.user().isPresent() ? 2 : 1, profile, ahead);
+    var about = ShellQuote.words(List.of(job, command.user().orElse(NOBODY))) + " ";
+    var words = " " + command.user().map(Launch::sudo).orElse("") + shell;
+    boolean isUpload = command.stdinFile().isPresent();
+    var source = (isUpload ? "flow " : input.size() == 0 ? "none " : "whole ") + (input.size() + fileBytes);
+    Optional<String> request = isUpload || input.size() > LONGEST_INLINE_INPUT
+        ? Optional.empty()
+        : Optional.of("run " + about + (input.size() == 0 ? source : "text " + format(input.toByteArray())) + words);
+    return launch(NodeScript.SINGLE, keeper() + " " + about + source + words, input.toByteArray(),
+        command.user().isPresent() ? 2 : 1, profile, request);
   }
 
   /** @param marks as the job was started with */
   static Launch following(String job, int marks, ShellProfile profile) {
-    return launch(JobScripts.FOLLOW, job, new byte[0], marks, profile, "exec sh -c " + ShellQuote.word(
-        JobScripts.FOLLOW) + " upg " + job);
+    return launch(NodeScript.FOLLOW, job, new byte[0], marks, profile, Optional.empty());
+  }
+
+  static Launch resident(ShellProfile profile) {
+    return launch(NodeScript.RESIDENT, keeper(), new byte[0], 0, profile, Optional.empty());
   }
 
   /** A line for a waiting shell. */
-  static byte[] asking(String script, String jobs) {
-    return Launch.line("set -- " + jobs + ";" + script);
+  static byte[] asking(NodeScript script, String jobs) {
+    return Launch.line("set -- " + jobs + ";" + script.text());
   }
 
-  private static Launch launch(String script, String arguments, byte[] input, int marks, ShellProfile profile,
-      String ahead) {
-    var line = "sh -c " + ShellQuote.word(script) + " upg " + arguments;
-    var aheadLine = Launch.line(Launch.onOneLine(ahead));
-    if (profile.loginShellQuotes()) {
-      return new Launch(profile.starting() + line, input, marks, Launch.together(aheadLine, input));
+  private static String keeper() {
+    return ShellQuote.word(NodeScript.KEEPER.text());
+  }
+
+  /** A quoted format for which printf prints exactly these bytes, in any locale. No digit follows an escape, since some shells would read it as a fourth. */
+  private static String format(byte[] bytes) {
+    var format = new StringBuilder("'");
+    boolean isEscaped = false;
+    for (byte b : bytes) {
+      isEscaped = b < ' ' || b > '~' || "%\\'-".indexOf(b) >= 0 || isEscaped && Character.isDigit(b);
+      if (isEscaped) {
+        format.append('\\').append(b >> 6 & 3).append(b >> 3 & 7).append(b & 7);
+      } else {
+        format.append((char) b);
+      }
     }
-    return new Launch(profile.waitingCommandLine(), Launch.together(Launch.line("exec " + line), input), marks,
-        Launch.together(aheadLine, input));
+    return format.append('\'').toString();
+  }
+
+  private static Launch launch(NodeScript script, String arguments, byte[] input, int marks, ShellProfile profile,
+      Optional<String> request) {
+    var line = "sh -c " + ShellQuote.word(script.text()) + " upg " + arguments;
+    var byStdin = Launch.together(Launch.line(Launch.onOneLine("exec " + line)), input);
+    return profile.loginShellQuotes()
+        ? new Launch(profile.starting() + line, input, marks, byStdin, request)
+        : new Launch(profile.waitingCommandLine(), byStdin, marks, byStdin, request);
   }
 }

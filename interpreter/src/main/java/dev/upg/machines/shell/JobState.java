@@ -3,8 +3,11 @@ package dev.upg.machines.shell;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What {@link JobScripts#STATE} says of a job. */
+/** What {@code status.sh} says of a job. */
 sealed interface JobState {
+  /** Starts a line in which a script reports on the job. */
+  String REPORT = "\u0001job ";
+
   record Never() implements JobState {}
 
   /** @param folder the one that can't be entered, so that nothing can be said of the job */
@@ -35,10 +38,10 @@ sealed interface JobState {
 
   /** The line of our scripts, whatever the login shell printed before it. */
   static Optional<String> said(String text) {
-    int start = text.lastIndexOf(JobScripts.SAYS);
+    int start = text.lastIndexOf(REPORT);
     return start < 0
         ? Optional.empty()
-        : text.substring(start + JobScripts.SAYS.length()).lines().findFirst();
+        : text.substring(start + REPORT.length()).lines().findFirst();
   }
 
   private static Optional<JobState> read(String said) {

@@ -11,12 +11,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Runs jobs on one machine: commands that outlive their connection. Thread-safe. */
 record Jobs(CommandSupervisor supervisor) {
   private static final String REFUSED = "refused ";
   /** What the scripts end with for a job without an exit status. */
   private static final int NOT_KNOWN = 255;
+  /** The exit status of {@code keeper.sh} for a job that was canceled before it started. */
+  private static final int NOT_BEGUN = 254;
   private static final Duration UNLIMITED = Duration.ofSeconds(Long.MAX_VALUE);
 
   CommandResult execute(Command command, String job, OutputListener listener)
@@ -62,7 +67,20 @@ record Jobs(CommandSupervisor supervisor) {
   }
 
   boolean forget(List<String> jobs) throws HostFailure, InterruptedException {
-    return ask(JobScripts.FORGET, String.join(" ", jobs)).isPresent();
+    var ids = String.join(" ", jobs);
+    var response = supervisor.residents().requestIfRunning("forget " + ids);
+    return response.isPresent() && succeeds(response.get()) || ask(NodeScript.FORGET, ids).isPresent();
+  }
+
+  private boolean succeeds(StartedCommand response) throws InterruptedException {
+    try (response) {
+      return supervisor.read(response, new CommandOutput(OutputListener.NONE, 0, false))
+          .thenCompose(read -> response.ended()).get(CommandEnding.ANSWER_SECONDS, TimeUnit.SECONDS)
+          .equals(new Ending.Exited(0));
+    } catch (ExecutionException | TimeoutException e) {
+      // The caller tries again on a new channel, which reports what is wrong with the connection.
+      return false;
+    }
   }
 
   private JobAnswer follow(String job, Optional<String> user, Duration timeout, Duration left,
@@ -104,14 +122,14 @@ record Jobs(CommandSupervisor supervisor) {
 
   /** The keeper says that it is there before it begins. */
   private static boolean hasBegun(FinishedCommand ended) {
-    return ended.output().preamble().isOver() && !ended.ending().equals(new Ending.Exited(JobScripts.NOT_BEGUN));
+    return ended.output().preamble().isOver() && !ended.ending().equals(new Ending.Exited(NOT_BEGUN));
   }
 
   private JobState state(String job) throws HostFailure, InterruptedException {
-    return ask(JobScripts.STATE, job).orElseThrow(() -> lost("didn't report the command's status", null));
+    return ask(NodeScript.STATUS, job).orElseThrow(() -> lost("didn't report the command's status", null));
   }
 
-  private Optional<JobState> ask(String script, String job) throws HostFailure, InterruptedException {
+  private Optional<JobState> ask(NodeScript script, String job) throws HostFailure, InterruptedException {
     return JobState.of(answer(JobLaunch.asking(script, job)));
   }
 
@@ -119,7 +137,7 @@ record Jobs(CommandSupervisor supervisor) {
   private Optional<Ending> ending(String job) throws InterruptedException {
     try {
       var state = JobState.of(CommandEnding.answer(supervisor.machine(), supervisor.profile(),
-          JobLaunch.asking(JobScripts.STATE, job), supervisor.threads(), Machine.Purpose.ENDING));
+          JobLaunch.asking(NodeScript.STATUS, job), supervisor.threads(), Machine.Purpose.ENDING));
       return state.flatMap(known -> switch (known) {
         case JobState.Finished finished -> Optional.of(new Ending.Exited(finished.code()));
         case JobState.Torn torn -> Optional.of(new Ending.Exited(NOT_KNOWN));
@@ -144,7 +162,7 @@ record Jobs(CommandSupervisor supervisor) {
   }
 
   private boolean partsLive(long keeper) throws HostFailure, InterruptedException {
-    return !ProcessTable.of(answer(Launch.line(ProcessTable.SCRIPT))).belongingTo(Set.of(keeper)).isEmpty();
+    return !ProcessTable.of(answer(Launch.line(NodeScript.PROCESSES.text()))).belongingTo(Set.of(keeper)).isEmpty();
   }
 
   private String answer(byte[] script) throws HostFailure, InterruptedException {

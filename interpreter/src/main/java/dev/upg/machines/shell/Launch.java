@@ -16,11 +16,9 @@ import java.util.regex.Pattern;
  *
  * @param marks how many lines the shells print on stderr before the command itself begins, each with its process id
  * @param stdinOfAhead what to send to a shell that was started ahead instead
+ * @param request what to send to a {@link ResidentShell} instead; empty if it can't run this
  */
-record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead) {
-  /** The words of a shell that was started ahead aren't the command's. */
-  private static final String WITHOUT_WORDS = "set --;";
-
+record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, Optional<String> request) {
   /** What a shell prints, on a line of its own, when the text of the login shell is over and ours begins. */
   static final String MARK = "\u0001upg";
 
@@ -40,10 +38,10 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead) 
     var input = bytes(command.stdin().orElse(""));
     int marks = command.user().isPresent() ? 2 : 1;
     var lines = lines(script, command.user(), profile);
-    var ahead = together(bytes(WITHOUT_WORDS), lines, input);
+    var ahead = together(lines, input);
     return mayBeOnALine(script, command, profile)
-        ? new Launch(onCommandLine(script, command.user(), profile), input, marks, ahead)
-        : new Launch(profile.waitingCommandLine(), together(lines, input), marks, ahead);
+        ? new Launch(onCommandLine(script, command.user(), profile), input, marks, ahead, Optional.empty())
+        : new Launch(profile.waitingCommandLine(), ahead, marks, ahead, Optional.empty());
   }
 
   static byte[] together(byte[]... parts) {
@@ -110,7 +108,12 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead) 
 
   /** {@code read} takes one line, so a newline inside of single quotes comes from a variable. */
   static String onOneLine(String script) {
-    return script.indexOf('\n') < 0 ? script : NEWLINE_VARIABLE + script.replace("\n", NEWLINE);
+    return script.indexOf('\n') < 0 ? script : NEWLINE_VARIABLE + withoutNewlines(script);
+  }
+
+  /** The same for a shell that has the variable already. */
+  static String withoutNewlines(String script) {
+    return script.replace("\n", NEWLINE);
   }
 
   private static String changeTo(String directory) {

@@ -10,6 +10,11 @@ public interface Machine {
   /** Whether starting takes so long that it pays to have shells started before there is a command for them. */
   boolean isFar();
 
+  /** Whether the server's session limit has been reached before, so that an idle shell could keep a command waiting. */
+  default boolean isShortOfSessions() {
+    return false;
+  }
+
   /**
    * Starts a line for the user's login shell.
    *

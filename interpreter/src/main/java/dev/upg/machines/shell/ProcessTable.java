@@ -9,11 +9,6 @@ import java.util.Set;
 record ProcessTable(List<Entry> entries) {
   record Entry(long process, long parent, long group) {}
 
-  /** Prints the table: from /proc without starting a process, else by the ps of POSIX (with the state, which every ps knows). */
-  static final String SCRIPT = "if [ -r /proc/self/stat ];then for f in /proc/[0-9]*/stat;do "
-      + "{ IFS= read -r l <$f;} 2>/dev/null&&printf '%s\\n' \"$l\";done;"
-      + "else ps -A -o pid= -o ppid= -o pgid= -o stat=;fi;:";
-
   ProcessTable {
     entries = List.copyOf(entries);
   }

@@ -33,6 +33,7 @@ public final class Sessions implements Machine, AutoCloseable {
   private final List<SessionLimit> connections = new ArrayList<>();
   private boolean isAlone;
   private boolean isClosed;
+  private volatile boolean isShortOfSessions;
 
   /**
    * Beside these, one session is for what ends commands.
@@ -57,6 +58,11 @@ public final class Sessions implements Machine, AutoCloseable {
   @Override
   public boolean isFar() {
     return isFar;
+  }
+
+  @Override
+  public boolean isShortOfSessions() {
+    return isShortOfSessions;
   }
 
   @Override
@@ -88,6 +94,7 @@ public final class Sessions implements Machine, AutoCloseable {
           return session.get();
         }
       }
+      isShortOfSessions = true;
       // A shell ahead of its command isn't worth a login.
       if (purpose == Purpose.AHEAD || !connectAnother(tried) && purpose == Purpose.ENDING) {
         throw refused("session limit reached");

@@ -2,11 +2,11 @@ package dev.upg.machines.shell;
 
 import dev.upg.machines.host.HostFailure;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Shells of one far machine that are started before there is a command for them, so that a command costs one round trip, and none of
@@ -16,25 +16,25 @@ import java.util.concurrent.TimeUnit;
 final class ShellPool {
   /** With less, commands that follow each other closely would wait for them where round trips are long. */
   private static final int WAITING = 2;
-  /** Whether an older one is still there nobody knows: its connection, or its server, may have ended it unnoticed. */
-  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   private final Machine machine;
   private final ShellProfile profile;
   private final Executor threads;
+  private final Duration maxAge;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private int starting;
 
   private record Waiting(StartedCommand shell, long since) {
-    boolean isUsable() {
-      return System.nanoTime() - since < FRESH_NANOS && shell.ending().isEmpty() && !shell.ended().isDone();
+    boolean isUsable(Duration maxAge) {
+      return System.nanoTime() - since < maxAge.toNanos() && shell.ending().isEmpty() && !shell.ended().isDone();
     }
   }
 
-  ShellPool(Machine machine, ShellProfile profile, Executor threads) {
+  ShellPool(Machine machine, ShellProfile profile, Executor threads, Duration maxAge) {
     this.machine = machine;
     this.profile = profile;
     this.threads = threads;
+    this.maxAge = maxAge;
   }
 
   /** Only where the login shell leaves the words as they are. */
@@ -78,7 +78,7 @@ final class ShellPool {
   /** One that waits, for one command; empty when none is ready. Its place is to be filled when the command is on its way. */
   synchronized Optional<StartedCommand> take() {
     for (var next = waiting.poll(); next != null; next = waiting.poll()) {
-      if (next.isUsable()) {
+      if (next.isUsable(maxAge)) {
         return Optional.of(next.shell);
       }
       next.shell.close();

@@ -32,12 +32,19 @@
  * ({@code setsid}, daemons) is not among them.
  * </ul>
  *
- * <p>The rules for a job ({@link dev.upg.machines.shell.JobScripts} has its folder and what runs on the machine):
+ * <p>The rules for a job. The scripts are in {@code src/main/resources/node}; {@code start.sh} describes the job's directory.
  * <ul>
+ * <li>On a remote machine, consecutive jobs share one channel and one {@link dev.upg.machines.shell.ResidentShell}. Besides the command's own shell, a
+ * job then starts two processes ({@code mkdir} and its keeper), one {@code cat} for each stream with output, and one {@code rm} if it has
+ * input or environment variables. An upload, a job with large input, and a job that runs in parallel with another get a channel of their own.
+ * <li>Jobs can share a channel because their output goes to files. Other commands can't: a process that one leaves in the background would write
+ * into the output of the next.
+ * <li>The login environment of a command is at most 15 seconds old. A job that edits one of the usual shell startup files retires the resident
+ * shell at once.
  * <li>Its processes are in a session of their own where there is setsid, so neither a broken connection nor the death of
  * upg ends them. systemd-logind with {@code KillUserProcesses=yes} does: then its end is unknown.
  * <li>It begins by making two things that only one can make: its folder, then the file of its process id. A folder without
- * the second one is a job that hasn't begun; asking for it takes the folder away, and with it the possibility to begin.
+ * the second one is a job that hasn't begun; checking its status creates that file, so it never can.
  * No folder means never started: whoever wipes the home folder, or has it in memory over a restart, loses this.
  * <li>Its output goes to files of the folder and is passed on each second and at the end. So what it starts in the
  * background with its output still open doesn't hold it up, unlike other commands; and a command that opens

@@ -3,7 +3,7 @@
  * {@link dev.upg.machines.ssh.MachineConnector} which takes this machine without SSH. How commands are wrapped, ended and told is the matter of {@code shell}.
  *
  * <p><b>Connections.</b> One per way to a host (host, port, user and the hosts to jump over), made by the first command,
- * shared by all threads, made again after it broke. Six commands run at once on a machine and three
+ * shared by all threads, made again after it broke. Six commands run at once on a machine (the resident shell for jobs counts as one) and three
  * shells ahead of theirs, others wait: sshd allows ten sessions ({@code MaxSessions}), and ending a command takes one. Where it
  * allows fewer, further connections are made ({@link dev.upg.machines.shell.Sessions}). A command that couldn't be sent because the kept
  * connection had broken is sent over a new one; a command that was sent never is. Keep-alive messages go every 15 s; after

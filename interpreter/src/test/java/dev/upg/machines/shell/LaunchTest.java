@@ -19,14 +19,15 @@ import java.util.Optional;
 
 final class LaunchTest {
   private static final Duration LONG = Duration.ofSeconds(30);
-  private static final ShellProfile POSIX = new ShellProfile("bash --posix", true, true, ShellProfile.Group.GIVEN);
-  private static final ShellProfile FISH = new ShellProfile("sh", true, false, ShellProfile.Group.BY_SETSID);
-  private static final ShellProfile DASH = new ShellProfile("sh", false, true, ShellProfile.Group.GIVEN);
+  private static final ShellProfile POSIX = new ShellProfile("bash --posix", true, true, ShellProfile.Group.GIVEN,
+      true);
+  private static final ShellProfile FISH = new ShellProfile("sh", true, false, ShellProfile.Group.BY_SETSID, true);
+  private static final ShellProfile DASH = new ShellProfile("sh", false, true, ShellProfile.Group.GIVEN, true);
 
   @Test
   void sendsTheCommandByStdinWhenTheLoginShellIsAnother() throws Exception {
     var launch = Launch.of("h", Command.of("echo 'a\\b'!", LONG), FISH);
-    assertEquals("exec setsid sh -c 'IFS= read -r upg_u;eval \"$upg_u\"'", launch.commandLine());
+    assertEquals("exec setsid sh -c 'IFS= read -r upg_u&&eval \"$upg_u\"'", launch.commandLine());
     assertTrue(new String(launch.stdin(), StandardCharsets.UTF_8).endsWith("\n"));
   }
 
@@ -92,10 +93,10 @@ final class LaunchTest {
 
   @Test
   void readsWhatTheMachineSaysOfItsShell() {
-    var profile = ShellProfile.of("motd\n\u0001upg-shell bash --posix/yes/given\n").orElseThrow();
+    var profile = ShellProfile.of("motd\n\u0001upg-shell bash --posix/yes/given/builtin\n").orElseThrow();
     assertEquals(POSIX, profile);
-    assertEquals(new ShellProfile("sh", false, false, ShellProfile.Group.NONE),
-        ShellProfile.of("\u0001upg-shell /no/none\n").orElseThrow());
+    assertEquals(new ShellProfile("sh", false, false, ShellProfile.Group.NONE, false),
+        ShellProfile.of("\u0001upg-shell /no/none/external\n").orElseThrow());
     assertTrue(ShellProfile.of("This account is closed.\n").isEmpty());
   }
 }

@@ -57,10 +57,11 @@ final class TimeLimitTest {
       @Override
       public void send(InputStream input) throws IOException {
         var script = new String(input.readAllBytes(), StandardCharsets.UTF_8);
-        boolean isState = script.contains("upg_say never");
+        boolean isState = script.contains(NodeScript.STATUS.text());
         answer.complete((isState
             ? "\n\1job " + state + "\n"
-            : script.contains("upg-shell") ? "\n\1upg-shell sh/yes/given\n" : "").getBytes(StandardCharsets.UTF_8));
+            : script.contains("upg-shell") ? "\n\1upg-shell sh/yes/given/builtin\n" : "")
+            .getBytes(StandardCharsets.UTF_8));
         if (isState) {
           asked.countDown();
         }

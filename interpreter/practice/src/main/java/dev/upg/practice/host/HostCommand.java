@@ -14,6 +14,7 @@ import org.apache.sshd.server.session.ServerSessionAware;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -136,11 +137,21 @@ final class HostCommand implements Command, ServerSessionAware {
     return cut;
   }
 
+  /** upg's {@code resident.sh} runs many commands on one channel. Each of them has the same moments as a command on its own channel. */
+  private boolean isCutAt(String piece, OutputStream to) {
+    if (to == out || to == err) {
+      return !hasPrinted.getAndSet(true) && isCut(Moment.RUNS)
+          || to == out && piece.contains("\u0001upg-end ") && isCut(Moment.ENDED);
+    }
+    // The first request arrived with the channel, before anything was printed.
+    return piece.stripLeading().startsWith("upg-request ") && hasPrinted.getAndSet(false) && isCut(Moment.ARRIVED);
+  }
+
   private void pump(InputStream from, OutputStream to, boolean isInput) {
     var buffer = new byte[BUFFER];
     try {
       for (var count = from.read(buffer); count >= 0; count = from.read(buffer)) {
-        if (!isInput && !hasPrinted.getAndSet(true) && isCut(Moment.RUNS)) {
+        if (isCutAt(new String(buffer, 0, count, StandardCharsets.ISO_8859_1), to)) {
           return;
         }
         to.write(buffer, 0, count);

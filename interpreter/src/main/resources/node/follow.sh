@@ -1,0 +1,15 @@
+# Reattaches to the job whose id is $1: copies all its output, waits for it, and exits with its status, or 255 if it has none.
+. ./output.sh
+. ./progress.sh
+
+upg_dir=${HOME-}/.upg/jobs/$1
+cd "$upg_dir" && read -r upg_pid <pid || exit 255
+printf '\1upg %s\n' "$upg_pid" >&2
+printf '\1upg\n'
+exec 3<out 4<err 5>&2 2>/dev/null
+while ! upg_finished && upg_alive "$1" "$upg_pid"; do
+  ! upg_over_limit && upg_copy_some || exit 255
+  sleep 1
+done
+upg_copy_rest && upg_finished && [ "$upg_outcome" = end ] && exit "$upg_code"
+exit 255

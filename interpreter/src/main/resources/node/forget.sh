@@ -1,0 +1,4 @@
+# Removes job directories when no resident.sh is available. The arguments are their ids.
+. ./remove.sh
+
+upg_remove "$@" && printf '\n\1job never\n'

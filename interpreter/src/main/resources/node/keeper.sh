@@ -1,0 +1,55 @@
+# Runs a job's command and records its exit status. It has its own session, so it outlives the SSH connection.
+#
+# Arguments: ID, the command's working directory, the number of bytes streamed to it, then the command's words.
+# The current directory is the job's. Descriptors 6, 8 and 9 are the command's stdin, stdout and stderr.
+
+echo pid $$
+exec >/dev/null
+trap : HUP INT TERM
+
+# Whoever creates `pid` decides: this script starts the job, status.sh cancels it. 254 means "not started".
+set -C
+if ! { echo $$ >pid && [ -s pid ]; }; then
+  [ -s pid ] || rm -f pid
+  exit 254
+fi
+set +C
+
+upg_run() {
+  cd -- "$2" || exit 126
+  unset OLDPWD
+  shift 3
+  # sudo closes all other descriptors. A mark on stderr separates its messages from the command's.
+  [ "$1" != sudo ] || exec "$@"
+  # The command's shell takes its stderr from 9 once it has started. That drops bash's warning about a missing locale.
+  exec "$@" 9>&2 2>/dev/null
+}
+
+upg_outcome=end
+if [ "$3" -eq 0 ]; then
+  (upg_run "$@") <&6 >&8 2>&9 6<&- 8>&- 9>&-
+  upg_code=$?
+else
+  mkfifo pipe
+  wc -c <pipe >got &
+  upg_counter=$!
+  { tee pipe <&6; echo $? >fed; } | (upg_run "$@") >&8 2>&9 6<&- 8>&- 9>&-
+  upg_code=$?
+  wait $upg_counter
+  # tee fails if the command stopped reading by itself. Otherwise, missing bytes mean that the connection was lost.
+  read -r upg_fed <fed
+  read -r upg_got <got
+  [ "$upg_fed" -ne 0 ] || [ "$upg_got" -eq "$3" ] || upg_outcome=torn
+fi
+
+# Many programs ignore write errors, so output counts as incomplete if the disk is or was full.
+if [ -e room ] && { ! printf %16384s "" >>room || [ -e full ]; } && [ $upg_outcome = end ]; then
+  upg_outcome="cut"
+fi
+true >room
+
+# ksh reports signal N as 256+N.
+[ $upg_code -le 255 ] || upg_code=$((upg_code - 128))
+echo "$upg_code $upg_outcome" >code
+[ $upg_outcome = end ] || exit 255
+exit $upg_code

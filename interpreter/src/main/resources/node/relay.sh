@@ -1,0 +1,45 @@
+# The only writer to the SSH channel, so marks and output never interleave. Reads events from stdin:
+#   say TEXT         the job wasn't started, and why
+#   open ID          its files exist
+#   pid PID          its keeper is running
+#   tick             a second has passed
+#   over CODE REST   it has finished
+#   quit             no more events will come
+. ./output.sh
+
+# Closes the channel without a result. The job keeps running, and upg checks it with status.sh.
+upg_hang_up() {
+  trap - EXIT
+  kill $$
+  exit 255
+}
+
+upg_tick() {
+  kill -0 $$ || return
+  # Before the marks are sent, upg would discard output as text from the login shell.
+  [ -n "$upg_running" ] || return 0
+  # The disk may be full now and have space again by the time the command exits.
+  { printf %16384s "" >"$upg_dir/more" && true >"$upg_dir/more"; } || true >"$upg_dir/full"
+  ! upg_over_limit && upg_copy_some
+}
+
+upg_open() {
+  upg_dir=$HOME/.upg/jobs/$1
+  [ -r "$upg_dir/out" ] && [ -r "$upg_dir/err" ] && exec 3<"$upg_dir/out" 4<"$upg_dir/err"
+}
+
+# Relays one job, and leaves its `over` event in upg_value and upg_rest. Fails at the end of the events.
+upg_relay() {
+  upg_running=
+  while TMOUT="" read -r upg_event upg_value upg_rest; do
+    case $upg_event in
+      say) printf '\n\1job %s %s\n' "$upg_value" "$upg_rest" >&5 ;;
+      open) upg_open "$upg_value" ;;
+      pid) upg_running=1; printf '\1upg %s\n' "$upg_value" >&5; printf '\1upg\n' ;;
+      tick) upg_tick || upg_hang_up ;;
+      over) [ -z "$upg_running" ] || upg_copy_rest || upg_hang_up; exec 3<&- 4<&-; return 0 ;;
+      quit) upg_hang_up ;;
+    esac
+  done
+  return 1
+}

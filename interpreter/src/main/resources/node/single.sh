@@ -1,0 +1,30 @@
+# Runs one job on a channel of its own and exits with the job's status. For jobs that resident.sh can't take, such as uploads.
+# Arguments: the text of keeper.sh, then those of upg_start.
+. ./start.sh
+. ./relay.sh
+
+upg_keeper=$1
+shift
+{
+  exec 2>/dev/null
+  {
+    trap 'kill $!; exit' TERM
+    while :; do
+      sleep 1 >/dev/null &
+      wait $!
+      echo tick || exit
+    done
+  } &
+  upg_ticker=$!
+  trap 'echo quit' EXIT
+  upg_start "$@"
+  trap - EXIT
+  kill $upg_ticker
+  echo over "$upg_code"
+} | {
+  exec 5>&2 2>/dev/null
+  trap upg_hang_up EXIT
+  upg_relay || upg_hang_up
+  trap - EXIT
+  exit "$upg_value"
+}

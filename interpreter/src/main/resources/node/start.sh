@@ -1,0 +1,108 @@
+# Creates a job's directory and runs the job. Stdout carries events for relay.sh, one per line.
+#
+# The directory is ~/.upg/jobs/ID. Every release must be able to resume the jobs of earlier ones, so these files keep their format:
+#   user        the user that sudo runs the command as, or -
+#   start       the start time in seconds, by this host's clock
+#   pid         the process id of keeper.sh. Creating this file is what starts a job. It holds 0 if status.sh canceled the job first
+#   out, err    the command's output
+#   code        the exit status, then `end`, `torn` (the input was cut off) or `cut` (the disk was full). Invalid without the word
+#   room        blanks that reserve space for `code` on a full disk
+#   more, full  the disk check of relay.sh, and the flag that it failed
+#   pipe, got, fed   for an upload: the FIFO that counts its bytes, their number, and the exit status of tee
+
+upg_refuse() {
+  printf 'say refused %s\n' "$*"
+  return 1
+}
+
+upg_abandon() {
+  rm -rf "$upg_dir"
+  upg_refuse "$@"
+}
+
+# mkdir is atomic, so only one of several attempts to start the same job gets past this.
+upg_create() {
+  [ -n "${HOME-}" ] || upg_refuse "HOME is not set" || return
+  mkdir -m 700 "$upg_dir" && return
+  if ! [ -d "$upg_dir" ]; then
+    # shellcheck disable=SC2174 # Only `jobs` has to be private.
+    upg_error=$({ mkdir -p -m 700 "$HOME/.upg/jobs" && mkdir -m 700 "$upg_dir"; } 2>&1) && return
+    [ -d "$upg_dir" ] || upg_refuse "$upg_error" || return
+  fi
+  echo say exists
+  return 1
+}
+
+# Opens the command's input as descriptor 6. The arguments are one of:
+#   none 0        no input
+#   text FORMAT   what printf makes of FORMAT
+#   whole BYTES   stdin, received completely before the command starts
+#   flow BYTES    stdin, streamed to the command, because a copy of a large upload could fill the disk
+upg_open_input() {
+  upg_streamed=0
+  case $1 in
+    none) exec 6</dev/null; return ;;
+    flow) upg_streamed=$2; exec 6<&0; return ;;
+  esac
+  true >in && [ -f in ] || upg_abandon "cannot write to $upg_dir" || return
+  # The input may be secret, so the file is unlinked before anything is written to it.
+  # shellcheck disable=SC2094
+  exec 6<in 7<in 8>>in
+  rm -f in
+  if [ "$1" = text ]; then
+    # Not every printf reports a failed write, so a second file confirms that there was space.
+    # shellcheck disable=SC2059
+    { printf "$2" >&8 && echo >./more && [ -s more ]; } || upg_abandon "cannot write to $upg_dir"
+  else
+    cat >&8
+    upg_saved=$(($(wc -c <&7)))
+    [ "$upg_saved" -eq "$2" ] || upg_abandon "only $upg_saved of $2 bytes of input could be saved in $upg_dir"
+  fi
+}
+
+# Prints the time in seconds. On Linux only the first call runs `date`; later ones add the uptime since then.
+upg_now() {
+  upg_uptime=
+  [ -n "$upg_first_time" ] || upg_time=$(date +%s) || return
+  [ -r /proc/uptime ] && read -r upg_uptime upg_rest </proc/uptime
+  case $upg_uptime in
+    [1-9]*.??) upg_uptime=${upg_uptime%.*}${upg_uptime#*.} ;;
+    *) echo "$upg_time"; return ;;
+  esac
+  if [ -z "$upg_first_time" ]; then
+    upg_first_time=$upg_time
+    upg_first_uptime=$upg_uptime
+  fi
+  echo $((upg_first_time + (upg_uptime - upg_first_uptime + 99) / 100))
+}
+
+upg_prepare_and_run() {
+  upg_create || return 255
+  cd "$upg_dir" && echo "$2" >user && [ -s user ] && true >out && true >err && printf %16384s "" >room ||
+    upg_abandon "cannot write to $upg_dir" || return 255
+  upg_open_input "$3" "$4" || return 255
+  shift 4
+  echo open "$upg_id"
+  upg_now >start
+  upg_setsid=setsid
+  command -v setsid >/dev/null || { upg_setsid=; set -m; }
+  # This must stay in the foreground: a background process ignores INT and QUIT, and the command would inherit that.
+  # ksh passes on only the descriptors that the command line names, hence 6<&6.
+  $upg_setsid sh -c "$upg_keeper" upg-job "$upg_id" "$upg_origin" "$upg_streamed" "$@" </dev/null 6<&6 7<&- 8>>out 9>>err
+}
+
+# upg_start ID USER INPUT_KIND INPUT WORD...
+# Sets upg_code to the job's exit status, or to 255 if it has none.
+upg_start() {
+  upg_id=$1
+  upg_dir=${HOME-}/.upg/jobs/$1
+  upg_prepare_and_run "$@"
+  upg_code=$?
+  [ $upg_code -le 255 ] || upg_code=255
+  set +m
+  exec 6<&- 7<&- 8>&-
+  cd "$upg_origin" || return
+}
+
+upg_origin=$PWD
+upg_first_time=

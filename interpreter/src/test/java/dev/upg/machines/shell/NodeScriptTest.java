@@ -1,0 +1,81 @@
+package dev.upg.machines.shell;
+
+import dev.upg.machines.host.Command;
+import dev.upg.machines.host.JobAnswer;
+import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.host.ShellQuote;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.File;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+@Timeout(120)
+final class NodeScriptTest {
+  private static final Duration LONG = Duration.ofSeconds(60);
+
+  @TempDir
+  Path home;
+
+  @Test
+  void shellcheckFindsNothing() throws Exception {
+    var words = new ArrayList<>(List.of(ProcessMachine.installed("shellcheck").toString(), "--shell=sh",
+        "--severity=warning", "--external-sources", "--check-sourced"));
+    Stream.of(NodeScript.values()).map(NodeScript::file).forEach(words::add);
+    assertSucceeds(new ProcessBuilder(words).directory(new File("src/main/resources/node")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "bash", "busybox", "ksh"})
+  void compactedScriptsParse(String shell) throws Exception {
+    var sh = Files.createSymbolicLink(home.resolve("sh"), ProcessMachine.installed(shell));
+    for (var script : NodeScript.values()) {
+      // On one line, a comment would hide the rest of the script.
+      assertFalse(script.text().contains(" #"), script.file());
+      assertSucceeds(new ProcessBuilder(sh.toString(), "-n", "-c", script.text()));
+    }
+    Files.delete(sh);
+  }
+
+  /** The resources are the scripts that version 0.1.0 sends. */
+  @Test
+  void resumesAJobThatTheFirstReleaseStarted() throws Exception {
+    var released = Path.of("src/test/resources/node-0.1.0");
+    var text = "echo x >>count; echo one; while [ -d bin ] && [ ! -e gate ]; do sleep 0.1; done; echo two >&2; exit 5";
+    try (var machine = new ProcessMachine(home, "dash")) {
+      var old = machine.start("exec sh -c " + ShellQuote.words(List.of(Files.readString(released.resolve("start")),
+          "upg", "old", "-", "0", "whole", Files.readString(released.resolve("keeper")), "sh", "-c", text)),
+          Machine.Purpose.WORK);
+      assertEquals("\1upg\none\n", new String(old.stdout().readNBytes(9), StandardCharsets.UTF_8));
+      machine.sessions.getLast().destroyForcibly().waitFor();
+      var runner = machine.runner();
+      var running = runner.attach("old", LONG, (stream, line) -> home.resolve("gate").toFile().mkdir());
+      var repeated = runner.execute(Command.of(text, LONG).asJob("old"), OutputListener.NONE);
+      for (var result : List.of(assertInstanceOf(JobAnswer.Finished.class, running).result(), repeated)) {
+        assertEquals("one\n two\n 5", result.stdout() + " " + result.stderr() + " " + result.code());
+      }
+      assertEquals("x\n", Files.readString(home.resolve("count")));
+      assertTrue(runner.forget(List.of("old")));
+    }
+  }
+
+  private static void assertSucceeds(ProcessBuilder command) throws Exception {
+    var process = command.redirectErrorStream(true).start();
+    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), output);
+  }
+}

@@ -1,0 +1,64 @@
+package dev.upg.machines.shell;
+
+import dev.upg.machines.host.Command;
+import dev.upg.machines.host.OutputListener;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** How many processes upg starts on a node besides the command's own shell. {@code strace -ff} writes one file for each process. */
+@Timeout(120)
+final class ProcessCountTest {
+  private static final Duration LONG = Duration.ofSeconds(60);
+
+  @TempDir
+  Path home;
+  @TempDir
+  Path traces;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "bash", "busybox", "ksh"})
+  void staysWithinTheBudget(String shell) throws Exception {
+    try (var machine = new ProcessMachine(home, shell, ProcessMachine.installed("strace").toString(), "--seccomp-bpf",
+        "-ff", "-qq", "-e", "trace=execve", "-o", traces.resolve("process").toString())) {
+      var runner = machine.runner();
+      runner.execute(change(":", Map.of()), OutputListener.NONE);
+      assertAtMost(0, runner, () -> Command.of("echo probe", LONG));
+      assertAtMost(1, runner, () -> command("echo two\necho lines", Map.of("A", "b")));
+      assertAtMost(2, runner, () -> change(":", Map.of()));
+      assertAtMost(3, runner, () -> change("echo two\necho lines", Map.of()));
+      assertAtMost(5, runner, () -> change("echo out; echo err >&2", Map.of("A", "b")));
+    }
+  }
+
+  /** Tries again because a change that takes over a second, as it may on a busy machine, also has its output checked and copied. */
+  private void assertAtMost(int budget, CommandRunner runner, Supplier<Command> command) throws Exception {
+    int extra = Integer.MAX_VALUE;
+    for (int attempt = 0; attempt < 10 && extra > budget; attempt++) {
+      int before = traces.toFile().list().length;
+      assertEquals(0, runner.execute(command.get(), OutputListener.NONE).code());
+      extra = traces.toFile().list().length - before - 1;
+    }
+    assertTrue(extra >= 0 && extra <= budget, extra + " extra processes for " + command.get());
+  }
+
+  private static Command change(String text, Map<String, String> environment) {
+    return command(text, environment).asJob(UUID.randomUUID().toString());
+  }
+
+  private static Command command(String text, Map<String, String> environment) {
+    return new Command(text, Optional.empty(), Optional.empty(), environment, Optional.empty(), Optional.empty(), LONG,
+        Optional.empty());
+  }
+}

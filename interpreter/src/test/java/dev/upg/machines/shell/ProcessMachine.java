@@ -1,0 +1,123 @@
+package dev.upg.machines.shell;
+
+import dev.upg.machines.host.HostFailure;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/** A remote machine whose sessions are child processes, so that a test can count and kill them. Its login shell reads {@code ~/.bashrc}. */
+final class ProcessMachine implements Machine, AutoCloseable {
+  final List<Process> sessions = new CopyOnWriteArrayList<>();
+  final ExecutorService threads = Executors.newCachedThreadPool();
+  volatile boolean isShortOfSessions;
+  private final Path home;
+  private final List<String> wrapper;
+
+  /**
+   * @param shell what {@code sh} is
+   * @param wrapper the command that each session runs under
+   */
+  ProcessMachine(Path home, String shell, String... wrapper) throws IOException {
+    this.home = home;
+    this.wrapper = List.of(wrapper);
+    Files.createSymbolicLink(Files.createDirectory(home.resolve("bin")).resolve("sh"), installed(shell));
+  }
+
+  static Path installed(String name) {
+    var program = Path.of("/usr/bin", name);
+    assumeTrue(Files.isExecutable(program), name + " isn't installed");
+    return program;
+  }
+
+  CommandRunner runner() throws HostFailure, InterruptedException {
+    return CommandRunner.on(this, threads, Duration.ofHours(1));
+  }
+
+  @Override
+  public String name() {
+    return "db-1";
+  }
+
+  @Override
+  public boolean isFar() {
+    return true;
+  }
+
+  @Override
+  public boolean isShortOfSessions() {
+    return isShortOfSessions;
+  }
+
+  @Override
+  public StartedCommand start(String commandLine, Purpose purpose) throws HostFailure {
+    if (purpose == Purpose.AHEAD) {
+      throw new HostFailure.CannotRun(name(), "Shells that start in the background would disturb the counts", "");
+    }
+    var words = new ArrayList<>(wrapper);
+    words.addAll(List.of("/bin/sh", "-c", "[ ! -f .bashrc ] || . ./.bashrc;" + commandLine));
+    var builder = new ProcessBuilder(words).directory(home.toFile());
+    builder.environment().put("HOME", home.toString());
+    builder.environment().put("SHELL", "/bin/sh");
+    builder.environment().put("PATH", home.resolve("bin") + ":/usr/bin:/bin");
+    try {
+      var process = builder.start();
+      sessions.add(process);
+      return new Session(process);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    threads.shutdownNow();
+    sessions.forEach(session -> session.onExit().join());
+    // JUnit warns about links that lead out of a temporary directory.
+    Files.delete(home.resolve("bin/sh"));
+  }
+
+  private record Session(Process process) implements StartedCommand {
+    @Override
+    public void send(InputStream input) throws IOException {
+      try (var stdin = process.getOutputStream()) {
+        StartedCommand.copy(input, stdin);
+      }
+    }
+
+    @Override
+    public InputStream stdout() {
+      return process.getInputStream();
+    }
+
+    @Override
+    public InputStream stderr() {
+      return process.getErrorStream();
+    }
+
+    @Override
+    public CompletableFuture<Ending> ended() {
+      return process.onExit().thenApply(ended -> new Ending.Exited(ended.exitValue()));
+    }
+
+    @Override
+    public Optional<Ending> ending() {
+      return process.isAlive() ? Optional.empty() : Optional.of(new Ending.Exited(process.exitValue()));
+    }
+
+    @Override
+    public void close() {}
+  }
+}

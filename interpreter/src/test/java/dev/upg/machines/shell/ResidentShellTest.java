@@ -1,0 +1,174 @@
+package dev.upg.machines.shell;
+
+import dev.upg.machines.host.Command;
+import dev.upg.machines.host.CommandResult;
+import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.JobAnswer;
+import dev.upg.machines.host.OutputListener;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.ByteArrayInputStream;
+import java.io.SequenceInputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Jobs that share a shell behave as if each had its own. */
+@Timeout(120)
+final class ResidentShellTest {
+  private static final Duration LONG = Duration.ofSeconds(60);
+  /** Also stops when the test's directory is gone. */
+  private static final String AWAIT_GATE = "while [ -d bin ] && [ ! -e gate ]; do sleep 0.1; done";
+
+  @TempDir
+  Path home;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "bash", "busybox", "ksh"})
+  void keepsJobsApart(String shell) throws Exception {
+    try (var machine = new ProcessMachine(home, shell)) {
+      var runner = machine.runner();
+      var surroundings = "pwd; umask; ls /proc/self/fd; grep SigIgn /proc/self/status; cat; echo \"$A\"";
+      var expected = runner.execute(Command.of(surroundings, LONG), OutputListener.NONE).stdout();
+      int sessions = machine.sessions.size();
+      var text = "-" + IntStream.range(1, 300).mapToObj(c -> (char) c + "7").collect(Collectors.joining()) + "升级😀";
+      var withInput = new Command("cat; printf %s \"$A\" >&2; cd /; umask 0; exit 3", Optional.empty(),
+          Optional.empty(), Map.of("A", "x\n'升级'"), Optional.of(text + "\0" + 1), Optional.empty(), LONG,
+          Optional.of("a"));
+      var result = runner.execute(withInput, OutputListener.NONE);
+      assertEquals(List.of(text + "\0" + 1, "x\n'升级'", 3), List.of(result.stdout(), result.stderr(), result.code()));
+      var quoted = text.replace("'", "");
+      assertEquals(quoted, run(runner, "b", "printf %s '" + quoted + "'"));
+      assertEquals("\1upg-end x 9 fresh\n\1upg-", run(runner, "c", "printf '\\1upg-end x 9 fresh\\n\\1upg-'"));
+      run(runner, "d", "{ " + AWAIT_GATE + "; echo late; : >printed; } &");
+      assertEquals("", run(runner, "e", ": >gate; until [ -e printed ]; do sleep 0.1; done"));
+      long before = Instant.now().getEpochSecond();
+      assertEquals(expected, run(runner, "f", surroundings));
+      long start = Long.parseLong(Files.readString(home.resolve(".upg/jobs/f/start")).strip());
+      assertTrue(before - 1 <= start && start <= Instant.now().getEpochSecond() + 1, before + " " + start);
+      assertTrue(runner.forget(List.of("a", "b", "c", "d", "e", "f")));
+      assertEquals(0, home.resolve(".upg/jobs").toFile().list().length);
+      assertEquals(sessions + 1, machine.sessions.size());
+    }
+  }
+
+  @Test
+  void theNextJobSeesAChangedLoginEnvironment() throws Exception {
+    try (var machine = new ProcessMachine(home, "dash")) {
+      var runner = machine.runner();
+      run(runner, "a", "echo export DB_HOME=/new >.bashrc");
+      assertEquals("/new\n", run(runner, "b", "echo $DB_HOME"));
+    }
+  }
+
+  @Test
+  void exitsWhenItIsOld() throws Exception {
+    try (var machine = new ProcessMachine(home, "dash")) {
+      var runner = CommandRunner.on(machine, machine.threads, Duration.ZERO);
+      run(runner, "a", ":");
+      assertEquals(0, machine.sessions.getLast().waitFor());
+      assertEquals("next\n", run(runner, "b", "echo next"));
+    }
+  }
+
+  @Test
+  void givesUpItsSessionWhenTheServerIsShortOfThem() throws Exception {
+    try (var machine = new ProcessMachine(home, "dash")) {
+      var runner = machine.runner();
+      run(runner, "a", ":");
+      machine.isShortOfSessions = true;
+      assertEquals(0, machine.sessions.getLast().waitFor());
+      assertEquals("next\n", run(runner, "b", "echo next"));
+      assertFalse(machine.sessions.getLast().isAlive());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "bash", "busybox", "ksh"})
+  void aJobOutlivesItAndDoesNotBlockOthers(String shell) throws Exception {
+    try (var machine = new ProcessMachine(home, shell)) {
+      var runner = machine.runner();
+      var first = started(machine, runner, "a");
+      var resident = machine.sessions.getLast();
+      var second = started(machine, runner, "b");
+      run(runner, "c", "kill -9 -" + resident.pid());
+      assertInstanceOf(HostFailure.ConnectionLost.class, assertThrows(ExecutionException.class, first::get).getCause());
+      run(runner, "d", ": >gate");
+      var attached = assertInstanceOf(JobAnswer.Finished.class, runner.attach("a", LONG, OutputListener.NONE));
+      for (var result : List.of(attached.result(), second.get())) {
+        assertEquals("one\ntwo\n4", result.stdout() + result.code());
+      }
+    }
+  }
+
+  @Test
+  void aLineThatWasCutOffDoesNotRun() throws Exception {
+    try (var machine = new ProcessMachine(home, "dash")) {
+      var profile = machine.runner().profile();
+      var lines = Map.of(JobLaunch.resident(profile).commandLine(), "upg-request t run a - none 0 touch ran",
+          profile.aheadCommandLine(), "touch ran", profile.waitingCommandLine(), "touch ran");
+      for (var line : lines.entrySet()) {
+        for (var end : List.of("", "\n")) {
+          var shell = machine.start(line.getKey(), Machine.Purpose.WORK);
+          shell.send(stream(line.getValue() + end));
+          shell.ended().get();
+          assertEquals(!end.isEmpty(), Files.deleteIfExists(home.resolve("ran")));
+        }
+      }
+    }
+  }
+
+  @Test
+  void findsTheEndOfAResponseWhereverItIsSplit() throws Exception {
+    var output = "a\n\1en\1\1end 41\n\1e";
+    var all = output + "\1end 42 0 fresh\n";
+    for (int split = 1; split < all.length(); split++) {
+      var head = all.substring(0, split);
+      var whole = new ResponseStream(new SequenceInputStream(stream(head), stream(all.substring(split))), "\1end 42");
+      assertEquals(output, new String(whole.readAllBytes(), StandardCharsets.UTF_8));
+      assertEquals(Optional.of("0 fresh"), whole.trailer().get());
+      var cut = new ResponseStream(stream(head), "\1end 42");
+      cut.readAllBytes();
+      assertEquals(Optional.empty(), cut.trailer().get());
+    }
+  }
+
+  private static Future<CommandResult> started(ProcessMachine machine, CommandRunner runner, String job)
+      throws InterruptedException {
+    var printed = new CountDownLatch(1);
+    var command = Command.of("echo one; " + AWAIT_GATE + "; echo two; exit 4", LONG).asJob(job);
+    var result = machine.threads.submit(() -> runner.execute(command, (stream, line) -> printed.countDown()));
+    printed.await();
+    return result;
+  }
+
+  private static String run(CommandRunner runner, String job, String text) throws Exception {
+    var result = runner.execute(Command.of(text, LONG).asJob(job), OutputListener.NONE);
+    assertEquals("0", result.code() + result.stderr());
+    return result.stdout();
+  }
+
+  private static ByteArrayInputStream stream(String text) {
+    return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+  }
+}
