@@ -19,7 +19,7 @@ final class Constants {
   /** The arguments of the library's functions. */
   static void arguments(CheckedFunction function, List<Optional<Expression>> arguments, Context context) {
     switch (function.qualifiedName()) {
-      case "core.version" -> arguments.getFirst().ifPresent(text -> version(text, context));
+      case "core.version", "text.version" -> arguments.getFirst().ifPresent(text -> version(text, context));
       case "text.find", "text.find_all" -> arguments.getLast().ifPresent(text -> regex(text, context));
       default -> {
       }

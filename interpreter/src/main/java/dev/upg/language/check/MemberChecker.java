@@ -27,9 +27,12 @@ final class MemberChecker {
   }
 
   static Type member(Expression.Member member, Context context) {
-    if (CallChecker.module(member.target(), context).isPresent()) {
-      context.report(Diagnostic.error(Code.NOT_A_VALUE, "`" + member.span().text() + "` is not a value", member.span(),
-          "to call a module's function, add `(…)`"));
+    var module = CallChecker.module(member.target(), context);
+    if (module.isPresent()) {
+      context.report(module.get().aliases().containsKey(member.name().text())
+          ? NameErrors.aliasAsValue(member.span())
+          : Diagnostic.error(Code.NOT_A_VALUE, "`" + member.span().text() + "` is not a value", member.span(),
+              "to call a module's function, add `(…)`"));
       return Simple.UNKNOWN;
     }
     var target = ExpressionChecker.type(member.target(), context);
