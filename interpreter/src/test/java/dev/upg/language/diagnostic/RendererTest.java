@@ -80,7 +80,7 @@ final class RendererTest {
           | ^^^^^^^^^^^^^^^^
           |
           = node:     replica-3
-          = put back: first
+          = restored: first
                       second
           = next:     resume
         """, renderer.render(failure));
