@@ -216,6 +216,20 @@ final class ShownRunsTest extends CommandsInFolder {
   }
 
   @Test
+  void aStoredReasonIsDescribedButUnchangedInJson() throws IOException {
+    journal(journal -> {
+      journal.keep(new Entry.Began(AT, "run", "ops", "control", 1));
+      journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.STARTED));
+      journal.keep(intent("1[web-1]/0#0"));
+      journal.keep(new Entry.Dropped(AT, "1[web-1]/0#0", "cut; a person says: again"));
+    });
+    for (var page : List.of(run("show").out(), run("report", "--out", "-").out())) {
+      assertTrue(page.contains("interrupted; the operator chose to run it again"), page);
+    }
+    assertTrue(run("show", "--format", "json").out().contains("\"why\":\"cut; a person says: again\""));
+  }
+
+  @Test
   void whatCantBeReadIsSaid() throws IOException {
     var damaged = journal(journal -> {
       journal.keep(new Entry.Began(AT, "run", "ops", "control", 1));
