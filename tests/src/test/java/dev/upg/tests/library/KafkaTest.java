@@ -1,0 +1,144 @@
+package dev.upg.tests.library;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.Golden;
+import dev.upg.tests.check.Programs;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** Module {@code kafka} in a real shell. The admin tools replay output recorded from Kafka. */
+class KafkaTest {
+  private static final OnThisMachine MACHINE = new OnThisMachine(
+      """
+          playbook "Kafka"
+          use kafka
+          inventory {
+            group host {
+              nodes 1; home: path; port: int = 9092; address: string?; config: path = "server.properties"; client_config: path?
+              unit: string?; start_command: string?; stop_command: string?; log: path?
+            }
+          }
+          fun of(node: kafka.Server, ids: string) -> kafka.Cluster {
+            return kafka.Cluster(members: ids.words().map(id -> kafka.Member(node: node, id: id, roles: ["broker", "controller"])))
+          }
+          let via = host[0]
+          %s
+          """);
+  private static final String UNREADY = "say of(via, \"1 2 3\").unready(via).join(\"; \")";
+
+  @TempDir
+  private Path home;
+
+  private String run(String statements) throws IOException {
+    return String.join("\n", MACHINE.said(home, statements));
+  }
+
+  private void tool(String name, String script) throws IOException {
+    var file = Files.createDirectories(home.resolve("bin")).resolve("kafka-" + name + ".sh");
+    assertTrue(Files.writeString(file, "#!/bin/sh\n" + script).toFile().setExecutable(true));
+  }
+
+  private static String replay(String name) {
+    return "printf %s '" + Golden.read(Programs.RESOURCES.resolve("stdlib/kafka/" + name + ".txt")) + "'";
+  }
+
+  private static void assertContains(String expected, String actual) {
+    assertTrue(actual.contains(expected), actual);
+  }
+
+  @Test
+  void partitionsWithoutASpareReplicaBlockARestart() throws IOException {
+    tool("topics", replay("one-down-4.1.0"));
+    assertEquals("partition ledger-0 and 3 more are under-replicated (out of sync: broker 3)", run(UNREADY));
+    tool("topics", replay("at-min-isr-3.9.1"));
+    assertContains("host-1 was not stopped: partition thin-0 is at or below min.insync.replicas",
+        run("of(via, \"1 2 3\").stop(via, 1m)"));
+  }
+
+  @Test
+  void aToolThatFailsBlocksARestart() throws IOException {
+    tool("topics", "echo broken >&2; exit 1");
+    assertEquals("kafka-topics.sh failed on host-1: broken", run(UNREADY));
+    tool("topics", "");
+    tool("metadata-quorum", "echo broken >&2; exit 1");
+    assertEquals("kafka-metadata-quorum.sh failed on host-1: broken", run(UNREADY));
+  }
+
+  @Test
+  void everyServerMustBeInTheInventoryAndCaughtUp() throws IOException {
+    tool("topics", "");
+    tool("metadata-quorum", replay("quorum-3.9.1"));
+    assertEquals("\nfalse true\nthe server with node.id 3 is not in the inventory: add it", run(UNREADY + """
+
+        say "${of(via, "1").leads(via)} ${of(via, "2").leads(via)}"
+        say of(via, "1 2").unready(via).join("; ")
+        """));
+    tool("metadata-quorum", replay("quorum-one-down-4.1.0"));
+    assertEquals("host-1 has not caught up with the metadata log", run(UNREADY));
+  }
+
+  @Test
+  void finalizingKeepsAStaticQuorum() throws IOException {
+    tool("features", """
+        shift 2
+        case $1 in
+          describe) %s | if [ -f sent ]; then sed s/3.9-IV0/4.1-IV1/; else cat; fi ;;
+          version-mapping) %s ;;
+          *) echo "$@" > sent ;;
+        esac
+        """.formatted(replay("features-4.1.0"), replay("version-mapping-4.1.0")));
+    assertEquals("", run("of(via, \"1\").finalize(via, version(\"4.1.0\"))"));
+    assertEquals("upgrade --feature metadata.version=27 --feature transaction.version=2 --feature group.version=1"
+        + " --feature eligible.leader.replicas.version=1\n", Files.readString(home.resolve("sent")));
+  }
+
+  @Test
+  void idAndRolesComeFromTheConfiguration() throws IOException {
+    var statements = "let member = kafka.cluster(host).members[0]\nsay member.id + member.roles.join(\"+\")";
+    Files.writeString(home.resolve("server.properties"),
+        " node.id = 7\r\n#node.id=1\r\nprocess.roles: broker, controller\r\n");
+    assertEquals("7broker+controller", run(statements));
+    Files.writeString(home.resolve("server.properties"), "broker.id=1\n");
+    assertContains("migrate from ZooKeeper to KRaft first", run(statements));
+  }
+
+  private String merge(byte[] changes) throws IOException {
+    return run("kafka.merge_settings(via, \"" + Files.write(home.resolve("changes"), changes) + "\", \"backup\")");
+  }
+
+  @Test
+  void mergingChangesOnlyTheNamedSettingsAndCanBeRepeated() throws IOException {
+    var before = "# caf\u00e9 \\\na.b : 1,\\\r\n  2\r\na.bc=x \\\n  a.b=y\na.b=3\nlast=1";
+    var file = Files.writeString(home.resolve("linked"), before, ISO_8859_1);
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+    Files.createSymbolicLink(home.resolve("server.properties"), file);
+    for (int i = 0; i < 2; i++) {
+      assertEquals("", merge("\ufeff# why\r\na.b=$(x) & '\\1'\r\n\r\nnew=a,b".getBytes(UTF_8)));
+      assertEquals("# caf\u00e9 \\\na.b=$(x) & '\\1'\na.bc=x \\\n  a.b=y\nlast=1\nnew=a,b\n",
+          Files.readString(file, ISO_8859_1));
+      assertEquals(before, Files.readString(home.resolve("backup"), ISO_8859_1));
+    }
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+  }
+
+  @Test
+  void badChangesLeaveTheFileAlone() throws IOException {
+    var file = Files.writeString(home.resolve("server.properties"), "a=1\n");
+    assertContains("`changes` line 2: expected key=value", merge("a=2\nb=1,\\\n2".getBytes(UTF_8)));
+    assertContains("`changes` line 1: expected key=value", merge("a=2\n".getBytes(UTF_16)));
+    assertContains("`changes` must not set node.id", merge("node.id=1".getBytes(UTF_8)));
+    assertContains("`changes` has no settings", merge(new byte[0]));
+    assertEquals("a=1\n", Files.readString(file));
+  }
+}
