@@ -5,6 +5,7 @@ import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.lock.LockNode;
 import dev.upg.run.session.Continuation;
+import dev.upg.run.session.PinnedLibrary;
 import dev.upg.run.session.PlanFile;
 import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunSession;
@@ -51,7 +52,8 @@ final class CommandLineRun {
   }
 
   int execute() {
-    return preparation.execute(this::run);
+    return preparation.execute(continuation.flatMap(PinnedLibrary::of).or(() -> planned.flatMap(PinnedLibrary::of)),
+        this::run);
   }
 
   private int run(Bound bound, RunTarget target, StopSignals signals) {

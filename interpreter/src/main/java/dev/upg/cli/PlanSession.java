@@ -62,7 +62,7 @@ final class PlanSession {
           .refuse("A plan's file name must end in `" + PlanFile.SUFFIX + "`: use `" + out.get() + PlanFile.SUFFIX
               + "`");
     }
-    return preparation.execute(this::plan);
+    return preparation.execute(Optional.empty(), this::plan);
   }
 
   private int plan(Bound bound, RunTarget target, StopSignals signals) {

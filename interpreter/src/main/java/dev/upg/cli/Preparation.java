@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** From the text of a playbook to a program bound to its nodes and parameters, on a real cluster or a practice one. */
 record Preparation(Environment environment, RunOptions options, Parts parts, Clock clock, RunDisplay display,
@@ -34,14 +35,18 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
   @FunctionalInterface
   interface Work { int with(Bound bound, RunTarget target, StopSignals signals); }
 
-  int execute(Work work) {
+  /** @param pinned the library of the stored run or plan; not used if the playbook has been edited to need more than it has */
+  int execute(Optional<Library> pinned, Work work) {
     var diagnostics = new Diagnostics();
     options.sshConfig().ifPresent(file -> checkSshConfig(file, diagnostics));
     var source = SourceFiles.read(options.playbook(), environment.directory(), diagnostics);
     if (diagnostics.hasErrors() || source.isEmpty()) {
       return refuse(diagnostics.sorted());
     }
-    var compilation = new Compiler(Library.standard()).compile(source.get(), environment.resolve(options.playbook()));
+    Function<Library, Compilation> compile = library -> new Compiler(library).compile(source.get(),
+        environment.resolve(options.playbook()));
+    var compilation = pinned.map(compile).filter(result -> result.program().isPresent())
+        .orElseGet(() -> compile.apply(Library.standard()));
     display.tell(compilation.diagnostics());
     if (compilation.program().isEmpty()) {
       return compilation.diagnostics().isEmpty()

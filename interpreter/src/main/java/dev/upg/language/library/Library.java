@@ -20,30 +20,54 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * The standard library: {@code .upg} files on the class path, each module read when first used, and what is in a function when
  * somebody asks for it. Its mistakes are bugs of upg: a test checks every module whole. Threads may share it.
  */
 public final class Library implements ModuleSource {
+  /** The names of its files start with this. */
+  public static final String PREFIX = "stdlib/";
   private static final String FOLDER = "/upg/";
 
   /** The files of each module, the one with its name first. */
   private final Map<String, List<String>> paths;
+  private final Map<String, String> texts;
   private final Map<String, CheckedModule> loaded = new LinkedHashMap<>();
 
-  private Library(Map<String, List<String>> paths) {
+  private Library(Map<String, List<String>> paths, Map<String, String> texts) {
     this.paths = paths;
+    this.texts = Map.copyOf(texts);
   }
 
   public static Library standard() {
-    return new Library(Parts.listed(read(Parts.LIST)));
+    return new Library(Parts.listed(read(Parts.LIST)), Map.of());
+  }
+
+  /**
+   * The built-in modules, and these files of another version of the library.
+   *
+   * @param texts by the names that messages use, such as {@code stdlib/http/http.upg}
+   */
+  public static Library of(Map<String, String> texts) {
+    var paths = new LinkedHashMap<String, List<String>>();
+    new TreeMap<>(texts)
+        .forEach((name, text) -> Pattern.compile("(?m)^module (\\w+)").matcher(text).results().findFirst()
+            .ifPresent(module -> paths.computeIfAbsent(module.group(1), any -> new ArrayList<>())
+                .add(name.substring(PREFIX.length()))));
+    paths.forEach((name, files) -> files.sort(Comparator.comparing(file -> !file.endsWith("/" + name + ".upg"))));
+    var standard = standard().paths;
+    BuiltInModules.ALL.forEach(name -> paths.putIfAbsent(name, standard.get(name)));
+    return new Library(paths, texts);
   }
 
   @Override
@@ -92,13 +116,13 @@ public final class Library implements ModuleSource {
   private CheckedModule outline(List<String> files) {
     var diagnostics = new Diagnostics();
     var parts = files.stream()
-        .map(file -> Parser.outline(new SourceFile("stdlib/" + file, read(file)), diagnostics)
+        .map(file -> Parser.outline(source(file), diagnostics)
             .filter(SourceUnit.Module.class::isInstance).map(SourceUnit.Module.class::cast)
-            .orElseThrow(() -> new IllegalStateException("stdlib/" + file + ": " + diagnostics.sorted())))
+            .orElseThrow(() -> new IllegalStateException(PREFIX + file + ": " + diagnostics.sorted())))
         .toList();
     var module = Checker.outline(Parts.joined(parts), this, diagnostics);
     if (diagnostics.hasErrors()) {
-      throw new IllegalStateException("stdlib/" + files + ": " + diagnostics.sorted());
+      throw new IllegalStateException(PREFIX + files + ": " + diagnostics.sorted());
     }
     return module;
   }
@@ -160,6 +184,11 @@ public final class Library implements ModuleSource {
       case Declaration.Param ignored -> text;
       case Declaration.Group ignored -> text;
     };
+  }
+
+  private SourceFile source(String file) {
+    var name = PREFIX + file;
+    return new SourceFile(name, texts.containsKey(name) ? texts.get(name) : read(file));
   }
 
   private static String read(String path) {

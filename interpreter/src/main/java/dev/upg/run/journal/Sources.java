@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The user's files that a run began with, by name: to say what differs when it is gone on with. */
+/** The files that a run started with, by name: the user's, to report what differs on resume, and the library's, to resume with. */
 public record Sources(Map<String, String> texts) {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 

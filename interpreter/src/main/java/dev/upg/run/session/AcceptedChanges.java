@@ -59,7 +59,7 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
         .places(), List.copyOf(renumbering.again()), List.copyOf(renumbering.unsure()));
     var told = new ArrayList<>(removedScopes(going.contents().revised(entry)));
     told.addAll(shortened(lines));
-    return Optional.of(new AcceptedChanges(entry, RunIdentity.sources(bound), number, told));
+    return Optional.of(new AcceptedChanges(entry, new Sources(RunIdentity.files(bound)), number, told));
   }
 
   /** Nothing in the playbook restores them now: a person has to, and needs the old values. */

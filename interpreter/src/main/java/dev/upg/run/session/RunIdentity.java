@@ -1,6 +1,7 @@
 package dev.upg.run.session;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.HostAddress;
@@ -137,10 +138,10 @@ public final class RunIdentity {
   }
 
   public static boolean isOfLibrary(String file) {
-    return file.startsWith("stdlib/");
+    return file.startsWith(Library.PREFIX);
   }
 
-  private static String digest(String text) {
+  static String digest(String text) {
     return digest(text.getBytes(StandardCharsets.UTF_8)).substring(0, DIGITS);
   }
 

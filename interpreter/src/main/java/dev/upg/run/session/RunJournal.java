@@ -9,6 +9,7 @@ import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.LoopsLeft;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.Sources;
 import dev.upg.run.state.Recording;
 
 import java.io.IOException;
@@ -34,7 +35,7 @@ record RunJournal(RunFolder folder, JournalFile file, Recording recording, Strin
   static RunJournal begin(RunRequest request, Function<JournalFile, Journal> writer, Instant now) throws IOException {
     var bound = request.bound();
     var folder = RunFolder.create(request.directory(), now, ZoneId.systemDefault());
-    RunIdentity.sources(bound).write(folder.sources());
+    new Sources(RunIdentity.files(bound)).write(folder.sources());
     var facts = new LinkedHashMap<>(request.facts());
     GroupLoops.of(bound.program()).forEach((place, group) -> facts.put(LoopsLeft.FACT + place, group));
     // The mark takes a tenth of a second, and nobody can resume a practice run.

@@ -1,0 +1,49 @@
+package dev.upg.run.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.upg.language.check.BuiltInModules;
+import dev.upg.language.compile.Compiler;
+import dev.upg.language.library.Library;
+import dev.upg.language.source.SourceFile;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.type.Signature;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+class PinnedLibraryTest {
+  @Test
+  void theReleasedLibraryStillCompilesAndItsNativesKeepTheirParameters(@TempDir Path folder) throws IOException {
+    var texts = PinnedLibrary.released();
+    texts.values().removeIf(String::isEmpty);
+    for (var file : texts.entrySet()) {
+      Files.createDirectories(folder.resolve(file.getKey()).getParent());
+      Files.writeString(folder.resolve(file.getKey()), file.getValue());
+    }
+    var compiler = new Compiler(Library.standard());
+    texts.keySet().removeIf(name -> !name.endsWith(".upg")
+        || BuiltInModules.ALL.stream().anyMatch(module -> name.equals("stdlib/core/" + module + ".upg")));
+    texts.forEach((name, text) -> assertEquals(List.of(),
+        compiler.compile(new SourceFile(name, text), folder.resolve(name)).diagnostics(), name));
+
+    var missing = natives(Library.of(texts));
+    missing.removeAll(natives(Library.standard()));
+    assertEquals(Set.of(), missing);
+  }
+
+  private static Set<String> natives(Library library) {
+    return library.libraryModules().stream().flatMap(name -> library.load(name).functions().values().stream())
+        .filter(function -> function.declaration() instanceof Declaration.Function declared && declared.isNative())
+        .map(function -> function.qualifiedName()
+            + function.signature().parameters().stream().map(Signature.Parameter::name).toList())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+}

@@ -1,0 +1,54 @@
+package dev.upg.tests.endtoend;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.upg.Thorough;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A failed run and a plan that upg 0.1.0 wrote. The library has changed since. Never edit these files: they contain checksums. */
+@Timeout(300)
+class ReleasedLibraryTest {
+  private static final Path STORED = Path.of("src/test/resources/released");
+
+  @TempDir
+  private Path folder;
+
+  @Test
+  void aRunWithAServerDownResumesWithoutRepeatingItsPreflight() throws Exception {
+    copy(folder, "restart.upg", "hosts.ini");
+    copy(folder.resolve(".upg/runs/20261225-053311-1f11"), "journal", "sources.json");
+    Files.copy(folder.resolve("hosts.ini"), folder.resolve("sent"));
+    Files.createFile(folder.resolve("fixed"));
+    assertExits(0, "resume");
+    assertEquals("started\n", Files.readString(folder.resolve("history")));
+  }
+
+  @Test
+  @Thorough
+  void aPlanRunsAndItsRunResumesWithTheStoredLibrary() throws Exception {
+    copy(folder, "restart.upg", "hosts.ini", "restart.upgplan");
+    Files.createFile(folder.resolve("up"));
+    assertExits(3, "run", "restart.upgplan");
+    Files.createFile(folder.resolve("fixed"));
+    assertExits(0, "resume");
+    assertEquals("stopped\nstarted\n", Files.readString(folder.resolve("history")));
+  }
+
+  private void assertExits(int status, String... arguments) throws Exception {
+    try (var upg = UpgProcess.start(folder, arguments)) {
+      assertEquals(status, upg.end(), upg::seen);
+    }
+  }
+
+  private static void copy(Path to, String... names) throws IOException {
+    for (var name : names) {
+      Files.copy(STORED.resolve(name), Files.createDirectories(to).resolve(name));
+    }
+  }
+}
