@@ -18,7 +18,7 @@ import java.util.zip.ZipFile;
 /** Reads an archive to its end, to see whether it is whole. */
 final class Archive {
   private static final int BLOCK = 512;
-  private static final String BROKEN_OFF = "it ends in the middle";
+  private static final String TRUNCATED = "it is truncated";
 
   private Archive() {}
 
@@ -46,7 +46,7 @@ final class Archive {
       }
       return Optional.empty();
     } catch (EOFException e) {
-      return Optional.of(BROKEN_OFF);
+      return Optional.of(TRUNCATED);
     } catch (ZipException e) {
       return Optional.of("it can't be unpacked: " + e.getMessage());
     }
@@ -75,14 +75,14 @@ final class Archive {
     while (true) {
       var header = in.readNBytes(BLOCK);
       if (header.length < BLOCK) {
-        return Optional.of(header.length == 0 ? "it has no end mark of tar" : BROKEN_OFF);
+        return Optional.of(header.length == 0 ? "the tar end-of-archive marker is missing" : TRUNCATED);
       }
       if (isZero(header)) {
         in.transferTo(OutputStream.nullOutputStream());
         return Optional.empty();
       }
       if (sum(header) != number(header, 148, 8)) {
-        return Optional.of("it isn't one of tar, or a header of it is wrong");
+        return Optional.of("it isn't a tar file, or a header is corrupt");
       }
       if (header[156] == 'S') {
         // Of a sparse file of old GNU tar more headers follow without sums; what vouches for the rest is gzip.

@@ -56,9 +56,9 @@ class ArchiveTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      a.tar    | it ends in the middle
-      a.tar.gz | it ends in the middle
-      a.tgz    | it ends in the middle
+      a.tar    | it is truncated
+      a.tar.gz | it is truncated
+      a.tgz    | it is truncated
       a.zip    | it can't be unpacked: zip END header not found
       """)
   void halfOfOneIsNot(String name, String damage) throws Exception {
@@ -70,7 +70,7 @@ class ArchiveTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      a.tar    | 150           | it isn't one of tar, or a header of it is wrong
+      a.tar    | 150           | it isn't a tar file, or a header is corrupt
       a.tar.gz | -6            | it can't be unpacked: Corrupt GZIP trailer
       a.zip    | 20000         | the checksum of program is wrong
       """)
@@ -86,9 +86,9 @@ class ArchiveTest {
   void aPageOfAWebServerIsNoArchive() throws IOException {
     assertEquals(Optional.of("it can't be unpacked: Not in GZIP format"),
         Archive.damage(Files.writeString(folder.resolve("b.tar.gz"), "<html>404</html>")));
-    assertEquals(Optional.of("it ends in the middle"),
+    assertEquals(Optional.of("it is truncated"),
         Archive.damage(Files.writeString(folder.resolve("b.tar"), "<html>404</html>")));
-    assertEquals(Optional.of("it has no end mark of tar"),
+    assertEquals(Optional.of("the tar end-of-archive marker is missing"),
         Archive.damage(Files.writeString(folder.resolve("c.tar"), "")));
     assertEquals(Optional.of("it can't be unpacked: zip file is empty"),
         Archive.damage(Files.writeString(folder.resolve("b.zip"), "")));

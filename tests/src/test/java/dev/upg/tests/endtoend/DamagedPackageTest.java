@@ -23,9 +23,9 @@ import java.util.Map;
 class DamagedPackageTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      pegasus   | high-availability simplified meta-servers collector       | tar.gz is damaged (it ends in the middle
+      pegasus   | high-availability simplified meta-servers collector       | tar.gz is damaged (it is truncated
       dolphindb | gray-scale                                                | zip is damaged (it can't be unpacked
-      openmldb  | rolling-upgrade nameservers tablets apiserver taskmanager | tar.gz is damaged (it ends in the middle
+      openmldb  | rolling-upgrade nameservers tablets apiserver taskmanager | tar.gz is damaged (it is truncated
       """)
   void isSeenBeforeAnythingIsChanged(String database, String playbooks, String title) throws IOException {
     var clock = Clock.leaping();
