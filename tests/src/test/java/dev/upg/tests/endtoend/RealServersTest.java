@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
+import dev.upg.Thorough;
 import dev.upg.machines.clock.Clock;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeFolders;
@@ -15,6 +16,7 @@ import dev.upg.tests.check.Programs;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -25,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -35,6 +38,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +46,7 @@ import java.util.stream.Stream;
  * {@code -Dservers=etcd,kafka} and {@code -Dscenarios=killed} select cases.
  */
 @Tag("servers")
+@ExtendWith(Thorough.WhileThereIsTime.class)
 @Execution(ExecutionMode.SAME_THREAD)
 class RealServersTest {
   private static final Duration LIMIT = Duration.ofMinutes(20);
@@ -76,6 +81,9 @@ class RealServersTest {
             .forEach(scenario -> cases.add(new Case(words[0], words[1], scenario, options)));
       }
     }
+    // The databases take turns, so that each is tested even if CI runs out of time.
+    var byDirectory = cases.stream().collect(Collectors.groupingBy(Case::directory));
+    cases.sort(Comparator.comparingInt(test -> byDirectory.get(test.directory()).indexOf(test)));
     return cases;
   }
 
