@@ -111,14 +111,14 @@
         </plugins>
       </build>
     </profile>
-    <!-- A toy rolling upgrade by upg and by others. A short run: -Dtoy.hosts=3 -Dtoy.runs=1 -Dtoy.roundTrips=0 -->
+    <!-- A toy rolling upgrade by upg and by others. A short run: -Dtoy.serial=2 -Dtoy.parallel=3 -Dtoy.runs=1 -->
     <profile>
       <id>benchmark-toy</id>
       <properties>
-        <toy.hosts>3,10,30</toy.hosts>
+        <toy.serial>10</toy.serial>
+        <toy.parallel>30</toy.parallel>
         <toy.runs>3</toy.runs>
-        <toy.roundTrips>0,1,20</toy.roundTrips>
-        <toy.connections>100</toy.connections>
+        <toy.roundTrip>0</toy.roundTrip>
       </properties>
       <build>
         <plugins>
@@ -134,10 +134,28 @@
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
                   <arguments><argument>-classpath</argument><classpath/><argument>dev.upg.tests.benchmark.ToyUpgrade</argument>
-                    <argument>${maven.multiModuleProjectDirectory}</argument><argument>${toy.hosts}</argument>
-                    <argument>${toy.runs}</argument><argument>${toy.roundTrips}</argument></arguments>
+                    <argument>${maven.multiModuleProjectDirectory}</argument><argument>${toy.serial}</argument>
+                    <argument>${toy.parallel}</argument><argument>${toy.runs}</argument><argument>${toy.roundTrip}</argument></arguments>
                 </configuration>
               </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The cost of one command, of large runs and of many connections. -->
+      <id>benchmark-scale</id>
+      <properties>
+        <toy.roundTrips>0,1,20</toy.roundTrips>
+        <toy.connections>100</toy.connections>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
               <execution>
                 <id>command</id>
                 <phase>test-compile</phase>

@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** A real OpenSSH server of this machine, run by the present user on a free port of 127.0.0.1. */
@@ -21,13 +23,16 @@ public final class Sshd implements AutoCloseable {
 
   private final Path folder;
   private final int port;
+  private final List<String> wrapper;
   private Process process;
 
   /**
    * @param folder which it keeps its configuration and its log in
    * @param settings lines of sshd_config, the keys among them
+   * @param wrapper a command that runs the server
    */
-  public Sshd(Path folder, String settings) throws IOException, InterruptedException {
+  public Sshd(Path folder, String settings, String... wrapper) throws IOException, InterruptedException {
+    this.wrapper = List.of(wrapper);
     this.folder = Files.createDirectories(folder);
     this.port = FreePorts.next();
     Files.writeString(folder.resolve("sshd_config"), settings.stripTrailing() + """
@@ -69,8 +74,9 @@ public final class Sshd implements AutoCloseable {
   }
 
   private Process started() throws IOException {
-    return new ProcessBuilder(PROGRAM.toString(), "-D", "-e", "-f", folder.resolve("sshd_config").toString())
-        .redirectErrorStream(true).redirectOutput(folder.resolve("log").toFile()).start();
+    var words = new ArrayList<>(wrapper);
+    words.addAll(List.of(PROGRAM.toString(), "-D", "-e", "-f", folder.resolve("sshd_config").toString()));
+    return new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(folder.resolve("log").toFile()).start();
   }
 
   public static boolean isInstalled() {
@@ -89,7 +95,7 @@ public final class Sshd implements AutoCloseable {
     return port;
   }
 
-  /** The one that listens; those that serve connections descend from it. */
+  /** The one that listens, or its wrapper; those that serve connections descend from it. */
   public ProcessHandle process() {
     return process.toHandle();
   }

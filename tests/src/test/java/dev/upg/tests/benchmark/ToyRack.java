@@ -88,9 +88,15 @@ final class ToyRack implements AutoCloseable {
         HostKey %1$s/host
         AuthorizedKeysFile %1$s/user.pub
         SetEnv HOME=%2$s TMPDIR=%2$s UPG_LOCK_DIR=%2$s
-        """.formatted(folder, login));
+        """.formatted(folder, login), ownProcessTree());
     servers.add(server);
     return server.port();
+  }
+
+  /** As process 1 of a namespace, sshd inherits processes that outlive their connection. Their CPU time would otherwise go uncounted. */
+  private static String[] ownProcessTree() {
+    var user = System.getProperty("user.name").equals("root") ? "" : " --map-current-user";
+    return ("unshare --pid --fork --mount-proc" + user).split(" ");
   }
 
   /** Puts every host back to version 1, at work, with version 2 beside it. */
@@ -122,14 +128,29 @@ final class ToyRack implements AutoCloseable {
     }
   }
 
+  Path controlSockets() {
+    return folder.resolve("sockets");
+  }
+
+  /** Closes the connections that Ansible leaves open. Their CPU time is only counted once they exit. */
+  void disconnect() throws IOException {
+    try (var sockets = Files.newDirectoryStream(Files.createDirectories(controlSockets()))) {
+      for (var socket : sockets) {
+        // One that has just expired by itself is no error.
+        run("sh", "-c", "ssh -q -F none -S \"$0\" -O exit toy-1 || :", socket.toString());
+      }
+    }
+  }
+
   /** Processor time that was used in the hosts until now, by all that has ended there. */
   double cpuSeconds() throws IOException, InterruptedException {
     double ticks = 0;
     for (var server : servers) {
-      for (int i = 0; i < 100 && server.process().children().findAny().isPresent(); i++) {
+      var sshd = server.process().children().findFirst().orElseThrow();
+      for (int i = 0; i < 100 && sshd.children().findAny().isPresent(); i++) {
         TimeUnit.MILLISECONDS.sleep(10);
       }
-      var stat = Files.readString(Path.of("/proc", Long.toString(server.process().pid()), "stat"));
+      var stat = Files.readString(Path.of("/proc", Long.toString(sshd.pid()), "stat"));
       // After the name: state is the first; times of the process and of its children are the 12th to 15th.
       ticks += Arrays.stream(stat.substring(stat.lastIndexOf(')') + 2).split(" ")).skip(11).limit(4).mapToLong(
           Long::parseLong).sum();

@@ -6,41 +6,41 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * A toy rolling upgrade over real OpenSSH servers, by upg and by others: eight commands a host, between the two looks whether
- * it is up one second of waiting. Whole processes. What is wanted is the ratios within a run, since a busy machine slows all
- * of them down.
+ * A toy rolling upgrade over real OpenSSH servers, done by upg, by ssh and by Ansible: eight commands and one second of waiting per host. Prints the
+ * table of tests/README.md. Only ratios within one run mean anything, since a busy machine slows all of them down.
  */
 final class ToyUpgrade {
-  private static final int COMMANDS = 8;
+  private static final String SESSION = "one `ssh` session per host";
+  private static final String MASTER = "`ssh` with ControlMaster";
 
   private final Path launcher;
-  private final Path folder;
   private final int runs;
+  private final Duration roundTrip;
 
-  private ToyUpgrade(Path launcher, Path folder, int runs) {
+  private ToyUpgrade(Path launcher, int runs, Duration roundTrip) {
     this.launcher = launcher;
-    this.folder = folder;
     this.runs = runs;
+    this.roundTrip = roundTrip;
   }
 
-  /** @param arguments the project's folder, numbers of hosts, runs of each, round trips in ms; lists with commas between */
+  /** @param arguments the project directory, hosts one at a time, hosts in parallel, runs of each, added round-trip time in ms */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     if (!Sshd.isInstalled()) {
       System.out.println("OpenSSH's server isn't installed: nothing is measured");
       return;
     }
-    int runs = Integer.parseInt(arguments[2]);
+    int runs = Integer.parseInt(arguments[3]);
     System.out.printf("%d cores, Java %s; medians of %d%n", Runtime.getRuntime().availableProcessors(), Runtime
         .version(), runs);
     if (!isInstalled("ansible-playbook")) {
-      System.out.println("ansible-playbook isn't installed: not compared with");
+      System.out.println("ansible-playbook isn't installed, so its row is missing");
     }
     var launcher = Path.of(arguments[0], "upg");
     // Built and made ready for fast starts outside of what is measured.
@@ -49,26 +49,35 @@ final class ToyUpgrade {
     if (ready != 0) {
       throw new IllegalStateException("upg version ended with " + ready);
     }
-    for (var roundTrip : arguments[3].split(",")) {
-      for (int hosts : Arrays.stream(arguments[1].split(",")).mapToInt(Integer::parseInt).toArray()) {
-        var folder = Files.createTempDirectory("toy");
-        try {
-          new ToyUpgrade(launcher, folder, runs).measure(hosts, Double.parseDouble(roundTrip));
-        } finally {
-          delete(folder);
-        }
-      }
+    int serial = Integer.parseInt(arguments[1]);
+    int parallel = Integer.parseInt(arguments[2]);
+    var roundTrip = Duration.ofMillis(Long.parseLong(arguments[4]));
+    var benchmark = new ToyUpgrade(launcher, runs, roundTrip);
+    var oneByOne = benchmark.measure(serial, 1);
+    var atOnce = benchmark.measure(parallel, parallel);
+    System.out.printf(
+        "%n| | %d hosts, one at a time | %d hosts in parallel | CPU on those hosts | CPU on the controller |%n", serial,
+        parallel);
+    System.out.println("|---|---|---|---|---|");
+    for (var way : oneByOne.keySet()) {
+      System.out.printf("| %s | %s | %s | %s | %s |%n", way, cell(oneByOne, way, SESSION, Watched::seconds),
+          cell(atOnce, way, SESSION, Watched::seconds), cell(atOnce, way, MASTER, Watched::hostCpu),
+          cell(atOnce, way, MASTER, Watched::cpu));
     }
   }
 
-  private void measure(int hosts, double roundTrip) throws IOException, InterruptedException {
-    var nanos = Duration.ofNanos((long) (roundTrip * 1e6));
-    try (var rack = new ToyRack(folder, hosts, nanos)) {
-      for (int atOnce : hosts == 1 ? new int[]{1} : new int[]{1, hosts}) {
-        System.out.printf("%n%d hosts, %s, round trip %s%n", hosts, atOnce == 1 ? "one after the other" : "all at once",
-            roundTrip == 0 ? "of this machine to itself" : roundTrip + " ms more");
-        tell(hosts / atOnce, hosts, measured(rack, atOnce));
-      }
+  private static String cell(Map<String, List<Watched>> measured, String way, String baseline,
+      ToDoubleFunction<Watched> figure) {
+    double seconds = Watched.median(measured.get(way), figure);
+    return "%.2f (%.1f s)".formatted(seconds / Watched.median(measured.get(baseline), figure), seconds);
+  }
+
+  private Map<String, List<Watched>> measure(int hosts, int atOnce) throws IOException, InterruptedException {
+    var folder = Files.createTempDirectory("toy");
+    try (var rack = new ToyRack(folder, hosts, roundTrip)) {
+      return measured(rack, atOnce);
+    } finally {
+      delete(folder);
     }
   }
 
@@ -79,7 +88,8 @@ final class ToyUpgrade {
       for (var way : ways(rack, atOnce).entrySet()) {
         rack.reset();
         double before = rack.cpuSeconds();
-        var watched = Watched.run(folder, way.getValue());
+        var watched = Watched.run(rack.folder(), way.getValue());
+        rack.disconnect();
         rack.check(rack.names().size());
         measured.computeIfAbsent(way.getKey(), name -> new ArrayList<>()).add(watched.and(rack.cpuSeconds() - before));
       }
@@ -88,35 +98,22 @@ final class ToyUpgrade {
   }
 
   private Map<String, List<String>> ways(ToyRack rack, int atOnce) {
+    var folder = rack.folder();
     var ways = new LinkedHashMap<String, List<String>>();
     for (var way : new String[]{"session", "master"}) {
       var line = new ArrayList<>(List.of(folder.resolve("upgrade-by-ssh").toString(), folder.toString(), way, Integer
           .toString(atOnce)));
       line.addAll(rack.names());
-      ways.put(way.equals("session") ? "one ssh session a host" : "ssh, ControlMaster", line);
+      ways.put(way.equals("session") ? SESSION : MASTER, line);
     }
     ways.put("upg", List.of(launcher.toString(), "run", "upgrade.upg", "-i", "hosts.ini", "--ssh-config", "config",
         "--set", "at_once=" + atOnce));
     if (isInstalled("ansible-playbook")) {
-      ways.put("ansible-playbook", List.of("env", "ANSIBLE_FORKS=50", "ansible-playbook", "-i", "hosts.ini",
+      ways.put("Ansible with pipelining", List.of("env", "ANSIBLE_FORKS=50", "ANSIBLE_PIPELINING=1",
+          "ANSIBLE_SSH_CONTROL_PATH_DIR=" + rack.controlSockets(), "ansible-playbook", "-i", "hosts.ini",
           "upgrade.yml", "-e", "at_once=" + atOnce));
     }
     return ways;
-  }
-
-  /** @param waits seconds that are waited on purpose */
-  private static void tell(int waits, int hosts, Map<String, List<Watched>> measured) {
-    System.out.printf("%-24s %8s %7s %12s %12s %12s %8s%n", "", "s", "ratio", "ms a command", "cpu s here", "in hosts",
-        "MiB");
-    System.out.printf("%-24s %8.2f%n", "waiting alone", (double) waits);
-    double base = Watched.median(measured.values().iterator().next(), Watched::seconds);
-    measured.forEach((name, runs) -> {
-      double seconds = Watched.median(runs, Watched::seconds);
-      System.out.printf("%-24s %8.2f %7.2f %12.1f %12.2f %12.2f %8.1f%n", name, seconds, seconds / base, (seconds
-          - waits) * 1000 / hosts / COMMANDS, Watched.median(runs, Watched::cpu), Watched.median(runs,
-              Watched::hostCpu),
-          Watched.median(runs, Watched::mebibytes));
-    });
   }
 
   private static boolean isInstalled(String program) {
