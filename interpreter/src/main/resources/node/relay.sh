@@ -4,6 +4,7 @@
 #   pid PID          its keeper is running
 #   tick             a second has passed
 #   over CODE REST   it has finished
+#   eof              no more ticks will come, because upg has disconnected
 #   quit             no more events will come
 . ./output.sh
 
@@ -14,12 +15,16 @@ upg_hang_up() {
   exit 255
 }
 
+# The disk may be full now and have space again by the time the command exits.
+upg_check_disk() {
+  { printf %16384s "" >"$upg_dir/more" && true >"$upg_dir/more"; } || true >"$upg_dir/full"
+}
+
 upg_tick() {
   kill -0 $$ || return
   # Before the marks are sent, upg would discard output as text from the login shell.
   [ -n "$upg_running" ] || return 0
-  # The disk may be full now and have space again by the time the command exits.
-  { printf %16384s "" >"$upg_dir/more" && true >"$upg_dir/more"; } || true >"$upg_dir/full"
+  upg_check_disk
   ! upg_over_limit && upg_copy_some
 }
 
@@ -31,15 +36,20 @@ upg_open() {
 # Relays one job, and leaves its `over` event in upg_value and upg_rest. Fails at the end of the events.
 upg_relay() {
   upg_running=
+  upg_alone=
   while TMOUT="" read -r upg_event upg_value upg_rest; do
     case $upg_event in
       say) printf '\n\1job %s %s\n' "$upg_value" "$upg_rest" >&5 ;;
       open) upg_open "$upg_value" ;;
-      pid) upg_running=1; printf '\1upg %s\n' "$upg_value" >&5; printf '\1upg\n' ;;
+      pid) upg_running=$upg_value; printf '\1upg %s\n' "$upg_value" >&5; printf '\1upg\n' ;;
       tick) upg_tick || upg_hang_up ;;
       over) [ -z "$upg_running" ] || upg_copy_rest || upg_hang_up; exec 3<&- 4<&-; return 0 ;;
+      eof) upg_alone=1 ;;
       quit) upg_hang_up ;;
     esac
+    while [ -n "$upg_alone" ] && [ -n "$upg_running" ] && sleep 1 && kill -0 "$upg_running"; do
+      upg_check_disk
+    done
   done
   return 1
 }

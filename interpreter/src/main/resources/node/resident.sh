@@ -21,6 +21,7 @@ upg_dispatch() {
       printf '%s\n' "$upg_line"
     fi || return
   done
+  echo eof >&3
 }
 
 # Whether the last job may have changed what a login shell exports. If so, the next job needs a new login shell.

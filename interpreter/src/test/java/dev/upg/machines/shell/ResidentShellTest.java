@@ -121,6 +121,20 @@ final class ResidentShellTest {
     }
   }
 
+  /** A directory in place of the file {@code more} makes the check fail as a full disk does. */
+  @Test
+  void keepsCheckingTheDiskAfterTheConnectionIsLost() throws Exception {
+    try (var machine = new ProcessMachine(home, "dash")) {
+      var runner = machine.runner();
+      var shell = machine.start(JobLaunch.resident(runner.profile()).commandLine(), Machine.Purpose.WORK);
+      shell.send(stream("upg-request t run a - none 0 timeout 60 sh -c 'cd .upg/jobs/a;"
+          + " until [ -e full ]; do rm -f more; mkdir more; sleep 0.1; done'\n"));
+      shell.ended().get();
+      var result = assertInstanceOf(JobAnswer.Finished.class, runner.attach("a", LONG, OutputListener.NONE)).result();
+      assertEquals("0 true", result.code() + " " + result.truncated());
+    }
+  }
+
   @Test
   void aLineThatWasCutOffDoesNotRun() throws Exception {
     try (var machine = new ProcessMachine(home, "dash")) {
