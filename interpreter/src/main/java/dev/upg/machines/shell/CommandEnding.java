@@ -1,6 +1,7 @@
 package dev.upg.machines.shell;
 
 import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.NodeScript;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

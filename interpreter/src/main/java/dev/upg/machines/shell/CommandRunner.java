@@ -4,6 +4,7 @@ import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
+import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.OutputListener;
 
 import java.io.IOException;

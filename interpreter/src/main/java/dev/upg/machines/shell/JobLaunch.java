@@ -2,6 +2,7 @@ package dev.upg.machines.shell;
 
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.ShellQuote;
 
 import java.io.ByteArrayOutputStream;

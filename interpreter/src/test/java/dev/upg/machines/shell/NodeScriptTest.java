@@ -2,6 +2,7 @@ package dev.upg.machines.shell;
 
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.JobAnswer;
+import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.ShellQuote;
 import org.junit.jupiter.api.Test;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.OutputListener;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

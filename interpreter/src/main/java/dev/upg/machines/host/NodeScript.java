@@ -1,4 +1,4 @@
-package dev.upg.machines.shell;
+package dev.upg.machines.host;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * <p>Names start with {@code upg_}, so they never overwrite the user's environment. They are shortened, which also keeps a command such as
  * {@code pkill -f keeper} from matching them. Names of one letter are shared with Java and stay.
  */
-enum NodeScript {
-  DETECT, RESIDENT, SINGLE, KEEPER, STATUS, FOLLOW, FORGET, PROCESSES;
+public enum NodeScript {
+  DETECT, RESIDENT, SINGLE, KEEPER, STATUS, FOLLOW, FORGET, PROCESSES, LOCK;
 
   private static final String INCLUDE = ". ./";
   /** A line that no semicolon may follow. */
@@ -26,11 +26,11 @@ enum NodeScript {
 
   private String text;
 
-  String file() {
+  public String file() {
     return name().toLowerCase(Locale.ROOT) + ".sh";
   }
 
-  synchronized String text() {
+  public synchronized String text() {
     if (text == null) {
       var script = new StringBuilder();
       lines(file()).forEach(line -> script.append(terminated(line)));
