@@ -77,7 +77,7 @@ final class LintFixes {
     return SourceFiles.read(path, environment.directory(), new Diagnostics()).orElse(null);
   }
 
-  private String mend(SourceFile file, Path path) {
+  String mend(SourceFile file, Path path) {
     var text = file.text();
     for (int round = 0; round < MOST_ROUNDS; round++) {
       var source = new SourceFile(file.name(), text);

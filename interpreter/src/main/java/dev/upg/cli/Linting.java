@@ -37,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Compiles files and looks at them by the rules. */
 final class Linting {
@@ -46,6 +47,7 @@ final class Linting {
   private final Optional<Profile> profile;
   private final Map<Path, Inventory> inventories;
   private final ThreadLocal<Linter> linter;
+  private final Map<String, List<Shellcheck.Remark>> shellRemarks = new ConcurrentHashMap<>();
 
   /**
    * @param profile of the command line: it wins over the settings file's
@@ -80,7 +82,8 @@ final class Linting {
       // It wants the texts of all files. Without it none is kept for longer than it is looked at.
       var read = new HashMap<Path, Read>();
       Targets.sideBySide(files, this::read).forEach(one -> read.put(one.path, one));
-      var ofShell = shellcheck(files.stream().map(read::get).toList(), new Shellcheck(shellcheck.get(), environment));
+      var ofShell = shellcheck(files.stream().map(read::get).toList(),
+          new Shellcheck(shellcheck.get(), environment, shellRemarks));
       all = Targets.sideBySide(files,
           file -> Map.entry(file, look(read.get(file), ofShell.getOrDefault(file, List.of()))));
     } else {
@@ -104,6 +107,22 @@ final class Linting {
     return findings;
   }
 
+  /** All findings for a text that is already compiled. */
+  List<Finding> lint(Compilation compilation, Path file) {
+    return look(compilation, file, shellcheck(compilation, file));
+  }
+
+  WorstCase worstCase(CheckedProgram program, Path file) {
+    return Window.worstCase(program, bound(program, file, new Diagnostics()));
+  }
+
+  private List<Finding> shellcheck(Compilation compilation, Path file) {
+    var read = List.of(new Read(file, Optional.of(compilation), List.of()));
+    return Shellcheck.find(environment)
+        .map(program -> shellcheck(read, new Shellcheck(program, environment, shellRemarks)).get(file))
+        .orElse(List.of());
+  }
+
   /** The same of one text that lies in no file yet. */
   List<Finding> lint(SourceFile text, Path file) {
     return look(playbooks.compile(text, environment.resolve(file)), file, List.of());
@@ -122,8 +141,7 @@ final class Linting {
   List<Diagnostic> errors(Compilation compilation, Path file) {
     var settings = config.settings(environment.resolve(file), profile).errorsOnly(Rules.ALL);
     var ofShell = Optional.of(Severity.ERROR).equals(settings.chosen().get(Code.SHELLCHECK))
-        ? Shellcheck.find(environment).map(program -> shellcheck(List.of(new Read(file, Optional.of(compilation), List
-            .of())), new Shellcheck(program, environment)).getOrDefault(file, List.of())).orElse(List.of())
+        ? shellcheck(compilation, file)
         : List.<Finding>of();
     return byRules(compilation, Optional.empty(), ofShell, settings).stream().map(Finding::diagnostic)
         .filter(one -> one.severity() == Severity.ERROR).toList();
@@ -191,8 +209,7 @@ final class Linting {
         Duration limit) {
       var counts = new HashMap<String, Long>();
       program.groups().values().forEach(group -> counts.put(group.name(), group.declaration().min()));
-      var longest = bound.map(given -> WorstCase.of(given, Natives.all()))
-          .orElseGet(() -> WorstCase.usual(program, Natives.all())).whole().atLeast(counts);
+      var longest = worstCase(program, bound).whole().atLeast(counts);
       if (longest.compareTo(limit) <= 0) {
         return Optional.empty();
       }
@@ -203,6 +220,11 @@ final class Linting {
               + (bound.isPresent() ? "the nodes in the inventory" : "each group's minimum size")
               + " and the default parameter values.")
           .help("Lower the timeouts, split the run with `--limit`, or extend the window.")));
+    }
+
+    static WorstCase worstCase(CheckedProgram program, Optional<Bound> bound) {
+      return bound.map(given -> WorstCase.of(given, Natives.all()))
+          .orElseGet(() -> WorstCase.usual(program, Natives.all()));
     }
 
     private static Optional<Duration> limit(String written) {

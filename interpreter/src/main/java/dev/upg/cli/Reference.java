@@ -44,10 +44,13 @@ final class Reference {
     var word = wanted.strip().split(" ")[0].toLowerCase(Locale.ROOT);
     var page = SETTINGS.contains(word)
         ? CodePages.page(Code.LINT_SETTINGS)
-        : SECTIONS.entrySet().stream().filter(section -> List.of(section.getValue().split(" ")).contains(word))
-            .findFirst()
-            .map(section -> section(section.getKey()));
+        : markdown(word);
     return page.map(CodePages::readable);
+  }
+
+  static Optional<String> markdown(String keyword) {
+    return SECTIONS.entrySet().stream().filter(section -> List.of(section.getValue().split(" ")).contains(keyword))
+        .findFirst().map(section -> section(section.getKey()));
   }
 
   /** With its subsections. In a code block, {@code ##} starts a comment, not a heading. */

@@ -1,7 +1,5 @@
 package dev.upg.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
@@ -12,12 +10,16 @@ import dev.upg.lint.Functions;
 import dev.upg.lint.command.CommandText;
 import dev.upg.lint.command.Placeholder;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,12 +47,18 @@ final class Shellcheck {
 
   private final Path program;
   private final Environment environment;
+  private final Map<String, List<Remark>> remarks;
   /** By what shellcheck is shown: what is said again and again it reads once. */
   private final Map<String, List<Text>> texts = new LinkedHashMap<>();
 
   private record Text(Path playbook, CommandText command) {}
 
-  Shellcheck(Path program, Environment environment) {
+  /** One of shellcheck's comments, with offsets into the command. */
+  record Remark(int start, int end, String number, String message) {}
+
+  /** @param remarks a thread-safe cache by command text, so that a second check covers only the commands that changed */
+  Shellcheck(Path program, Environment environment, Map<String, List<Remark>> remarks) {
+    this.remarks = remarks;
     this.program = program;
     this.environment = environment;
   }
@@ -85,7 +93,10 @@ final class Shellcheck {
 
   /** By file. What keeps shellcheck from working is told, and nothing else is held up by it. */
   Map<Path, List<Finding>> findings() {
-    var all = List.copyOf(texts.entrySet());
+    if (!texts.isEmpty()) {
+      remarks.keySet().retainAll(texts.keySet());
+    }
+    var all = texts.keySet().stream().filter(text -> !remarks.containsKey(text)).toList();
     var batches = IntStream.range(0, (all.size() + AT_ONCE - 1) / AT_ONCE)
         .mapToObj(i -> all.subList(i * AT_ONCE, Math.min(all.size(), (i + 1) * AT_ONCE))).toList();
     long end = System.nanoTime() + PATIENCE.toNanos();
@@ -99,34 +110,39 @@ final class Shellcheck {
           + all.size() + " distinct commands were not checked");
     }
     var found = new LinkedHashMap<Path, List<Finding>>();
-    answers.forEach(answer -> answer.found.forEach((playbook, findings) -> found.computeIfAbsent(playbook,
-        any -> new ArrayList<>()).addAll(findings)));
+    texts.forEach((shown, uses) -> {
+      for (var remark : remarks.getOrDefault(shown, List.of())) {
+        uses.stream().filter(text -> !isTold(remark, text.command)).forEach(
+            text -> found.computeIfAbsent(text.playbook, any -> new ArrayList<>()).add(finding(remark, text.command)));
+      }
+    });
     return found;
   }
 
   /** @param isLate whether time was over before it had said anything */
-  private record Answer(Map<Path, List<Finding>> found, Optional<String> problem, boolean isLate) {}
+  private record Answer(Optional<String> problem, boolean isLate) {}
 
-  private Answer answer(List<Map.Entry<String, List<Text>>> batch, long end) {
+  private Answer answer(List<String> batch, long end) {
     if (System.nanoTime() - end > 0) {
-      return new Answer(Map.of(), Optional.empty(), true);
+      return new Answer(Optional.empty(), true);
     }
-    var byName = new LinkedHashMap<String, List<Text>>();
+    var byName = new LinkedHashMap<String, String>();
     try {
       var folder = Files.createTempDirectory("upg-lint");
       try {
         for (var text : batch) {
           var name = "%05d.sh".formatted(byName.size());
-          byName.put(name, text.getValue());
-          Files.writeString(folder.resolve(name), text.getKey());
+          byName.put(name, text);
+          Files.writeString(folder.resolve(name), text);
         }
         var process = process(folder, byName.keySet());
         if (!process.waitFor(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
           process.destroyForcibly().waitFor();
-          return new Answer(Map.of(), Optional.empty(), true);
+          return new Answer(Optional.empty(), true);
         }
-        return new Answer(read(process.exitValue(), Files.readString(folder.resolve("out")), byName), Optional.empty(),
-            false);
+        var found = read(process.exitValue(), Files.readString(folder.resolve("out")), byName);
+        batch.forEach(text -> remarks.put(text, found.getOrDefault(text, List.of())));
+        return new Answer(Optional.empty(), false);
       } finally {
         for (var name : byName.keySet()) {
           Files.deleteIfExists(folder.resolve(name));
@@ -135,10 +151,10 @@ final class Shellcheck {
         Files.delete(folder);
       }
     } catch (IOException e) {
-      return new Answer(Map.of(), Optional.of(e.getMessage()), false);
+      return new Answer(Optional.of(e.getMessage()), false);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Answer(Map.of(), Optional.of("interrupted"), false);
+      return new Answer(Optional.of("interrupted"), false);
     }
   }
 
@@ -152,7 +168,7 @@ final class Shellcheck {
   }
 
   /** When it has nothing to say, nothing that reads JSON is loaded. */
-  private static Map<Path, List<Finding>> read(int status, String out, Map<String, List<Text>> byName)
+  private static Map<String, List<Remark>> read(int status, String out, Map<String, String> byName)
       throws IOException {
     if (status > 1) {
       throw new IOException("it exited with status " + status + ": " + out.lines().findFirst().orElse("no message"));
@@ -160,32 +176,29 @@ final class Shellcheck {
     return status == 0 ? Map.of() : read(new ObjectMapper().readTree(out), byName);
   }
 
-  private static Map<Path, List<Finding>> read(JsonNode answer, Map<String, List<Text>> byName) {
-    var found = new LinkedHashMap<Path, List<Finding>>();
+  private static Map<String, List<Remark>> read(JsonNode answer, Map<String, String> byName) {
+    var found = new HashMap<String, List<Remark>>();
     for (var remark : answer.path("comments")) {
-      for (var text : byName.getOrDefault(remark.path("file").asText(), List.of())) {
-        if (isTold(remark, text.command)) {
-          continue;
-        }
-        found.computeIfAbsent(text.playbook, any -> new ArrayList<>()).add(finding(remark, text.command));
+      var text = byName.get(remark.path("file").asText());
+      if (text != null) {
+        int start = offset(text, remark.path("line").asInt(1), remark.path("column").asInt(1));
+        int end = offset(text, remark.path("endLine").asInt(1), remark.path("endColumn").asInt(1));
+        found.computeIfAbsent(text, any -> new ArrayList<>()).add(new Remark(start, Math.max(start, end),
+            "SC" + remark.path("code").asText(), remark.path("message").asText().replaceAll("\\.$", "")));
       }
     }
     return found;
   }
 
   /** What `{{ version }}` is, a rule of our own says; to a shell it is four braces. */
-  private static boolean isTold(JsonNode remark, CommandText command) {
-    int place = offset(command.text(), remark.path("line").asInt(1), remark.path("column").asInt(1));
-    return Placeholder.in(command.text()).stream().anyMatch(placeholder -> placeholder.covers(place));
+  private static boolean isTold(Remark remark, CommandText command) {
+    return Placeholder.in(command.text()).stream().anyMatch(placeholder -> placeholder.covers(remark.start));
   }
 
-  private static Finding finding(JsonNode remark, CommandText command) {
-    int start = offset(command.text(), remark.path("line").asInt(1), remark.path("column").asInt(1));
-    int end = offset(command.text(), remark.path("endLine").asInt(1), remark.path("endColumn").asInt(1));
-    var number = "SC" + remark.path("code").asText();
-    return new Finding(Diagnostic.warning(Code.SHELLCHECK, "shellcheck: " + remark.path("message").asText().replaceAll(
-        "\\.$", ""), command.span(start, Math.max(start, end)), number)
-        .note("https://www.shellcheck.net/wiki/" + number));
+  private static Finding finding(Remark remark, CommandText command) {
+    return new Finding(Diagnostic.warning(Code.SHELLCHECK, "shellcheck: " + remark.message,
+        command.span(remark.start, remark.end), remark.number)
+        .note("https://www.shellcheck.net/wiki/" + remark.number));
   }
 
   /** Of a line and column, both from 1; the end of the text for what is beyond it. */

@@ -1,6 +1,7 @@
 package dev.upg.cli;
 
 import dev.upg.run.session.ThisProcess;
+
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -85,6 +86,7 @@ final class UpgCommand implements Callable<Integer> {
     commands.put("explain", () -> new ExplainCommand(environment));
     commands.put("new", () -> new NewCommand(environment));
     commands.put("inventory", () -> new InventoryCommand(environment));
+    commands.put("lsp", () -> new LspCommand(environment, parts));
     commands.put("version", () -> new VersionCommand(environment));
     commands.put("completion", () -> new CompletionCommand(environment, parts));
     commands.put("man", () -> new ManCommand(environment, parts));

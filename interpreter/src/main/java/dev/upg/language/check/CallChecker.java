@@ -44,6 +44,7 @@ final class CallChecker {
   }
 
   private static Type named(Expression.Call call, Expression.NameUse use, boolean scopeWanted, Context context) {
+    context.module().typed(use, Simple.UNKNOWN, Simple.UNKNOWN, context);
     var variable = context.variables().find(use.name());
     if (variable.isPresent() && variable.get().type() instanceof Type.FunctionOf function) {
       return callValue(call, function, context);
@@ -123,9 +124,13 @@ final class CallChecker {
 
   /** The module whose functions are the methods of a type. */
   private static Optional<CheckedModule> owner(Type receiver, Context context) {
+    return owner(receiver, context.module(), context.modules());
+  }
+
+  static Optional<CheckedModule> owner(Type receiver, CheckedModule from, ModuleSource modules) {
     return receiver instanceof Type.RecordOf record
-        ? moduleOfRecord(record, context.module(), new HashSet<>())
-        : BuiltInModules.of(receiver).map(context.modules()::builtIn);
+        ? moduleOfRecord(record, from, new HashSet<>())
+        : BuiltInModules.of(receiver).map(modules::builtIn);
   }
 
   private static Optional<CheckedFunction> method(Expression.Member member, Optional<CheckedModule> owner) {

@@ -35,6 +35,8 @@ public final class CheckedModule {
   /** Null when all bodies are checked. */
   private LaterBodies later;
   private Object lock;
+  /** Null unless an editor asked for the check. */
+  private Inspection inspection;
 
   /** @param name of the module; {@code ""} for a playbook */
   CheckedModule(String name, SourceUnit unit) {
@@ -91,6 +93,21 @@ public final class CheckedModule {
       throw new IllegalStateException("unresolved call at " + call.span());
     }
     return found;
+  }
+
+  /** The function that a call in this file calls; empty for a lambda and for a call that has an error. */
+  public Optional<CheckedFunction> called(Expression.Call call) {
+    return Optional.ofNullable(later == null ? calls.get(call) : laterResolution(call)).flatMap(Resolution::function);
+  }
+
+  void recordInto(Inspection target) {
+    inspection = target;
+  }
+
+  void typed(Expression expression, Type type, Type expected, Context context) {
+    if (inspection != null) {
+      inspection.add(expression, type, expected, context);
+    }
   }
 
   private Resolution laterResolution(Expression.Call call) {

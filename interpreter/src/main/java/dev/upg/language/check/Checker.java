@@ -41,9 +41,30 @@ public final class Checker {
   /** @return the program, when there are no errors */
   public static Optional<CheckedProgram> program(SourceUnit.Playbook unit, ModuleSource modules,
       Diagnostics diagnostics) {
-    var declarations = new DeclarationChecker(unit, "", modules, diagnostics);
+    return program(unit, new DeclarationChecker(unit, "", modules, diagnostics), Variables.none(), modules,
+        diagnostics);
+  }
+
+  /** Checks a file that may have errors, and keeps what an editor needs to know about it. */
+  public static Inspection inspect(SourceUnit unit, ModuleSource modules) {
+    var ignored = new Diagnostics();
+    var name = unit instanceof SourceUnit.Module module ? module.name().text() : "";
+    var declarations = new DeclarationChecker(unit, name, modules, ignored);
+    var inspection = new Inspection(declarations.module(), modules);
+    declarations.module().recordInto(inspection);
+    var globals = Variables.reportingTo(inspection::declare);
+    if (unit instanceof SourceUnit.Playbook playbook) {
+      program(playbook, declarations, globals, modules, ignored);
+    } else {
+      declarations.declare();
+      declarations.bodies(globals);
+    }
+    return inspection;
+  }
+
+  private static Optional<CheckedProgram> program(SourceUnit.Playbook unit, DeclarationChecker declarations,
+      Variables globals, ModuleSource modules, Diagnostics diagnostics) {
     declarations.declare();
-    var globals = Variables.none();
     var top = new Context(declarations.module(), modules, declarations.types(), diagnostics, globals,
         Allowed.anything(unit.span()), Optional.empty());
     var parameters = parameters(unit, top);

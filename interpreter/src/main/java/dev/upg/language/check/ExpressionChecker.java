@@ -49,6 +49,12 @@ final class ExpressionChecker {
 
   /** @param wanted what the place asks for, a hint for literals and lambdas; unknown when nothing is asked */
   static Type type(Expression expression, Type wanted, Context context) {
+    var type = infer(expression, wanted, context);
+    context.module().typed(expression, type, wanted, context);
+    return type;
+  }
+
+  private static Type infer(Expression expression, Type wanted, Context context) {
     return switch (expression) {
       case Expression.BoolLiteral ignored -> Simple.BOOL;
       case Expression.IntLiteral ignored -> Simple.INT;

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Written types to types. */
 final class TypeResolver {
@@ -46,6 +47,10 @@ final class TypeResolver {
 
   Aliases aliases() {
     return aliases;
+  }
+
+  static List<String> builtInNames() {
+    return Stream.concat(SIMPLE.keySet().stream(), Stream.of("list", "map")).toList();
   }
 
   static boolean isBuiltIn(String name) {
@@ -105,8 +110,7 @@ final class TypeResolver {
         var simple = Optional.ofNullable(SIMPLE.get(name)).or(() -> Optional.ofNullable(records.get(name)))
             .or(() -> aliases.find(named.name()));
         if (simple.isEmpty()) {
-          var known = new TreeSet<>(SIMPLE.keySet());
-          known.addAll(List.of("list", "map"));
+          var known = new TreeSet<>(builtInNames());
           known.addAll(records.keySet());
           known.addAll(aliases.names());
           diagnostics.add(Diagnostic.error(Code.UNKNOWN_TYPE, "Type `" + name + "` is not defined", named.name().span(),

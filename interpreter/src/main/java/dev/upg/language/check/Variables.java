@@ -9,29 +9,38 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /** The names that have a value at a place of a program; an inner block sees those of the outer ones. */
 final class Variables {
   private final Optional<Variables> outer;
+  private final BiConsumer<Span, Type> onDeclare;
   private final Map<String, Variable> own = new LinkedHashMap<>();
   private final Map<String, Type> narrowed = new HashMap<>();
 
   record Variable(Type type, Span declared) {}
 
-  private Variables(Optional<Variables> outer) {
+  private Variables(Optional<Variables> outer, BiConsumer<Span, Type> onDeclare) {
+    this.onDeclare = onDeclare;
     this.outer = outer;
   }
 
   static Variables none() {
-    return new Variables(Optional.empty());
+    return reportingTo((name, type) -> {});
+  }
+
+  /** An empty scope that reports each declaration in it or in an inner scope. */
+  static Variables reportingTo(BiConsumer<Span, Type> onDeclare) {
+    return new Variables(Optional.empty(), onDeclare);
   }
 
   Variables inner() {
-    return new Variables(Optional.of(this));
+    return new Variables(Optional.of(this), onDeclare);
   }
 
   void declare(String name, Type type, Span declared) {
     own.put(name, new Variable(type, declared));
+    onDeclare.accept(declared, type);
   }
 
   /** From here on, and in the blocks inside, these names and fields have these types. */

@@ -3,6 +3,7 @@ package dev.upg.language.compile;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.check.Checker;
+import dev.upg.language.check.Inspection;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.library.Library;
@@ -12,9 +13,12 @@ import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.SourceUnit;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Text in, checked program or diagnostics out. */
 public final class Compiler {
@@ -22,7 +26,8 @@ public final class Compiler {
   private static final int DEEPEST = 2;
 
   private final Library library;
-  private final Map<String, String> texts;
+  private final Function<String, String> texts;
+  private final Supplier<Map<Path, CheckedModule>> cache;
   private final Map<Path, LibraryFolder> folders = new ConcurrentHashMap<>();
 
   public Compiler(Library library) {
@@ -31,8 +36,36 @@ public final class Compiler {
 
   /** @param texts what the user's own modules said at another time, by the names that messages call them */
   public Compiler(Library library, Map<String, String> texts) {
+    this(library, Map.copyOf(texts)::get, HashMap::new);
+  }
+
+  private Compiler(Library library, Function<String, String> texts, Supplier<Map<Path, CheckedModule>> cache) {
     this.library = library;
-    this.texts = Map.copyOf(texts);
+    this.texts = texts;
+    this.cache = cache;
+  }
+
+  /**
+   * For successive versions of one file, on one thread. Imported modules are checked once, so discard it when one of them changes.
+   *
+   * @param texts called with the name of each file before it is read; returns its unsaved text, or null
+   */
+  public static Compiler incremental(Library library, Function<String, String> texts) {
+    var cache = new HashMap<Path, CheckedModule>();
+    return new Compiler(library, texts, () -> cache);
+  }
+
+  /** Resolves names and types as far as the errors in the file allow. */
+  public Inspection inspect(SourceUnit unit, Path path) {
+    var file = unit.span().file();
+    var part = unit instanceof SourceUnit.Module module
+        ? libraryFolder(file, path).flatMap(folder -> folder.inspect(module, path))
+        : Optional.<Inspection>empty();
+    return part.orElseGet(() -> Checker.inspect(unit, modules(file, path)));
+  }
+
+  private UserModules modules(SourceFile file, Path path) {
+    return new UserModules(library, path, Path.of(file.name()), texts, cache.get());
   }
 
   /**
@@ -46,7 +79,7 @@ public final class Compiler {
     Optional<CheckedProgram> program = Optional.empty();
     Optional<CheckedModule> checked = Optional.empty();
     if (unit.isPresent() && !diagnostics.hasErrors()) {
-      var modules = new UserModules(library, path, Path.of(file.name()), texts);
+      var modules = modules(file, path);
       switch (unit.get()) {
         case SourceUnit.Playbook playbook -> {
           program = Checker.program(playbook, modules, diagnostics);
@@ -66,11 +99,16 @@ public final class Compiler {
 
   /** A file of the library's own folder is a part of a module, not one by itself. */
   private Optional<Compilation> part(SourceFile file, Path path) {
+    return libraryFolder(file, path).flatMap(folder -> folder.check(file, path))
+        .map(checked -> compilation(file, checked));
+  }
+
+  private Optional<LibraryFolder> libraryFolder(SourceFile file, Path path) {
     var folder = path.getParent();
     for (int i = 0; i < DEEPEST && folder != null; i++, folder = folder.getParent()) {
       if (LibraryFolder.isOne(folder)) {
-        return folders.computeIfAbsent(folder, any -> new LibraryFolder(any, path, Path.of(file.name()), library))
-            .check(file, path).map(checked -> compilation(file, checked));
+        return Optional.of(
+            folders.computeIfAbsent(folder, any -> new LibraryFolder(any, path, Path.of(file.name()), library, texts)));
       }
     }
     return Optional.empty();

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The library and the user's own files: a path in {@code use} is relative to the file it stands in. */
 final class UserModules implements ModuleSource {
@@ -34,7 +35,8 @@ final class UserModules implements ModuleSource {
   private record Open(Path path, Path shown) {}
 
   private final Library library;
-  private final Map<String, String> texts;
+  private final Function<String, String> texts;
+  private final Map<Path, CheckedModule> cache;
   private final List<Open> open = new ArrayList<>();
   private final Map<Path, Optional<CheckedModule>> loaded = new HashMap<>();
 
@@ -42,8 +44,10 @@ final class UserModules implements ModuleSource {
    * @param file the playbook
    * @param shown how messages name it
    * @param texts of files that aren't to be read from the disk, by how messages name them
+   * @param cache modules that earlier compilations found no problem in
    */
-  UserModules(Library library, Path file, Path shown, Map<String, String> texts) {
+  UserModules(Library library, Path file, Path shown, Function<String, String> texts, Map<Path, CheckedModule> cache) {
+    this.cache = cache;
     this.library = library;
     this.texts = texts;
     this.open.add(new Open(real(file.toAbsolutePath().normalize()), shown));
@@ -72,10 +76,16 @@ final class UserModules implements ModuleSource {
       diagnostics.add(cycle(use, open.subList(open.indexOf(round.get()), open.size())));
       return Optional.empty();
     }
+    if (cache.containsKey(found.path)) {
+      return Optional.of(cache.get(found.path));
+    }
     var known = loaded.get(found.path);
     if (known == null) {
       known = load(found, use, diagnostics);
       loaded.put(found.path, known);
+      if (known.isPresent() && diagnostics.sorted().isEmpty()) {
+        cache.put(found.path, known.get());
+      }
     }
     return known;
   }
@@ -94,7 +104,7 @@ final class UserModules implements ModuleSource {
   }
 
   private Optional<CheckedModule> load(Open file, Use use, Diagnostics diagnostics) {
-    var known = texts.get(file.shown.toString());
+    var known = texts.apply(file.shown.toString());
     if (known == null && !Files.exists(file.path)) {
       diagnostics.add(NearFiles.missing(use, file.path));
       return Optional.empty();

@@ -29,6 +29,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The standard library: {@code .upg} files on the class path, each module read when first used, and what is in a function when
@@ -158,7 +160,7 @@ public final class Library implements ModuleSource {
         case ')' -> -1;
         default -> 0;
       };
-    } while (open > 0);
+    } while (open > 0 && end < scope.length());
     return scope.substring(0, end);
   }
 
@@ -173,7 +175,8 @@ public final class Library implements ModuleSource {
     return said.isEmpty() ? "" : " { " + String.join("; ", said) + " }";
   }
 
-  private static String header(Declaration declaration) {
+  /** A declaration as written, without its body. */
+  public static String header(Declaration declaration) {
     var text = declaration.span().text();
     return switch (declaration) {
       case Declaration.Function function -> function.body()
@@ -184,6 +187,12 @@ public final class Library implements ModuleSource {
       case Declaration.Param ignored -> text;
       case Declaration.Group ignored -> text;
     };
+  }
+
+  /** The text of every file, including the list of modules, by the name that messages use. */
+  public Map<String, String> files() {
+    return Stream.concat(Stream.of(Parts.LIST), paths.values().stream().flatMap(List::stream)).map(this::source)
+        .collect(Collectors.toMap(SourceFile::name, SourceFile::text));
   }
 
   private SourceFile source(String file) {

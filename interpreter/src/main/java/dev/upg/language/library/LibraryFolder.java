@@ -2,6 +2,7 @@ package dev.upg.language.library;
 
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Checker;
+import dev.upg.language.check.Inspection;
 import dev.upg.language.check.ModuleSource;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The library as it lies in a folder, for those who work on it: each module is checked whole, with all its files, and mistakes are
@@ -30,6 +33,7 @@ public final class LibraryFolder implements ModuleSource {
   private final Path folder;
   private final Map<String, List<String>> paths;
   private final Library built;
+  private final Function<String, String> texts;
   private final Map<String, Read> read = new HashMap<>();
   private final Map<String, Checked> checked = new HashMap<>();
   private final List<String> open = new ArrayList<>();
@@ -47,8 +51,10 @@ public final class LibraryFolder implements ModuleSource {
    * @param known a file of it
    * @param knownAs how messages name that file
    * @param built what stands for a built-in module that has mistakes, or is being checked
+   * @param texts returns the unsaved text of a file, or null
    */
-  public LibraryFolder(Path folder, Path known, Path knownAs, Library built) {
+  public LibraryFolder(Path folder, Path known, Path knownAs, Library built, Function<String, String> texts) {
+    this.texts = texts;
     this.folder = folder;
     this.known = known;
     this.knownAs = knownAs;
@@ -72,6 +78,18 @@ public final class LibraryFolder implements ModuleSource {
       }
     }
     return Optional.empty();
+  }
+
+  /** Inspects a file together with the other files of its module; empty for a file that isn't listed. */
+  public synchronized Optional<Inspection> inspect(SourceUnit.Module part, Path file) {
+    var listed = paths.getOrDefault(part.name().text(), List.of());
+    var own = folder.relativize(file).toString();
+    if (!listed.contains(own)) {
+      return Optional.empty();
+    }
+    var parts = listed.stream()
+        .flatMap(path -> path.equals(own) ? Stream.of(part) : read.computeIfAbsent(path, this::read).part.stream());
+    return Optional.of(Checker.inspect(Parts.joined(parts.toList()), this));
   }
 
   private Checked check(String name, String changed, Read instead) {
@@ -98,7 +116,9 @@ public final class LibraryFolder implements ModuleSource {
     var diagnostics = new Diagnostics();
     var file = folder.resolve(path);
     var shown = knownAs.resolveSibling(known.getParent().relativize(file)).normalize();
-    return parse(SourceReader.read(file, shown, diagnostics), diagnostics);
+    var unsaved = Optional.ofNullable(texts.apply(shown.toString()))
+        .map(text -> new SourceFile(shown.toString(), text));
+    return parse(unsaved.or(() -> SourceReader.read(file, shown, diagnostics)), diagnostics);
   }
 
   private static Read parse(Optional<SourceFile> text, Diagnostics diagnostics) {

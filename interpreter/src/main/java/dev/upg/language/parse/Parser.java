@@ -12,6 +12,7 @@ import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
+
 import org.antlr.v4.runtime.ANTLRErrorStrategy;
 import org.antlr.v4.runtime.BailErrorStrategy;
 import org.antlr.v4.runtime.CommonTokenStream;
@@ -78,6 +79,11 @@ public final class Parser {
     var text = file.text();
     var parser = new Parser(file, new StringLexer(text, 0, text.length(), FunctionBodies.in(text)));
     return parser.told(parser.file(true).map(Whole::unit), diagnostics);
+  }
+
+  /** Parses a file that may have syntax errors, leaving out the statements that have them. Empty without a header line. */
+  public static Optional<SourceUnit> recover(SourceFile file) {
+    return new Parser(file, new StringLexer(file.text())).file(false).map(Whole::unit);
   }
 
   /** The statements of one block of a file. */

@@ -76,7 +76,21 @@ public final class WorstCase {
 
   /** Of one call of a function or scope, its parameters by name; what computing its arguments takes isn't in it. */
   public TimeBound of(CheckedFunction function) {
-    var alone = new Analysis(analysis.program(), analysis.natives(), analysis.globals(), Optional.empty());
+    return call(function, fresh());
+  }
+
+  /** The time of a statement in a function, in terms of the function's parameters. */
+  public Optional<TimeBound> of(Statement statement, CheckedFunction function) {
+    var alone = fresh();
+    call(function, alone);
+    return alone.found(statement);
+  }
+
+  private Analysis fresh() {
+    return new Analysis(analysis.program(), analysis.natives(), analysis.globals(), Optional.empty());
+  }
+
+  private static TimeBound call(CheckedFunction function, Analysis alone) {
     var arguments = function.signature().parameters().stream()
         .<AbstractValue>map(parameter -> new AbstractValue.Named(parameter.name())).toList();
     var inside = alone.calls().inside(function, arguments, Place.Around.NOTHING);

@@ -34,7 +34,8 @@ final class PackagesTest {
       run: language machines
       practice: language machines
       show: language machines run
-      cli: language lint machines practice run show
+      lsp: language lint machines run
+      cli: language lint lsp machines practice run show
       """);
 
   /** The same of the packages in them. Those of {@code lint} count as one, and so do those of {@code practice}. */
@@ -81,6 +82,7 @@ final class PackagesTest {
           report: diagnostic json source
           runreport: clock diagnostic evidence journal json report
           notify: diagnostic event
+          lsp: check compile diagnostic format inventory library lint parse source tree type worstcase
           """);
 
   @Test
@@ -119,6 +121,8 @@ final class PackagesTest {
     only("picocli..", "dev.upg.cli..");
     only("org.yaml..", "dev.upg.practice.folder..", "dev.upg.machines.inventory..", "dev.upg.cli..");
     only("com.github.difflib..", "dev.upg.show.view..");
+    only("org.eclipse.lsp4j..", "dev.upg.lsp..");
+    only("com.google.gson..", "dev.upg.lsp..");
     only("com.fasterxml..", "dev.upg.run.json..", "dev.upg.run.event..", "dev.upg.run.session..", "dev.upg.show.view..",
         "dev.upg.run.builtin..", "dev.upg.run.journal..", "dev.upg.cli..",
         "dev.upg.show.notify..", "dev.upg.practice.openmldb.http..", "dev.upg.show.report..", "dev.upg.show.evidence..",

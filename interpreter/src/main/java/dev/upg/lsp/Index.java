@@ -1,0 +1,168 @@
+package dev.upg.lsp;
+
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Inspection;
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Name;
+import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Parameter;
+import dev.upg.language.tree.SourceUnit;
+import dev.upg.language.tree.TypeName;
+import dev.upg.language.type.Type;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Maps each name in a file to the symbol that it refers to. */
+final class Index {
+  private final SourceUnit unit;
+  private final Inspection inspection;
+  private final CheckedModule module;
+  private final Map<Span, Symbol> declared = new LinkedHashMap<>();
+  private final TreeMap<Integer, Occurrence> occurrences = new TreeMap<>();
+
+  record Occurrence(Span span, Symbol symbol) {
+    boolean isDeclaration() {
+      return symbol.declared().filter(span::equals).isPresent();
+    }
+  }
+
+  Index(SourceUnit unit, Inspection inspection) {
+    this.unit = unit;
+    this.inspection = inspection;
+    this.module = inspection.module();
+    Children.walk(unit, this::declare);
+    inspection.variables().forEach((name, type) -> declared.computeIfAbsent(name,
+        any -> new Symbol(Symbol.Kind.VARIABLE, name.text(), Optional.of(name), name.text() + ": " + type, "")));
+    declared.forEach(this::add);
+    unit.uses().forEach(use -> addModule(use.shownName().span()));
+    Children.walk(unit, this::resolve);
+  }
+
+  SourceUnit unit() {
+    return unit;
+  }
+
+  Inspection inspection() {
+    return inspection;
+  }
+
+  /** In source order. */
+  Collection<Occurrence> occurrences() {
+    return occurrences.values();
+  }
+
+  Optional<Occurrence> at(int offset) {
+    return Optional.ofNullable(occurrences.floorEntry(offset)).map(Map.Entry::getValue)
+        .filter(one -> offset <= one.span.end());
+  }
+
+  Symbol variable(Span declaration) {
+    return declared.get(declaration);
+  }
+
+  List<Declaration.Group> groups() {
+    return unit instanceof SourceUnit.Playbook playbook ? playbook.groups() : List.of();
+  }
+
+  Optional<Symbol> module(String name) {
+    var use = unit.uses().stream().map(SourceUnit.Use::shownName).filter(one -> one.text().equals(name)).findFirst();
+    return inspection.module(name).map(
+        found -> new Symbol(Symbol.Kind.MODULE, name, use.map(Name::span), "module " + found.name(),
+            found.unit().doc()));
+  }
+
+  Optional<Symbol> field(Type receiver, String name) {
+    if (receiver instanceof Type.RecordOf record) {
+      return inspection.owner(record).flatMap(owner -> owner.function(record.name()))
+          .flatMap(constructor -> parameter(constructor, name));
+    }
+    boolean isVariable = receiver instanceof Type.NodeWith node && node.variables().containsKey(name);
+    return Optional.ofNullable(Inspection.fields(receiver).get(name))
+        .map(type -> new Symbol(isVariable ? Symbol.Kind.NODE_VARIABLE : Symbol.Kind.FIELD, name,
+            isVariable ? nodeVariable(receiver, name) : Optional.empty(), name + ": " + type, ""));
+  }
+
+  /** Node types are structural, so this prefers the group that the node came from and falls back to the first declaration. */
+  private Optional<Span> nodeVariable(Type node, String name) {
+    return groups().stream()
+        .filter(
+            group -> inspection.variables().get(group.name().span()) instanceof Type.ListOf(var item) && item == node)
+        .flatMap(group -> group.variables().stream()).map(Parameter::name).filter(one -> one.text().equals(name))
+        .map(Name::span).findFirst()
+        .or(() -> declared.values().stream()
+            .filter(one -> one.kind() == Symbol.Kind.NODE_VARIABLE && one.name().equals(name))
+            .findFirst().flatMap(Symbol::declared));
+  }
+
+  private static Optional<Symbol> parameter(CheckedFunction function, String name) {
+    return function.parameters().stream().filter(one -> one.name().text().equals(name)).findFirst()
+        .map(one -> Symbol.of(one, function.declaration()));
+  }
+
+  private void declare(Node node) {
+    if (node instanceof Declaration declaration) {
+      declared.put(declaration.name().span(), Symbol.of(declaration, module));
+    }
+    if (node instanceof Declaration || node instanceof TypeName.NodeWith) {
+      Children.each(node, child -> {
+        if (child instanceof Parameter parameter) {
+          declared.put(parameter.name().span(), Symbol.of(parameter, node));
+        }
+      });
+    }
+  }
+
+  private void resolve(Node node) {
+    if (node instanceof Expression.Call call) {
+      module.called(call).ifPresent(function -> call(call, function));
+    } else if (node instanceof Expression.NameUse use) {
+      inspection.declaration(use).ifPresentOrElse(name -> add(use.span(), variable(name)), () -> addModule(use.span()));
+      module.function(use.name()).ifPresent(function -> add(use.span(), Symbol.of(function)));
+    } else if (node instanceof Expression.Member member) {
+      var name = member.name();
+      var receiver = inspection.receiver(member);
+      field(receiver, name.text()).or(() -> inspection.module(member.target()).or(() -> inspection.owner(receiver))
+          .flatMap(owner -> owner.function(name.text())).map(Symbol::of)).ifPresent(symbol -> add(name.span(), symbol));
+    } else if (node instanceof TypeName.Named type) {
+      type(type);
+    }
+  }
+
+  private void call(Expression.Call call, CheckedFunction function) {
+    add(call.callee() instanceof Expression.Member member ? member.name().span() : call.callee().span(),
+        Symbol.of(function));
+    for (var argument : call.arguments()) {
+      argument.name().ifPresent(name -> parameter(function, name.text()).ifPresent(symbol -> add(name.span(), symbol)));
+    }
+  }
+
+  private void type(TypeName.Named type) {
+    var name = type.name().text();
+    type.module().ifPresent(prefix -> addModule(prefix.span()));
+    var owner = type.module().isPresent() ? inspection.module(type.module().get().text()) : Optional.of(module);
+    add(type.name().span(), owner.flatMap(found -> found.unit().declarations().stream()
+        .filter(one -> one.name().text().equals(name) && Symbol.kind(one) == Symbol.Kind.TYPE).findFirst()
+        .map(one -> Symbol.of(one, found)))
+        .orElseGet(() -> new Symbol(Symbol.Kind.TYPE, name, Optional.empty(), name, "")));
+  }
+
+  private void addModule(Span name) {
+    module(name.text()).ifPresent(symbol -> add(name, symbol));
+  }
+
+  /** The first meaning wins: a call is visited before its callee, which may also be the name of a variable or field. */
+  private void add(Span span, Symbol symbol) {
+    if (span.file() == unit.span().file()) {
+      occurrences.putIfAbsent(span.start(), new Occurrence(span, symbol));
+    }
+  }
+}

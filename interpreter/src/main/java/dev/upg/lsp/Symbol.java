@@ -1,0 +1,63 @@
+package dev.upg.lsp;
+
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedModule;
+import dev.upg.language.library.Library;
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Parameter;
+import dev.upg.language.tree.TypeName;
+
+import java.util.Optional;
+
+/**
+ * Something that has a name.
+ *
+ * @param declared the name in its declaration; empty if it is built in
+ * @param detail its declaration without the body
+ * @param function present if it can be called
+ */
+record Symbol(Kind kind, String name, Optional<Span> declared, String detail, String doc,
+    Optional<CheckedFunction> function) {
+  /** A {@code PARAM} belongs to the playbook, a {@code PARAMETER} to a function. */
+  enum Kind {
+    MODULE, TYPE, FUNCTION, PARAM, GROUP, PARAMETER, VARIABLE, FIELD, NODE_VARIABLE
+  }
+
+  Symbol(Kind kind, String name, Optional<Span> declared, String detail, String doc) {
+    this(kind, name, declared, detail, doc, Optional.empty());
+  }
+
+  static Symbol of(Declaration declaration, CheckedModule module) {
+    var name = declaration.name();
+    return new Symbol(kind(declaration), name.text(), Optional.of(name.span()), Library.header(declaration),
+        declaration.doc(), module.function(name.text()));
+  }
+
+  static Symbol of(CheckedFunction function) {
+    return of(function.declaration(), function.module());
+  }
+
+  /** @param owner the function, record, group or node type that declares it */
+  static Symbol of(Parameter parameter, Node owner) {
+    var kind = switch (owner) {
+      case Declaration.RecordDeclaration ignored -> Kind.FIELD;
+      case Declaration.Group ignored -> Kind.NODE_VARIABLE;
+      case TypeName.NodeWith ignored -> Kind.NODE_VARIABLE;
+      default -> Kind.PARAMETER;
+    };
+    return new Symbol(kind, parameter.name().text(), Optional.of(parameter.name().span()), parameter.span().text(), "");
+  }
+
+  static Kind kind(Declaration declaration) {
+    return switch (declaration) {
+      case Declaration.Param ignored -> Kind.PARAM;
+      case Declaration.Group ignored -> Kind.GROUP;
+      case Declaration.Alias ignored -> Kind.TYPE;
+      case Declaration.RecordDeclaration ignored -> Kind.TYPE;
+      case Declaration.Function ignored -> Kind.FUNCTION;
+      case Declaration.Scope ignored -> Kind.FUNCTION;
+    };
+  }
+}
