@@ -36,7 +36,7 @@ final class CoreNatives {
     try {
       return new Value.Int(call.duration(0).toMillis());
     } catch (ArithmeticException e) {
-      throw new NativeFailure("The duration is too long to be told in milliseconds");
+      throw new NativeFailure("The duration is too long to convert to milliseconds");
     }
   }
 
@@ -70,7 +70,7 @@ final class CoreNatives {
 
   private static Value modulo(NativeCall call) throws NativeFailure {
     if (call.integer(1) == 0) {
-      throw new NativeFailure("Nothing can be divided by zero");
+      throw new NativeFailure("Division by zero");
     }
     return new Value.Int(Math.floorMod(call.integer(0), call.integer(1)));
   }

@@ -62,11 +62,12 @@ final class DolphindbNatives {
   }
 
   private static NativeFailure told(String site, ServerFailure failure) {
-    var message = site + " says: " + failure.getMessage();
+    var message = site + " reports: " + failure.getMessage();
     return switch (failure.kind()) {
-      case NOT_NOW -> NativeFailure.transport(message, "It may pass by itself: a leader is elected, or a node starts.");
+      case NOT_NOW ->
+        NativeFailure.transport(message, "This may be temporary, during a leader election or while a node starts.");
       case END_UNKNOWN -> NativeFailure.endUnknown(site + ": " + failure.getMessage(),
-          "The script may have been carried out: check before you continue.");
+          "The script may have run: check before you continue.");
       case REFUSED -> failure.refId()
           .map(key -> new NativeFailure(message, "The vendor's error reference explains " + key + "."))
           .orElseGet(() -> new NativeFailure(message));

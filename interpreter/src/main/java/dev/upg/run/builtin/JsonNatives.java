@@ -96,15 +96,15 @@ final class JsonNatives {
     try (var parser = new WholeNumbers(MAPPER.getFactory().createParser(text))) {
       var content = MAPPER.readValue(parser, Object.class);
       if (parser.nextToken() != null) {
-        throw new NativeFailure("This is not one JSON document: more follows after its end");
+        throw new NativeFailure("Invalid JSON: unexpected text after the document");
       }
       return new Value.Json(Optional.ofNullable(content), "$");
     } catch (JsonProcessingException e) {
       throw new NativeFailure(
-          "This is not JSON: " + e.getOriginalMessage().replaceAll(" \\(start marker at .*", "") + ", in line "
+          "Invalid JSON: " + e.getOriginalMessage().replaceAll(" \\(start marker at .*", "") + ", in line "
               + e.getLocation().getLineNr() + ", column " + e.getLocation().getColumnNr());
     } catch (IOException e) {
-      throw new NativeFailure("This is not JSON: " + e.getMessage());
+      throw new NativeFailure("Invalid JSON: " + e.getMessage());
     }
   }
 
@@ -129,7 +129,7 @@ final class JsonNatives {
     var field = call.text(1);
     if (!fields.containsKey(field)) {
       throw new NativeFailure("The JSON object at `" + json.path() + "` has no field `" + field + "`",
-          "Its fields: " + names(fields) + ".");
+          "Available fields: " + names(fields) + ".");
     }
     return new Value.Json(Optional.ofNullable(fields.get(field)), json.path() + step(field));
   }
@@ -154,7 +154,7 @@ final class JsonNatives {
   private static long small(Value.Json json, BigInteger number) throws NativeFailure {
     if (number.bitLength() >= Long.SIZE) {
       throw new NativeFailure("The JSON value at `" + json.path() + "` is " + number + ", too large for an `int`",
-          "`.plain()` gives its digits as a text.");
+          "`.plain()` returns its digits as a string.");
     }
     return number.longValue();
   }

@@ -29,7 +29,7 @@ final class PackageNatives {
     try {
       file = Path.of(call.text(argument));
     } catch (InvalidPathException e) {
-      throw new NativeFailure("This can't be the path of a file: " + e.getReason());
+      throw new NativeFailure("Invalid file path: " + e.getReason());
     }
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new NativeFailure("There is no readable file `" + file + "` on this machine",

@@ -75,7 +75,7 @@ final class TextNatives {
     } catch (PatternSyntaxException e) {
       throw new NativeFailure("`" + call.text(1) + "` is not a regular expression: " + e.getDescription());
     } catch (StackOverflowError | Searched.TooHard e) {
-      throw new NativeFailure("The regular expression `" + call.text(1) + "` is too hard for so long a text");
+      throw new NativeFailure("The regular expression `" + call.text(1) + "` is too complex for a string this long");
     }
   }
 
