@@ -19,7 +19,8 @@ public final class Links {
   /** Returns those in the pages below a folder whose file or heading doesn't exist. */
   public static List<String> broken(Path root) throws IOException {
     try (Stream<Path> files = Files.find(root, DEPTH, (file, kind) -> file.toString().endsWith(".md"))) {
-      var pages = files.filter(page -> !root.relativize(page).toString().matches(".*(\\btarget|src/test)/.*")).toList();
+      var pages = files
+          .filter(page -> !root.relativize(page).toString().matches(".*(\\btarget|node_modules|src/test)/.*")).toList();
       if (pages.isEmpty()) {
         throw new IllegalArgumentException("no pages below " + root);
       }

@@ -1,0 +1,1 @@
+autocmd BufNewFile,BufRead *.upg setlocal filetype=upg
