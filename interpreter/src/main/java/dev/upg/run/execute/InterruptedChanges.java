@@ -124,7 +124,7 @@ final class InterruptedChanges {
   private JobAnswer attach(Entry.Intent intent) throws HostFailure, InterruptedException {
     long id = reporter.nextId();
     var node = intent.node().orElseThrow();
-    reporter.report(now -> new RunEvent.Drifted(now, "Checking " + node + " for the result of: " + intent.what()));
+    reporter.report(now -> new RunEvent.Drifted(now, "Checking " + node + " for the result of: " + intent.title()));
     return new Reconnection(run, node, stopping::sleep).attach(intent.job().orElseThrow(),
         Duration.ofMillis(intent.timeoutMillis()),
         (stream, line) -> reporter.report(now -> new RunEvent.CommandOutput(now, id, node, stream, line)));
