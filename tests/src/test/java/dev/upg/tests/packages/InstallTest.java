@@ -44,7 +44,7 @@ class InstallTest {
     var copy = Files.createDirectories(folder.resolve("copy of upg"));
     var shell = new Shell(ROOT, Map.of("PATH", PATH));
     for (var name : List.of("upg", ".package", "pom.xml", "playbooks", "LICENSE", "README.md", "CHANGELOG.md", ".docs",
-        "grammar",
+        ".editors", "grammar",
         "stdlib")) {
       shell.output("cp", "-R", name, copy.toString());
     }
