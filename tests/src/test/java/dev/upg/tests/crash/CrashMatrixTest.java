@@ -59,7 +59,10 @@ final class CrashMatrixTest {
   void everyPlaybookIsTried() throws IOException {
     var folder = Path.of(System.getProperty("upg.root"), "playbooks");
     try (Stream<Path> files = Files.walk(folder)) {
-      var playbooks = files.filter(file -> file.toString().endsWith(".upg")).toList();
+      // RealServersTest covers those that have real servers instead of a model.
+      var real = Files.readString(Path.of("src/test/resources/servers.txt"));
+      var playbooks = files.filter(file -> file.toString().endsWith(".upg"))
+          .filter(file -> !real.contains("\n" + file.getParent().getFileName() + " " + file.getFileName())).toList();
       assertFalse(playbooks.isEmpty());
       assertEquals(List.of(), playbooks.stream()
           .filter(file -> Subject.ALL.stream().noneMatch(subject -> subject.playbook().equals(file))).toList());

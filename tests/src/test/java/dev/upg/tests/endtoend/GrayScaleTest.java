@@ -69,7 +69,7 @@ class GrayScaleTest {
     assertEquals(Outcome.SUCCEEDED, back.outcome(), back::toString);
     assertTrue(afterBack.healthy());
     assertTrue(afterBack.nodes().stream().allMatch(node -> node.version().equals("2.00.7.4")), afterBack::toString);
-    assertTrue(back.changes().stream().anyMatch(command -> command.contains("put back program and metadata")));
+    assertTrue(back.changes().stream().anyMatch(command -> command.contains("restore the binaries and metadata")));
   }
 
   @Test

@@ -33,7 +33,7 @@ class LauncherTest {
     var seen = buildThenRun("playbooks/pegasus/collector.upg");
     assertEquals(1, upgraded(seen), seen);
     assertEquals(List.of(), seen.lines().filter(line -> line.startsWith("SLF4J")).toList());
-    assertTrue(seen.contains("This was a practice cluster"), seen);
+    assertTrue(seen.contains("This was a practice run"), seen);
   }
 
   @Thorough

@@ -95,7 +95,7 @@ class OpenSshTest {
     try (var upg = run(archive, "--transport", transport)) {
       assertEquals(3, upg.end(), upg.seen());
       assertTrue(upg.seen().contains("mv: no space left on device"), upg.seen());
-      assertTrue(upg.seen().contains("the old version was put back"), upg.seen());
+      assertTrue(upg.seen().contains("the old version was restored"), upg.seen());
     }
     assertEquals("one", Files.readString(home.resolve("bin/server")));
     assertEquals("one", Files.readString(home.resolve("lib/x")));

@@ -208,7 +208,7 @@ class PackageCutTest {
     var archive = archive(new Shape("lines", List.of("bin/server", "a\nb"), ""));
     var home = home("lines");
     var run = new LocalRun(folder).run(archive, home, REPLACE);
-    assertTrue(run.failures().toString().contains("the archive has a name of two lines"), run::toString);
+    assertTrue(run.failures().toString().contains("the archive has a file name with a line break"), run::toString);
     assertEquals(new TreeMap<>(BEFORE), contents(home));
   }
 
