@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs the playbooks of {@code servers.txt} on real servers under a live writer. The cluster belongs to the test, so it outlives upg.
- * {@code -Dservers=etcd,kafka} and {@code -Dscenarios=killed} select cases.
+ * {@code -Dservers=etcd,kafka/upgrade.upg} and {@code -Dscenarios=killed} select cases.
  */
 @Tag("servers")
 @ExtendWith(Thorough.WhileThereIsTime.class)
@@ -74,7 +74,8 @@ class RealServersTest {
     var cases = new ArrayList<Case>();
     for (var line : Golden.read(Programs.RESOURCES.resolve("servers.txt")).lines().toList()) {
       var words = line.split(" +");
-      if (!line.isBlank() && !line.startsWith("#") && isSelected("servers", words[0])) {
+      if (!line.isBlank() && !line.startsWith("#")
+          && (isSelected("servers", words[0]) || isSelected("servers", words[0] + "/" + words[1]))) {
         var options = new TreeMap<String, String>();
         Stream.of(words).skip(3).map(word -> word.split("=", 2)).forEach(pair -> options.put(pair[0], pair[1]));
         Stream.of(words[2].split(",")).filter(scenario -> isSelected("scenarios", scenario))
