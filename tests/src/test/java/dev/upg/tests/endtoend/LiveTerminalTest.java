@@ -68,7 +68,8 @@ class LiveTerminalTest {
       terminal.keys("p").until("will pause before the next node");
       go("web-1");
       frames.append(frame("paused", terminal.until("paused before web-2")));
-      terminal.resize(60, 16);
+      // Wide enough for the header with the longer times of a slow machine.
+      terminal.resize(72, 16);
       frames.append(frame("resized", terminal.untilLike("(?m)^── 1 of 3 .* ──$")));
       terminal.keys("p").untilLike("(?m)^▸ web-2 .*→ echo");
       terminal.keys("s");
