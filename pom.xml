@@ -81,7 +81,7 @@
       <!-- The differences that `upg fmt` and `upg lint` show. -->
       <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>4.15</version></dependency>
       <!-- `upg lsp`: the messages and transport of the Language Server Protocol. -->
-      <dependency><groupId>org.eclipse.lsp4j</groupId><artifactId>org.eclipse.lsp4j</artifactId><version>0.24.0</version></dependency>
+      <dependency><groupId>org.eclipse.lsp4j</groupId><artifactId>org.eclipse.lsp4j</artifactId><version>0.24.0</version><scope>provided</scope></dependency>
       <!-- LSP4J accepts a range of Gson versions; a fixed one keeps the build reproducible. -->
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.2</version></dependency>
       <!-- Command line: subcommands, typed options, help. -->

@@ -79,6 +79,18 @@
               <outputDirectory>${picocli.source}</outputDirectory>
             </configuration>
           </execution>
+          <!-- LSP4J's jars are signed, and Java would verify them at every start of `upg lsp`. So its classes and its license notice go into upg.jar. -->
+          <execution>
+            <id>lsp4j</id>
+            <phase>process-classes</phase>
+            <goals><goal>unpack-dependencies</goal></goals>
+            <configuration>
+              <includeGroupIds>org.eclipse.lsp4j</includeGroupIds>
+              <includes>org/**,about.html</includes>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -111,6 +111,31 @@
         </plugins>
       </build>
     </profile>
+    <!-- Startup time, keystroke latency and memory of `upg lsp`. -->
+    <profile>
+      <id>benchmark-lsp</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>editing-session</id>
+                <phase>test-compile</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments><argument>-XX:TieredStopAtLevel=1</argument><argument>-classpath</argument><classpath/>
+                    <argument>dev.upg.tests.benchmark.EditingSession</argument><argument>${maven.multiModuleProjectDirectory}/upg</argument></arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- A toy rolling upgrade by upg and by others. A short run: -Dtoy.serial=2 -Dtoy.parallel=3 -Dtoy.runs=1 -->
     <profile>
       <id>benchmark-toy</id>

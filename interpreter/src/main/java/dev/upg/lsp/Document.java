@@ -1,5 +1,6 @@
 package dev.upg.lsp;
 
+import dev.upg.language.check.CheckedModule;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Severity;
@@ -8,6 +9,7 @@ import dev.upg.language.parse.Parser;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.lint.Finding;
@@ -25,7 +27,9 @@ final class Document {
   private final Lazy<List<Lexeme>> tokens = new Lazy<>(() -> Lexeme.of(source(), source().text().length()));
   private final Lazy<Compilation> compilation = new Lazy<>(() -> imports().compiler().compile(source(), path()));
   private final Lazy<List<Finding>> findings = new Lazy<>(() -> imports().lint().findings(compilation()));
-  private final Lazy<SourceUnit> unit = new Lazy<>(() -> parse(source()));
+  private final Lazy<SourceUnit> unit = new Lazy<>(
+      () -> compilation().module().filter(any -> compilation().part().isEmpty())
+          .map(CheckedModule::unit).orElseGet(() -> parse(source())));
   private final Lazy<Index> index = new Lazy<>(() -> index(unit()));
 
   Document(Path path, String text, Imports imports) {
@@ -82,6 +86,16 @@ final class Document {
 
   Index index() {
     return index.get();
+  }
+
+  List<Declaration.Group> groups() {
+    return Index.groups(unit());
+  }
+
+  /** Also finds a name in a statement that the parser had to drop. */
+  Optional<Index.Occurrence> occurrenceAt(int offset) {
+    return index().at(offset).or(() -> wordAt(offset).filter(any -> firstError().isPresent())
+        .flatMap(word -> new Cursor(this, word.span().end()).repair(word.text()).index().at(offset)));
   }
 
   /** Indexes a variant of this file. */

@@ -33,6 +33,21 @@ final class Formatting {
     return span.file().line(Math.max(span.start(), span.end() - 1));
   }
 
+  static String indentation(Span code) {
+    var line = code.file().lineText(code.line());
+    return line.substring(0, line.length() - line.stripLeading().length());
+  }
+
+  /** Inserts a line above the code and the comments that belong to it. */
+  static Edit insertAbove(Span code, String text) {
+    var file = code.file();
+    int line = code.line();
+    while (line > 1 && file.lineText(line - 1).strip().startsWith("#")) {
+      line--;
+    }
+    return new Edit(new Span(file, file.lineStart(line), file.lineStart(line)), text + newline(file));
+  }
+
   /** Line ends are the editor's setting. */
   static String newline(SourceFile file) {
     return file.text().contains("\r\n") ? "\r\n" : "\n";

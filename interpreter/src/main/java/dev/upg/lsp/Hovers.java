@@ -15,6 +15,7 @@ import org.eclipse.lsp4j.MarkupContent;
 import org.eclipse.lsp4j.MarkupKind;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,7 +41,7 @@ final class Hovers {
   static Optional<Hover> at(Document document, int offset, Tools tools) {
     return document.wordAt(offset).flatMap(word -> {
       var hover = new Hovers(document, tools);
-      document.index().at(offset).ifPresentOrElse(one -> hover.symbol(one.symbol()), () -> hover.keyword(word));
+      document.occurrenceAt(offset).ifPresentOrElse(one -> hover.symbol(one.symbol()), () -> hover.keyword(word));
       return Optional.of(String.join("\n\n", hover.paragraphs)).filter(text -> !text.isEmpty())
           .map(text -> new Hover(new MarkupContent(MarkupKind.MARKDOWN, text), Positions.range(word.span())));
     });
@@ -59,7 +60,7 @@ final class Hovers {
     if (symbol.kind() == Symbol.Kind.FUNCTION) {
       symbol.function().ifPresent(this::function);
     } else if (symbol.kind() == Symbol.Kind.GROUP) {
-      document.index().groups().stream().filter(group -> group.name().text().equals(symbol.name()))
+      document.groups().stream().filter(group -> group.name().text().equals(symbol.name()))
           .forEach(this::nodes);
     }
   }
@@ -77,7 +78,8 @@ final class Hovers {
     if (!commands.isEmpty()) {
       paragraphs
           .add(commands.size() > MAX_COMMANDS ? "May run " + commands.size() + " commands, including:" : "May run:");
-      code(commands.stream().limit(MAX_COMMANDS).collect(Collectors.joining("\n")));
+      code(commands.stream().sorted(Comparator.comparing(command -> !command.startsWith("remote"))).limit(MAX_COMMANDS)
+          .collect(Collectors.joining("\n")));
     }
   }
 

@@ -20,9 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Maps each name in a file to the symbol that it refers to. */
 final class Index {
+  private static final Pattern MARK = Pattern
+      .compile(
+          "\\s*## *@(?:(?:undo|scope|leader-last|deprecated +use) +(\\S+)|after +(.+)|(?:least|keeps|versions) +(\\S+))");
+  private static final Pattern MARK_NAME = Pattern.compile("[^\\s,]+");
+
   private final SourceUnit unit;
   private final Inspection inspection;
   private final CheckedModule module;
@@ -45,10 +51,7 @@ final class Index {
     declared.forEach(this::add);
     unit.uses().forEach(use -> addModule(use.shownName().span()));
     Children.walk(unit, this::resolve);
-  }
-
-  SourceUnit unit() {
-    return unit;
+    unit.declarations().forEach(declaration -> module.function(declaration.name().text()).ifPresent(this::marks));
   }
 
   Inspection inspection() {
@@ -69,7 +72,7 @@ final class Index {
     return declared.get(declaration);
   }
 
-  List<Declaration.Group> groups() {
+  static List<Declaration.Group> groups(SourceUnit unit) {
     return unit instanceof SourceUnit.Playbook playbook ? playbook.groups() : List.of();
   }
 
@@ -93,7 +96,7 @@ final class Index {
 
   /** Node types are structural, so this prefers the group that the node came from and falls back to the first declaration. */
   private Optional<Span> nodeVariable(Type node, String name) {
-    return groups().stream()
+    return groups(unit).stream()
         .filter(
             group -> inspection.variables().get(group.name().span()) instanceof Type.ListOf(var item) && item == node)
         .flatMap(group -> group.variables().stream()).map(Parameter::name).filter(one -> one.text().equals(name))
@@ -153,6 +156,25 @@ final class Index {
         .filter(one -> one.name().text().equals(name) && Symbol.kind(one) == Symbol.Kind.TYPE).findFirst()
         .map(one -> Symbol.of(one, found)))
         .orElseGet(() -> new Symbol(Symbol.Kind.TYPE, name, Optional.empty(), name, "")));
+  }
+
+  /** Marks in a doc comment name other functions, or parameters of this one. */
+  private void marks(CheckedFunction function) {
+    var file = function.declaration().span().file();
+    for (int line = function.declaration().span().line() - 1; line > 0
+        && file.lineText(line).strip().startsWith("#"); line--) {
+      var mark = MARK.matcher(file.lineText(line));
+      if (mark.lookingAt()) {
+        int start = file.lineStart(line);
+        int names = start + Math.max(mark.start(1), Math.max(mark.start(2), mark.start(3)));
+        MARK_NAME.matcher(file.text()).region(names, start + mark.end()).results().forEach(name -> {
+          var symbol = mark.group(3) != null
+              ? parameter(function, name.group())
+              : module.function(name.group()).map(Symbol::of);
+          symbol.ifPresent(found -> add(new Span(file, name.start(), name.end()), found));
+        });
+      }
+    }
   }
 
   private void addModule(Span name) {

@@ -1,13 +1,45 @@
 package dev.upg.lsp;
 
+import org.eclipse.lsp4j.CodeAction;
+import org.eclipse.lsp4j.CodeActionKind;
+import org.eclipse.lsp4j.CodeActionOptions;
+import org.eclipse.lsp4j.CodeActionParams;
+import org.eclipse.lsp4j.CompletionList;
+import org.eclipse.lsp4j.CompletionOptions;
+import org.eclipse.lsp4j.CompletionParams;
+import org.eclipse.lsp4j.DefinitionParams;
 import org.eclipse.lsp4j.DocumentFormattingParams;
 import org.eclipse.lsp4j.DocumentRangeFormattingParams;
+import org.eclipse.lsp4j.DocumentSymbol;
+import org.eclipse.lsp4j.DocumentSymbolParams;
+import org.eclipse.lsp4j.FoldingRange;
+import org.eclipse.lsp4j.FoldingRangeRequestParams;
 import org.eclipse.lsp4j.Hover;
 import org.eclipse.lsp4j.HoverParams;
+import org.eclipse.lsp4j.InlayHint;
+import org.eclipse.lsp4j.InlayHintParams;
+import org.eclipse.lsp4j.Location;
+import org.eclipse.lsp4j.PrepareRenameParams;
+import org.eclipse.lsp4j.Range;
+import org.eclipse.lsp4j.ReferenceParams;
+import org.eclipse.lsp4j.RenameOptions;
+import org.eclipse.lsp4j.RenameParams;
+import org.eclipse.lsp4j.SelectionRange;
+import org.eclipse.lsp4j.SelectionRangeParams;
+import org.eclipse.lsp4j.SemanticTokens;
+import org.eclipse.lsp4j.SemanticTokensLegend;
+import org.eclipse.lsp4j.SemanticTokensParams;
+import org.eclipse.lsp4j.SemanticTokensWithRegistrationOptions;
 import org.eclipse.lsp4j.ServerCapabilities;
+import org.eclipse.lsp4j.SignatureHelp;
+import org.eclipse.lsp4j.SignatureHelpOptions;
+import org.eclipse.lsp4j.SignatureHelpParams;
 import org.eclipse.lsp4j.TextDocumentIdentifier;
 import org.eclipse.lsp4j.TextDocumentPositionParams;
 import org.eclipse.lsp4j.TextEdit;
+import org.eclipse.lsp4j.WorkspaceEdit;
+import org.eclipse.lsp4j.WorkspaceSymbol;
+import org.eclipse.lsp4j.WorkspaceSymbolParams;
 import org.eclipse.lsp4j.jsonrpc.services.JsonRequest;
 
 import java.util.List;
@@ -37,6 +69,20 @@ public final class Requests {
     all.setHoverProvider(true);
     all.setDocumentFormattingProvider(true);
     all.setDocumentRangeFormattingProvider(true);
+    all.setCompletionProvider(new CompletionOptions(false, List.of(".")));
+    all.setSignatureHelpProvider(new SignatureHelpOptions(List.of("(", ",")));
+    all.setDefinitionProvider(true);
+    all.setReferencesProvider(true);
+    all.setRenameProvider(new RenameOptions(true));
+    all.setDocumentSymbolProvider(true);
+    all.setWorkspaceSymbolProvider(true);
+    all.setFoldingRangeProvider(true);
+    all.setSelectionRangeProvider(true);
+    all.setSemanticTokensProvider(
+        new SemanticTokensWithRegistrationOptions(new SemanticTokensLegend(Annotations.TYPES, Annotations.MODIFIERS),
+            true));
+    all.setInlayHintProvider(true);
+    all.setCodeActionProvider(new CodeActionOptions(List.of(CodeActionKind.QuickFix, QuickFixes.FIX_ALL)));
     return all;
   }
 
@@ -54,6 +100,75 @@ public final class Requests {
   public CompletableFuture<List<TextEdit>> rangeFormatting(DocumentRangeFormattingParams params) {
     return in(params.getTextDocument(),
         document -> Positions.edits(Formatting.range(Positions.span(document.source(), params.getRange()))));
+  }
+
+  @JsonRequest("textDocument/completion")
+  public CompletableFuture<CompletionList> completion(CompletionParams params) {
+    return at(params, (document, offset) -> Completions.at(document, offset, workspace.library()));
+  }
+
+  @JsonRequest("textDocument/signatureHelp")
+  public CompletableFuture<SignatureHelp> signatureHelp(SignatureHelpParams params) {
+    return at(params, (document, offset) -> OpenCall.at(document, offset).map(OpenCall::help).orElse(null));
+  }
+
+  @JsonRequest("textDocument/definition")
+  public CompletableFuture<Location> definition(DefinitionParams params) {
+    return at(params, (document, offset) -> new Navigation(workspace).definition(document, offset).orElse(null));
+  }
+
+  @JsonRequest("textDocument/references")
+  public CompletableFuture<List<Location>> references(ReferenceParams params) {
+    return at(params, (document, offset) -> new Navigation(workspace).references(document, offset,
+        params.getContext().isIncludeDeclaration()));
+  }
+
+  @JsonRequest("textDocument/prepareRename")
+  public CompletableFuture<Range> prepareRename(PrepareRenameParams params) {
+    return at(params, (document, offset) -> Positions.range(new Renaming(workspace).target(document, offset).span()));
+  }
+
+  @JsonRequest("textDocument/rename")
+  public CompletableFuture<WorkspaceEdit> rename(RenameParams params) {
+    return at(params, (document, offset) -> new Renaming(workspace).rename(document, offset, params.getNewName()));
+  }
+
+  @JsonRequest("textDocument/documentSymbol")
+  public CompletableFuture<List<DocumentSymbol>> documentSymbol(DocumentSymbolParams params) {
+    return in(params.getTextDocument(), document -> Outline.symbols(document.unit()));
+  }
+
+  @JsonRequest("workspace/symbol")
+  public CompletableFuture<List<WorkspaceSymbol>> symbol(WorkspaceSymbolParams params) {
+    return queue.submit(() -> Outline.search(workspace, params.getQuery()));
+  }
+
+  @JsonRequest("textDocument/foldingRange")
+  public CompletableFuture<List<FoldingRange>> foldingRange(FoldingRangeRequestParams params) {
+    return in(params.getTextDocument(), Outline::folds);
+  }
+
+  @JsonRequest("textDocument/selectionRange")
+  public CompletableFuture<List<SelectionRange>> selectionRange(SelectionRangeParams params) {
+    return in(params.getTextDocument(), document -> params.getPositions().stream()
+        .map(position -> Outline.selection(document, Positions.offset(document.source(), position))).toList());
+  }
+
+  @JsonRequest("textDocument/semanticTokens/full")
+  public CompletableFuture<SemanticTokens> semanticTokens(SemanticTokensParams params) {
+    return in(params.getTextDocument(), Annotations::tokens);
+  }
+
+  @JsonRequest("textDocument/inlayHint")
+  public CompletableFuture<List<InlayHint>> inlayHint(InlayHintParams params) {
+    return in(params.getTextDocument(),
+        document -> Annotations.hints(document, Positions.span(document.source(), params.getRange())));
+  }
+
+  @JsonRequest("textDocument/codeAction")
+  public CompletableFuture<List<CodeAction>> codeAction(CodeActionParams params) {
+    return in(params.getTextDocument(), document -> new QuickFixes(document, workspace, problems)
+        .in(Positions.span(document.source(), params.getRange()), params.getContext().getOnly()));
   }
 
   private <T> CompletableFuture<T> in(TextDocumentIdentifier file, Function<Document, T> handler) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.Thorough;
+import dev.upg.lsp.Client;
 import dev.upg.tests.endtoend.StandInMaven;
 import dev.upg.tests.hygiene.Links;
 
@@ -200,6 +201,17 @@ class InstallTest {
         playbooks.resolve("tutorial/practice").toString());
     assertTrue(scripted.contains("acknowledged, 0 lost"), scripted);
     Files.delete(own);
+    var server = new ProcessBuilder(program, "lsp");
+    server.environment().clear();
+    server.environment().putAll(shell.variables());
+    server.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+    try (var editor = new Client(server)) {
+      editor.initialize(shell.folder());
+      assertEquals("UPG2001", editor.edit(own, "playbook \"Own\"\nsay hello\n").at("/0/code").asText());
+      // An editor that crashes must not leave the server running.
+      editor.process().getOutputStream().close();
+      assertEquals(1, editor.process().waitFor());
+    }
     assertEquals(List.of(".upg"), names(shell.folder()));
   }
 
