@@ -1,5 +1,6 @@
 package dev.upg.lsp;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.language.source.SourceFile;
@@ -84,13 +85,31 @@ public final class Client implements AutoCloseable {
 
   /** Sends a request with the offset in every form that a method may need. */
   public JsonNode at(String method, Path file, int offset, Map<String, ?> more) {
+    return request("textDocument/" + method, params(file, offset, more));
+  }
+
+  /** Sends all requests before it waits for the first response. */
+  Map<Integer, JsonNode> atEach(String method, Path file, List<Integer> offsets) {
+    var pending = new HashMap<Integer, Integer>();
+    offsets.forEach(offset -> pending.put(sendRequest("textDocument/" + method, params(file, offset, Map.of())), offset));
+    var results = new HashMap<Integer, JsonNode>();
+    while (!pending.isEmpty()) {
+      var response = await(message -> !message.has("method") && pending.containsKey(message.path("id").asInt()));
+      int offset = pending.remove(response.get("id").asInt());
+      assertFalse(response.has("error"), () -> "at offset " + offset + ": " + response);
+      results.put(offset, response.get("result"));
+    }
+    return results;
+  }
+
+  private Map<String, Object> params(Path file, int offset, Map<String, ?> more) {
     var source = new SourceFile("", open.get(file));
     var position = Map.of("line", source.line(offset) - 1, "character", source.column(offset) - 1);
     var params = new HashMap<String, Object>(Map.of("textDocument", Map.of("uri", uri(file)), "position", position,
         "positions", List.of(position), "range", Map.of("start", position, "end", position), "context",
         Map.of("includeDeclaration", true, "triggerKind", 1)));
     params.putAll(more);
-    return request("textDocument/" + method, params);
+    return params;
   }
 
   JsonNode request(String method, Object params) {
@@ -102,8 +121,7 @@ public final class Client implements AutoCloseable {
   }
 
   JsonNode response(String method, Object params) {
-    int id = ++sequence;
-    send(Map.of("jsonrpc", "2.0", "id", id, "method", method, "params", params));
+    int id = sendRequest(method, params);
     return await(message -> !message.has("method") && message.path("id").asInt() == id);
   }
 
@@ -121,6 +139,11 @@ public final class Client implements AutoCloseable {
 
   static Path path(JsonNode uri) {
     return Path.of(URI.create(uri.asText()));
+  }
+
+  private int sendRequest(String method, Object params) {
+    send(Map.of("jsonrpc", "2.0", "id", ++sequence, "method", method, "params", params));
+    return sequence;
   }
 
   private void send(Object message) {

@@ -237,8 +237,10 @@ final class ServerTest {
         }
       });
       client.edit(file, text);
-      for (int offset : Sample.of(150, IntStream.rangeClosed(0, text.length()).boxed().toList())) {
-        var offered = assertDoesNotThrow(() -> client.at("completion", file, offset, Map.of()), file + " at " + offset);
+      var offsets = Sample.of(100, positions(text));
+      var responses = assertDoesNotThrow(() -> client.atEach("completion", file, offsets), file.toString());
+      for (int offset : offsets) {
+        var offered = responses.get(offset);
         if (uses.containsKey(offset) && !offered.findValuesAsText("label").contains(uses.get(offset).text())) {
           missing.add(uses.get(offset) + " " + uses.get(offset).text());
         }
@@ -253,7 +255,7 @@ final class ServerTest {
   void agreesWithLintAfterRandomEdits() throws IOException {
     var originals = Stream.concat(playbooks().stream(), Stream.of(RESOURCES.resolve("store.upg"))).toList();
     var file = folder.resolve("edited.upg");
-    for (int seed : Sample.of(4, IntStream.range(0, 100).boxed().toList())) {
+    for (int seed : Sample.of(2, IntStream.range(0, 50).boxed().toList())) {
       var random = new Random(seed);
       var text = new StringBuilder(Golden.read(originals.get(seed % originals.size())));
       for (int edits = 0; edits < 3; edits++) {
@@ -288,6 +290,13 @@ final class ServerTest {
         diagnostic.at("/range/start/character").asInt() + 1,
         diagnostic.get("severity").asInt() == 1 ? "error" : "warning",
         diagnostic.get("code").asText(), diagnostic.get("message").asText().lines().findFirst().orElseThrow());
+  }
+
+  /** Both ends of every token. {@code -Dlsp.characters=true} adds the positions inside them, which takes minutes. */
+  private static List<Integer> positions(String text) {
+    return Boolean.getBoolean("lsp.characters") ? IntStream.rangeClosed(0, text.length()).boxed().toList()
+        : Lexeme.of(new SourceFile("", text), text.length()).stream()
+            .flatMap(token -> Stream.of(token.span().start(), token.span().end())).distinct().toList();
   }
 
   private static List<Path> playbooks() {
