@@ -24,7 +24,7 @@ local function await_error()
 end
 
 local function await_clean()
-  await('no diagnostics', function() return #vim.diagnostic.get(0) == 0 end)
+  await('no diagnostics', function() return #vim.diagnostic.get() == 0 end)
 end
 
 local function edit(what, command)
@@ -60,7 +60,8 @@ record('completion', vim.fn.matchstr(labels, '^home$') .. ' through ' .. vim.bo.
 
 -- The inventory has only one node.
 vim.cmd([[silent 4s/nodes 1/nodes 3/]])
-await_error()
+await('an inventory error', function() return #vim.diagnostic.get() > 0 end)
+record('inventory', vim.split(vim.diagnostic.get()[1].message, '\n')[1])
 vim.cmd([[silent 4s/nodes 3/nodes 1/]])
 await_clean()
 vim.cmd('silent write')
