@@ -23,10 +23,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Checks what a file declares: first all names and signatures, then the bodies, so that the order doesn't matter. */
 final class DeclarationChecker {
+  /** A playbook may hide the other functions of {@code core}, so that adding one breaks no playbook. */
+  private static final Set<String> RESERVED = Set.of("version", "text");
+
   private final SourceUnit unit;
   private final CheckedModule module;
   private final ModuleSource modules;
@@ -96,7 +100,7 @@ final class DeclarationChecker {
   private Optional<Diagnostic> ofLanguage(Declaration declaration) {
     var name = declaration.name();
     return unit instanceof SourceUnit.Playbook && !(declaration instanceof Declaration.RecordDeclaration)
-        ? modules.prelude(name.text()).map(taken -> Diagnostic
+        ? modules.prelude(name.text()).filter(any -> RESERVED.contains(name.text())).map(taken -> Diagnostic
             .error(Code.ALREADY_DECLARED, "`" + name.text() + "` is a built-in function", name.span(),
                 "this name is reserved")
             .help("Choose another name, such as `own_" + name.text() + "`."))
