@@ -25,6 +25,9 @@ final class Bracket {
   private static final Set<String> TAKES_VALUE = Set.of("until", "every", "timeout", "where", "by", "batch", "after",
       "as",
       "env", "stdin", "accept", "from");
+  private static final Set<String> JOINS_LINES = Set.of("and", "or", "+", "??", ",", "=");
+  private static final Set<String> LITERALS = Set.of("true", "false", "none");
+  private static final Set<String> DECLARES_FUNCTION = Set.of("fun", "action", "scope", "native");
   private static final String COMMAND = " \"\"";
   private static final String THEN = " then 0 else 0";
   private static final String ELSE = " else 0";
@@ -49,14 +52,14 @@ final class Bracket {
     var text = token.text();
     if (token.kind() == Lexeme.Kind.NEWLINE) {
       atLineStart = (kind == Kind.FILE || opener.text().equals("{")) && kind != Kind.MAP
-          && !Set.of("and", "or", "+", "??", ",", "=").contains(last());
+          && !JOINS_LINES.contains(last());
       return;
     }
     if (atLineStart && !(holdsStatements() && CONTINUES_LINE.contains(text))) {
       finishItem();
     }
     atLineStart = false;
-    boolean inMapType = isType() && has("<") && !has(">");
+    boolean inMapType = text.equals(",") && isType() && has("<") && !has(">");
     if (kind != Kind.STRING && (text.equals(";") || text.equals(",") && !holdsStatements() && !inMapType)) {
       finishItem();
       return;
@@ -66,7 +69,7 @@ final class Bracket {
     }
     afterValue = switch (token.kind()) {
       case NAME, NUMBER, CLOSE -> true;
-      case KEYWORD -> isAfterDot() || Set.of("true", "false", "none").contains(text);
+      case KEYWORD -> isAfterDot() || LITERALS.contains(text);
       case SOFT_KEYWORD -> !(TAKES_VALUE.contains(text) && (afterValue || last().equals("wait")));
       default -> false;
     };
@@ -226,7 +229,7 @@ final class Bracket {
   }
 
   private boolean declaresFunction() {
-    return kind == Kind.FILE && (Set.of("fun", "action", "scope", "native").contains(head())
+    return kind == Kind.FILE && (DECLARES_FUNCTION.contains(head())
         || head().equals("probe") && (item.size() == 2 || item.size() > 2 && item.get(2).text().equals("(")));
   }
 }

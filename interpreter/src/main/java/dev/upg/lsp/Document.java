@@ -1,8 +1,8 @@
 package dev.upg.lsp;
 
-import dev.upg.language.check.CheckedModule;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.parse.Lexeme;
 import dev.upg.language.parse.Parser;
@@ -28,8 +28,7 @@ final class Document {
   private final Lazy<Compilation> compilation = new Lazy<>(() -> imports().compiler().compile(source(), path()));
   private final Lazy<List<Finding>> findings = new Lazy<>(() -> imports().lint().findings(compilation()));
   private final Lazy<SourceUnit> unit = new Lazy<>(
-      () -> compilation().module().filter(any -> compilation().part().isEmpty())
-          .map(CheckedModule::unit).orElseGet(() -> parse(source())));
+      () -> compilation().parsed().orElseGet(() -> parse(source())));
   private final Lazy<Index> index = new Lazy<>(() -> index(unit()));
 
   Document(Path path, String text, Imports imports) {
@@ -40,8 +39,9 @@ final class Document {
 
   /** Whatever can be parsed. A file without a header line counts as an empty playbook. */
   static SourceUnit parse(SourceFile file) {
-    return Parser.recover(file).orElseGet(() -> new SourceUnit.Playbook(new Span(file, 0, file.text().length()),
-        Optional.empty(), List.of(), List.of(), List.of(), List.of(), ""));
+    return Parser.recover(file, new Diagnostics())
+        .orElseGet(() -> new SourceUnit.Playbook(new Span(file, 0, file.text().length()),
+            Optional.empty(), List.of(), List.of(), List.of(), List.of(), ""));
   }
 
   Document withText(String text) {

@@ -33,7 +33,8 @@ final class Index {
   private final Inspection inspection;
   private final CheckedModule module;
   private final Map<Span, Symbol> declared = new LinkedHashMap<>();
-  private final TreeMap<Integer, Occurrence> occurrences = new TreeMap<>();
+  /** Null until needed; completion works without it. */
+  private TreeMap<Integer, Occurrence> occurrences;
 
   record Occurrence(Span span, Symbol symbol) {
     boolean isDeclaration() {
@@ -48,10 +49,17 @@ final class Index {
     Children.walk(unit, this::declare);
     inspection.variables().forEach((name, type) -> declared.computeIfAbsent(name,
         any -> new Symbol(Symbol.Kind.VARIABLE, name.text(), Optional.of(name), name.text() + ": " + type, "")));
-    declared.forEach(this::add);
-    unit.uses().forEach(use -> addModule(use.shownName().span()));
-    Children.walk(unit, this::resolve);
-    unit.declarations().forEach(declaration -> module.function(declaration.name().text()).ifPresent(this::marks));
+  }
+
+  private TreeMap<Integer, Occurrence> byOffset() {
+    if (occurrences == null) {
+      occurrences = new TreeMap<>();
+      declared.forEach(this::add);
+      unit.uses().forEach(use -> addModule(use.shownName().span()));
+      Children.walk(unit, this::resolve);
+      unit.declarations().forEach(declaration -> module.function(declaration.name().text()).ifPresent(this::marks));
+    }
+    return occurrences;
   }
 
   Inspection inspection() {
@@ -60,11 +68,11 @@ final class Index {
 
   /** In source order. */
   Collection<Occurrence> occurrences() {
-    return occurrences.values();
+    return byOffset().values();
   }
 
   Optional<Occurrence> at(int offset) {
-    return Optional.ofNullable(occurrences.floorEntry(offset)).map(Map.Entry::getValue)
+    return Optional.ofNullable(byOffset().floorEntry(offset)).map(Map.Entry::getValue)
         .filter(one -> offset <= one.span.end());
   }
 

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -43,6 +44,9 @@ final class Problems {
       for (var finding : findings(document)) {
         var file = finding.diagnostic().at().map(at -> path(at.span(), document)).orElse(document.path());
         byFile.computeIfAbsent(file, any -> new LinkedHashSet<>()).add(convert(finding));
+        if (!file.equals(document.path())) {
+          fromRelated(finding, document).map(this::convert).ifPresent(byFile.get(document.path())::add);
+        }
       }
     }
     var current = new LinkedHashMap<Path, PublishDiagnosticsParams>();
@@ -59,6 +63,15 @@ final class Problems {
       }
     });
     published = current;
+  }
+
+  /** A problem in another file also appears at the code here that it relates to, or this file would look clean. */
+  private static Optional<Finding> fromRelated(Finding finding, Document document) {
+    var found = finding.diagnostic();
+    return found.related().stream().filter(label -> label.span().file() == document.source()).findFirst()
+        .map(here -> new Finding(
+            new dev.upg.language.diagnostic.Diagnostic(found.severity(), found.code(), found.title(),
+                Optional.of(here), found.at().stream().toList(), found.notes())));
   }
 
   /** A bug that one file triggers must not stop the diagnostics of the others. */

@@ -1,11 +1,10 @@
 package dev.upg.lsp;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
 import org.eclipse.lsp4j.CodeAction;
-import org.eclipse.lsp4j.CodeActionKind;
-import org.eclipse.lsp4j.CodeActionOptions;
 import org.eclipse.lsp4j.CodeActionParams;
 import org.eclipse.lsp4j.CompletionList;
-import org.eclipse.lsp4j.CompletionOptions;
 import org.eclipse.lsp4j.CompletionParams;
 import org.eclipse.lsp4j.DefinitionParams;
 import org.eclipse.lsp4j.DocumentFormattingParams;
@@ -22,17 +21,12 @@ import org.eclipse.lsp4j.Location;
 import org.eclipse.lsp4j.PrepareRenameParams;
 import org.eclipse.lsp4j.Range;
 import org.eclipse.lsp4j.ReferenceParams;
-import org.eclipse.lsp4j.RenameOptions;
 import org.eclipse.lsp4j.RenameParams;
 import org.eclipse.lsp4j.SelectionRange;
 import org.eclipse.lsp4j.SelectionRangeParams;
 import org.eclipse.lsp4j.SemanticTokens;
-import org.eclipse.lsp4j.SemanticTokensLegend;
 import org.eclipse.lsp4j.SemanticTokensParams;
-import org.eclipse.lsp4j.SemanticTokensWithRegistrationOptions;
-import org.eclipse.lsp4j.ServerCapabilities;
 import org.eclipse.lsp4j.SignatureHelp;
-import org.eclipse.lsp4j.SignatureHelpOptions;
 import org.eclipse.lsp4j.SignatureHelpParams;
 import org.eclipse.lsp4j.TextDocumentIdentifier;
 import org.eclipse.lsp4j.TextDocumentPositionParams;
@@ -64,26 +58,30 @@ public final class Requests {
     this.tools = tools;
   }
 
-  static ServerCapabilities capabilities() {
-    var all = new ServerCapabilities();
-    all.setHoverProvider(true);
-    all.setDocumentFormattingProvider(true);
-    all.setDocumentRangeFormattingProvider(true);
-    all.setCompletionProvider(new CompletionOptions(false, List.of(".")));
-    all.setSignatureHelpProvider(new SignatureHelpOptions(List.of("(", ",")));
-    all.setDefinitionProvider(true);
-    all.setReferencesProvider(true);
-    all.setRenameProvider(new RenameOptions(true));
-    all.setDocumentSymbolProvider(true);
-    all.setWorkspaceSymbolProvider(true);
-    all.setFoldingRangeProvider(true);
-    all.setSelectionRangeProvider(true);
-    all.setSemanticTokensProvider(
-        new SemanticTokensWithRegistrationOptions(new SemanticTokensLegend(Annotations.TYPES, Annotations.MODIFIERS),
-            true));
-    all.setInlayHintProvider(true);
-    all.setCodeActionProvider(new CodeActionOptions(List.of(CodeActionKind.QuickFix, QuickFixes.FIX_ALL)));
-    return all;
+  /** As JSON, because serializing LSP4J's class would load the options of every feature in the protocol. */
+  static JsonElement capabilities() {
+    return JsonParser.parseString("""
+        {
+          "textDocumentSync": {"openClose": true, "change": 1, "save": true},
+          "workspace": {"workspaceFolders": {"supported": true, "changeNotifications": true}},
+          "completionProvider": {"triggerCharacters": ["."]},
+          "signatureHelpProvider": {"triggerCharacters": ["(", ","]},
+          "renameProvider": {"prepareProvider": true},
+          "codeActionProvider": {"codeActionKinds": ["quickfix", "%s"]},
+          "semanticTokensProvider": {"legend": {"tokenTypes": ["%s"], "tokenModifiers": ["%s"]}, "full": true},
+          "hoverProvider": true,
+          "definitionProvider": true,
+          "referencesProvider": true,
+          "documentFormattingProvider": true,
+          "documentRangeFormattingProvider": true,
+          "documentSymbolProvider": true,
+          "workspaceSymbolProvider": true,
+          "foldingRangeProvider": true,
+          "selectionRangeProvider": true,
+          "inlayHintProvider": true
+        }
+        """.formatted(QuickFixes.FIX_ALL, String.join("\",\"", Annotations.TYPES),
+        String.join("\",\"", Annotations.MODIFIERS)));
   }
 
   @JsonRequest("textDocument/hover")

@@ -5,10 +5,8 @@ import dev.upg.language.check.BuiltInModules;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import org.eclipse.lsp4j.ClientCapabilities;
 import org.eclipse.lsp4j.DidChangeConfigurationParams;
 import org.eclipse.lsp4j.DidChangeTextDocumentParams;
-import org.eclipse.lsp4j.DidChangeWatchedFilesCapabilities;
 import org.eclipse.lsp4j.DidChangeWatchedFilesParams;
 import org.eclipse.lsp4j.DidChangeWatchedFilesRegistrationOptions;
 import org.eclipse.lsp4j.DidChangeWorkspaceFoldersParams;
@@ -16,22 +14,13 @@ import org.eclipse.lsp4j.DidCloseTextDocumentParams;
 import org.eclipse.lsp4j.DidOpenTextDocumentParams;
 import org.eclipse.lsp4j.DidSaveTextDocumentParams;
 import org.eclipse.lsp4j.FileSystemWatcher;
-import org.eclipse.lsp4j.InitializeParams;
-import org.eclipse.lsp4j.InitializeResult;
 import org.eclipse.lsp4j.InitializedParams;
 import org.eclipse.lsp4j.MessageParams;
 import org.eclipse.lsp4j.MessageType;
 import org.eclipse.lsp4j.PublishDiagnosticsParams;
 import org.eclipse.lsp4j.Registration;
 import org.eclipse.lsp4j.RegistrationParams;
-import org.eclipse.lsp4j.ServerInfo;
 import org.eclipse.lsp4j.SetTraceParams;
-import org.eclipse.lsp4j.TextDocumentSyncKind;
-import org.eclipse.lsp4j.TextDocumentSyncOptions;
-import org.eclipse.lsp4j.WorkspaceClientCapabilities;
-import org.eclipse.lsp4j.WorkspaceFolder;
-import org.eclipse.lsp4j.WorkspaceFoldersOptions;
-import org.eclipse.lsp4j.WorkspaceServerCapabilities;
 import org.eclipse.lsp4j.jsonrpc.Launcher;
 import org.eclipse.lsp4j.jsonrpc.ResponseErrorException;
 import org.eclipse.lsp4j.jsonrpc.messages.Either;
@@ -47,7 +36,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -67,7 +56,8 @@ public final class Server {
   private final List<Path> defaultInventories;
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
   private Editor editor;
-  private ClientCapabilities capabilities;
+  private boolean started;
+  private boolean watchesFiles;
   private boolean publishPending;
   private volatile boolean shutDown;
 
@@ -115,35 +105,30 @@ public final class Server {
     return server.shutDown;
   }
 
+  /** Takes JSON, because LSP4J's class would load the client capabilities of every feature in the protocol. */
   @JsonRequest("initialize")
-  @SuppressWarnings("deprecation") // Some editors send only rootUri.
-  public CompletableFuture<InitializeResult> initialize(InitializeParams params) {
+  public CompletableFuture<Map<String, Object>> initialize(JsonObject params) {
     return worker.call(() -> {
-      capabilities = Objects.requireNonNullElseGet(params.getCapabilities(), ClientCapabilities::new);
-      Stream.ofNullable(params.getWorkspaceFolders()).flatMap(List::stream).map(WorkspaceFolder::getUri)
-          .forEach(workspace::addFolder);
-      Optional.ofNullable(params.getRootUri()).ifPresent(workspace::addFolder);
-      configure(params.getInitializationOptions());
-      var sync = new TextDocumentSyncOptions();
-      sync.setOpenClose(true);
-      sync.setChange(TextDocumentSyncKind.Full);
-      sync.setSave(true);
-      var folders = new WorkspaceFoldersOptions();
-      folders.setSupported(true);
-      folders.setChangeNotifications(true);
-      var supported = Requests.capabilities();
-      supported.setTextDocumentSync(sync);
-      supported.setWorkspace(new WorkspaceServerCapabilities(folders));
-      return new InitializeResult(supported, new ServerInfo("upg"));
+      started = true;
+      watchesFiles = params.get("capabilities") instanceof JsonObject all
+          && all.get("workspace") instanceof JsonObject some
+          && some.get("didChangeWatchedFiles") instanceof JsonObject watching
+          && new JsonPrimitive(true).equals(watching.get("dynamicRegistration"));
+      if (params.get("workspaceFolders") instanceof JsonArray folders) {
+        folders.forEach(folder -> workspace.addFolder(folder.getAsJsonObject().get("uri").getAsString()));
+      }
+      if (params.get("rootUri") instanceof JsonPrimitive root) {
+        workspace.addFolder(root.getAsString());
+      }
+      configure(params.get("initializationOptions"));
+      return Map.of("capabilities", Requests.capabilities(), "serverInfo", Map.of("name", "upg"));
     });
   }
 
   @JsonNotification("initialized")
   public void initialized(InitializedParams params) {
     worker.run(() -> {
-      if (Optional.ofNullable(capabilities).map(ClientCapabilities::getWorkspace)
-          .map(WorkspaceClientCapabilities::getDidChangeWatchedFiles)
-          .map(DidChangeWatchedFilesCapabilities::getDynamicRegistration).orElse(false)) {
+      if (watchesFiles) {
         var watchers = Stream.of("**/*.{upg,yml,yaml,ini}", "**/{hosts,inventory}", "**/{group_vars,host_vars}/**")
             .map(glob -> new FileSystemWatcher(Either.forLeft(glob))).toList();
         editor.register(new RegistrationParams(List.of(new Registration("upg-files", "workspace/didChangeWatchedFiles",
@@ -255,7 +240,7 @@ public final class Server {
 
   private <T> CompletableFuture<T> request(Supplier<T> handler) {
     return worker.call(() -> {
-      if (capabilities == null || shutDown) {
+      if (!started || shutDown) {
         throw new ResponseErrorException(shutDown
             ? new ResponseError(ResponseErrorCode.InvalidRequest, "The server has shut down", null)
             : new ResponseError(ResponseErrorCode.ServerNotInitialized, "Expected `initialize` first", null));

@@ -91,7 +91,8 @@ public final class Client implements AutoCloseable {
   /** Sends all requests before it waits for the first response. */
   Map<Integer, JsonNode> atEach(String method, Path file, List<Integer> offsets) {
     var pending = new HashMap<Integer, Integer>();
-    offsets.forEach(offset -> pending.put(sendRequest("textDocument/" + method, params(file, offset, Map.of())), offset));
+    offsets
+        .forEach(offset -> pending.put(sendRequest("textDocument/" + method, params(file, offset, Map.of())), offset));
     var results = new HashMap<Integer, JsonNode>();
     while (!pending.isEmpty()) {
       var response = await(message -> !message.has("method") && pending.containsKey(message.path("id").asInt()));

@@ -163,8 +163,8 @@ final class ServerTest {
     assertContains("at most 12m", client.at("hover", file, text.indexOf("foreach"), Map.of()));
     assertContains("`kv1`, `kv2`, `kv3`", client.at("hover", file, text.indexOf("kv"), Map.of()));
     assertContains("proxies", client.at("completion", file, text.indexOf("kv"), Map.of()));
-    assertContains("UPG6",
-        List.of(client.edit(file, text.replace("1..", "4..")), client.diagnostics(RESOURCES.resolve("hosts.ini"))));
+    assertContains("UPG6003", client.edit(file, text.replace("1..", "4..")));
+    assertContains("UPG6003", client.diagnostics(RESOURCES.resolve("hosts.ini")));
     inventory("missing.ini");
     assertContains("missing.ini", client.diagnostics(file));
     inventory(7);
@@ -294,7 +294,8 @@ final class ServerTest {
 
   /** Both ends of every token. {@code -Dlsp.characters=true} adds the positions inside them, which takes minutes. */
   private static List<Integer> positions(String text) {
-    return Boolean.getBoolean("lsp.characters") ? IntStream.rangeClosed(0, text.length()).boxed().toList()
+    return Boolean.getBoolean("lsp.characters")
+        ? IntStream.rangeClosed(0, text.length()).boxed().toList()
         : Lexeme.of(new SourceFile("", text), text.length()).stream()
             .flatMap(token -> Stream.of(token.span().start(), token.span().end())).distinct().toList();
   }

@@ -75,7 +75,7 @@ public final class Compiler {
    */
   public Compilation compile(SourceFile file, Path path) {
     var diagnostics = new Diagnostics();
-    var unit = Parser.parse(file, diagnostics);
+    var unit = Parser.recover(file, diagnostics);
     Optional<CheckedProgram> program = Optional.empty();
     Optional<CheckedModule> checked = Optional.empty();
     if (unit.isPresent() && !diagnostics.hasErrors()) {
@@ -94,7 +94,7 @@ public final class Compiler {
         }
       }
     }
-    return new Compilation(program, checked, diagnostics.sorted(), Optional.empty());
+    return new Compilation(unit, program, checked, diagnostics.sorted(), Optional.empty());
   }
 
   /** A file of the library's own folder is a part of a module, not one by itself. */
@@ -118,7 +118,7 @@ public final class Compiler {
     var errors = checked.found().stream().filter(one -> one.severity() != Severity.WARNING).toList();
     var here = checked.found().stream()
         .filter(one -> one.at().filter(label -> label.span().file() == file).isPresent()).toList();
-    return new Compilation(Optional.empty(), checked.module().filter(any -> errors.isEmpty()),
+    return new Compilation(Optional.empty(), Optional.empty(), checked.module().filter(any -> errors.isEmpty()),
         here.isEmpty() ? errors : here, Optional.of(file));
   }
 }

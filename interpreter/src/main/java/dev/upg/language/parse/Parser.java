@@ -82,8 +82,11 @@ public final class Parser {
   }
 
   /** Parses a file that may have syntax errors, leaving out the statements that have them. Empty without a header line. */
-  public static Optional<SourceUnit> recover(SourceFile file) {
-    return new Parser(file, new StringLexer(file.text())).file(false).map(Whole::unit);
+  public static Optional<SourceUnit> recover(SourceFile file, Diagnostics diagnostics) {
+    var parser = new Parser(file, new StringLexer(file.text()));
+    var unit = parser.file(false).map(Whole::unit);
+    parser.problems.found().sorted().forEach(diagnostics::add);
+    return unit;
   }
 
   /** The statements of one block of a file. */
