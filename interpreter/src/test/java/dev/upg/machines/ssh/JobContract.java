@@ -21,6 +21,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -209,7 +210,7 @@ abstract class JobContract {
     var running = started(command);
     try (var files = Files.list(jobFolder()); var processes = ProcessHandle.allProcesses()) {
       assertEquals(List.of(), files.filter(file -> read(file).contains(secret)).toList());
-      assertEquals(List.of(), processes.flatMap(process -> process.info().commandLine().stream())
+      assertEquals(List.of(), processes.map(JobContract::commandLine)
           .filter(line -> line.contains(secret)).toList());
     }
     assertEquals("drwx------", run("ls -ld " + jobFolder() + " | cut -c1-10").stdout().strip());
@@ -403,6 +404,15 @@ abstract class JobContract {
       Files.createFile(file);
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
+    }
+  }
+
+  /** On Linux, {@link ProcessHandle.Info} has only the first page, and a job's arguments come after its scripts. */
+  static String commandLine(ProcessHandle process) {
+    try {
+      return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"), StandardCharsets.ISO_8859_1);
+    } catch (IOException e) {
+      return process.info().commandLine().orElse("");
     }
   }
 }

@@ -51,8 +51,7 @@ final class LocalHostTest {
 
     /** Other tests of this process have jobs, too. */
     private boolean watchesTheJob(ProcessHandle process) {
-      var line = process.info().commandLine().orElse("");
-      return line.contains("upg-job") && line.contains(job);
+      return commandLine(process).contains(job);
     }
   }
 }

@@ -173,7 +173,8 @@ class DolphindbFaultsTest {
 
   private static void assertFailed(End end, String title) {
     assertEquals(Outcome.FAILED, end.run().outcome(), end.run()::toString);
-    assertTrue(end.run().failure().title().contains(title), end.run().failure()::toString);
+    // Hosts get their files in parallel. If several fail, the cause is in the notes instead of the title.
+    assertTrue(end.run().failure().toString().contains(title), end.run().failure()::toString);
     assertSafe(end);
   }
 

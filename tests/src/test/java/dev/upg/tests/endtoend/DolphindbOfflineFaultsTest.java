@@ -74,7 +74,8 @@ class DolphindbOfflineFaultsTest {
     var limit = title.contains("chunks") ? "heal_timeout" : "start_timeout";
     var run = upgrade.run(playbook + ".upg", Map.of(limit, "2m"));
     assertEquals(Outcome.FAILED, run.outcome(), run::toString);
-    assertTrue(run.failure().title().contains(title), run.failure()::toString);
+    // Hosts get their files in parallel. If several fail, the cause is in the notes instead of the title.
+    assertTrue(run.failure().toString().contains(title), run.failure()::toString);
     assertEquals(List.of(), upgrade.now().missing());
   }
 }
