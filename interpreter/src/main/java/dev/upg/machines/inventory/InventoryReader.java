@@ -94,7 +94,7 @@ public final class InventoryReader {
       found.add(TextFile.unreadable("File not found: `" + path + "`")
           .help(path.toString().contains(",")
               ? "`-i` doesn't accept a host list. Put the hosts in a file, one per line below `[group]`."
-              : "Check the path after `-i`." + (path.isAbsolute() ? "" : " It is relative to the current directory.")));
+              : "Check the inventory path." + (path.isAbsolute() ? "" : " It is relative to the current directory.")));
       return Optional.empty();
     }
     if (!Files.isDirectory(path)) {

@@ -136,7 +136,7 @@ class InventoryReaderTest {
   @Test
   void callsAMissingFileByItsName() {
     assertEquals("error UPG1010 File not found: `nowhere/hosts.ini`"
-        + " | Check the path after `-i`. It is relative to the current directory.\n",
+        + " | Check the inventory path. It is relative to the current directory.\n",
         errors(Path.of("nowhere/hosts.ini")));
   }
 
