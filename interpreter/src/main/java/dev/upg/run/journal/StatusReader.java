@@ -73,7 +73,7 @@ public final class StatusReader {
         }
       }
       case Entry.Intent intent -> changed(intent);
-      case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD ->
+      case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD && !isOfScope(gate.place()) ->
         worker(gate.place()).ifPresent(node -> node.isChecked = true);
       case Entry.Result result when History.item(result.key()).isEmpty() ->
         nodes.values().stream().filter(node -> node.changes.remove(result.key()))
@@ -107,9 +107,13 @@ public final class StatusReader {
     });
   }
 
-  /** What a scope sets, and restores, takes no node down. */
+  /** What a scope sets and restores takes no node down, and checking it doesn't show that a node is up. */
+  private static boolean isOfScope(String place) {
+    return place.contains("/enter/") || place.contains("/leave/");
+  }
+
   private void changed(Entry.Intent intent) {
-    if (intent.key().contains("/enter/") || intent.key().contains("/leave/")) {
+    if (isOfScope(intent.key())) {
       return;
     }
     // Outside of loops, the node where it is made.

@@ -28,6 +28,8 @@ public final class Unconfirmed {
   private final Map<String, Set<String>> heldOnce = new HashMap<>();
   /** What was begun since the last gate that held, whether it came to its end or not. */
   private final Set<String> begun = new HashSet<>();
+  /** Changes that were unconfirmed when a gate failed. The gates with which a scope checks its own setting don't confirm them. */
+  private final Set<String> doubted = new HashSet<>();
   private final Set<String> nodeLoops = new HashSet<>();
   private final Set<String> rescued = new HashSet<>();
 
@@ -65,7 +67,7 @@ public final class Unconfirmed {
         case Entry.Rescued rescue -> changes.rescued.add(rescue.place().substring(0, rescue.place().lastIndexOf('/')));
         case Entry.Planned loop -> changes.nodeLoops.add(loop.place());
         case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD -> changes.held(gate.place());
-        case Entry.Gate gate -> changes.begun.addAll(changes.heldOnce.getOrDefault(gate.place(), Set.of()));
+        case Entry.Gate gate -> changes.failed(gate.place());
         default -> {
         }
       }
@@ -77,6 +79,7 @@ public final class Unconfirmed {
     // The order is that in which they were made last.
     made.remove(intent.key());
     confirmed.remove(intent.key());
+    doubted.remove(intent.key());
     var around = rescued.stream().filter(attempt -> History.isUnder(intent.key(), attempt)).min(String::compareTo);
     made.put(intent.key(), new Change(intent, result.at(), result.answer(), around.orElse(intent.key())));
   }
@@ -85,6 +88,11 @@ public final class Unconfirmed {
     intents.keySet().removeIf(key -> History.isUnder(key, place));
     made.keySet().removeIf(key -> History.isUnder(key, place));
     rescued.removeIf(attempt -> History.isUnder(attempt, place));
+  }
+
+  private void failed(String gate) {
+    begun.addAll(heldOnce.getOrDefault(gate, Set.of()));
+    before(gate).forEach(change -> doubted.add(change.intent().key()));
   }
 
   private void held(String gate) {
@@ -98,6 +106,9 @@ public final class Unconfirmed {
 
   /** Whether a gate speaks for a change: in the work on a node it does for what an earlier loop did there, too. */
   private boolean concerns(String gate, String key) {
+    if (doubted.contains(key) && !isBeside(gate, key)) {
+      return false;
+    }
     return History.isSameBranch(gate, key) || !work(gate).isEmpty() && node(gate).equals(node(key));
   }
 

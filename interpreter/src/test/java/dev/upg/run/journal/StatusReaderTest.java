@@ -34,6 +34,20 @@ class StatusReaderTest {
   }
 
   @Test
+  void aRestoredSettingDoesNotConfirmAStartWhoseCheckFailed() {
+    begin("web-1");
+    change("1[web-1]/0/body/0#0", "web-1");
+    entries.add(new Entry.Result(AT, "1[web-1]/0/body/0#0", new Answer.OfCommand(0, "", "", false)));
+    entries.add(new Entry.Gate(AT, "1[web-1]/0/body/1", "healthy(node)", Entry.Gate.Verdict.FAILED));
+    entries.add(new Entry.Gate(AT, "1[web-1]/0/scope0/leave/1", "level() == before", Entry.Gate.Verdict.HELD));
+    entries.add(new Entry.Gate(AT, "1[web-1]/0/scope0/enter/1", "level() == steady", Entry.Gate.Verdict.HELD));
+    assertEquals(List.of(State.MAY_BE_DOWN, 1),
+        List.of(state("web-1"), Unconfirmed.of(entries).before("1[web-1]/0/body/1").size()));
+    entries.add(new Entry.Gate(AT, "1[web-1]/0/body/1", "healthy(node)", Entry.Gate.Verdict.HELD));
+    assertEquals(List.of(), Unconfirmed.of(entries).before("1[web-1]/0/body/2"));
+  }
+
+  @Test
   void whatIsMadeElsewhereBelongsToTheNodeThatIsWorkedOn() {
     begin("web-2");
     change("1[web-2]/0[sda]/1#0", "web-1");
