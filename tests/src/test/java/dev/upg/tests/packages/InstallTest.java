@@ -155,20 +155,9 @@ class InstallTest {
     shell.output("find", ".", "-exec", "touch", "-c", "-d", "2001-01-01", "{}", "+");
     // The runtime is made once: making it takes longer than all the rest.
     build(copy, folder.resolve("again"), Map.of("UPG_RUNTIME", bundled.resolve("lib/upg/runtime").toString()));
-    assertEquals(contents(packages), contents(folder.resolve("again")));
+    assertEquals(Files.readString(packages.resolve("SHA256SUMS")),
+        Files.readString(folder.resolve("again/SHA256SUMS")));
     new Shell(packages, Map.of("PATH", PATH)).output("sha256sum", "-c", "SHA256SUMS");
-  }
-
-  /**
-   * The checksum of the plain archive, and the metadata and checksums of the files in the one with a runtime. The startup cache is left out: it is
-   * recorded from a running JVM, and on a busy machine the archive that contains it sometimes differs between builds.
-   */
-  private static String contents(Path out) throws Exception {
-    return new Shell(out, Map.of("PATH", PATH)).output("sh", "-ec", """
-        grep plain SHA256SUMS
-        tar -tvzf upg-*-linux-*.tar.gz --exclude=start.jsa
-        tar -xzf upg-*-linux-*.tar.gz --exclude=start.jsa --to-command='echo "$(cksum) $TAR_FILENAME"'
-        """);
   }
 
   @Test
