@@ -13,7 +13,7 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 
 /**
- * How processes of {@code upg} start in a fraction of the time: a rehearsal leaves its loaded classes in a file that the others
+ * How processes of {@code upg} start in a fraction of the time: a warm-up leaves its loaded classes in a file that the others
  * map. Java does so only with classes in archives. Starting is most of what a point of the matrix costs.
  */
 record FastStart(List<String> options, String classPath) {
@@ -30,7 +30,7 @@ record FastStart(List<String> options, String classPath) {
     var classPath = String.join(File.pathSeparator, parts);
     boolean links = Runtime.version().feature() >= LINKED_CLASSES;
     var file = folder.resolve("classes");
-    rehearse(folder, classPath, option(links ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=", file));
+    warmUp(folder, classPath, option(links ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=", file));
     return new FastStart(option(links ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=", file), classPath);
   }
 
@@ -38,17 +38,17 @@ record FastStart(List<String> options, String classPath) {
     return Stream.concat(Stream.of(option + file), QUIET.stream()).toList();
   }
 
-  private static void rehearse(Path folder, String classPath, List<String> options)
+  private static void warmUp(Path folder, String classPath, List<String> options)
       throws IOException, InterruptedException {
     var playbook = Path.of(System.getProperty("upg.root"), "playbooks/pegasus/high-availability.upg");
     var seen = folder.resolve("seen").toFile();
     var line = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
     line.addAll(UpgProcess.OPTIONS);
     line.addAll(options);
-    line.addAll(List.of("-cp", classPath, "dev.upg.cli.Rehearsal", playbook.toString()));
+    line.addAll(List.of("-cp", classPath, "dev.upg.cli.WarmUp", playbook.toString()));
     int code = new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(seen).start().waitFor();
     if (code != 0) {
-      throw new AssertionError("the rehearsal ends with " + code + "\n" + Files.readString(seen.toPath()));
+      throw new AssertionError("the warm-up ends with " + code + "\n" + Files.readString(seen.toPath()));
     }
   }
 

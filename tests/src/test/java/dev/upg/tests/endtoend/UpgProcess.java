@@ -40,8 +40,8 @@ public final class UpgProcess implements AutoCloseable {
   }
 
   /** What the launcher does to know which classes a start needs. */
-  static UpgProcess startRehearsal(Path folder, String... arguments) throws IOException {
-    return start(folder, System.getProperty("java.class.path"), "dev.upg.cli.Rehearsal", arguments);
+  static UpgProcess startWarmUp(Path folder, String... arguments) throws IOException {
+    return start(folder, System.getProperty("java.class.path"), "dev.upg.cli.WarmUp", arguments);
   }
 
   private static UpgProcess start(Path folder, String classPath, String program, String... arguments)

@@ -16,12 +16,12 @@ import java.util.List;
  * fails and is gone on with. The launcher keeps these classes, loaded and linked, for fast starts. The host is another process, so that what only a practice
  * cluster needs isn't kept: all that is kept is loaded at every start.
  */
-public final class Rehearsal {
+public final class WarmUp {
   /** It is in the jar of the practice clusters, which this one doesn't depend on. */
   private static final String HOST = "dev.upg.practice.host.SingleHost";
 
   private static final String PLAYBOOK = """
-      playbook "Rehearsal"
+      playbook "Warm-up"
       param times: int = 1
       inventory { group nodes { nodes 1..; home: path } }
       probe answers(node: node { home: path }) -> bool {
@@ -35,7 +35,7 @@ public final class Rehearsal {
       }
       """;
 
-  private Rehearsal() {}
+  private WarmUp() {}
 
   /** @param arguments what is checked */
   public static void main(String[] arguments) throws IOException, InterruptedException, GeneralSecurityException {
@@ -47,7 +47,7 @@ public final class Rehearsal {
     System.exit(run(environment));
   }
 
-  /** The host of the rehearsal has keys of another type. */
+  /** The host of the warm-up has keys of another type. */
   private static void useKeysOfOpenSsh() throws GeneralSecurityException {
     var keys = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
     var signature = Signature.getInstance("Ed25519");
@@ -68,14 +68,14 @@ public final class Rehearsal {
       var work = Path.of(said.readLine());
       var config = said.readLine();
       var port = said.readLine();
-      Files.writeString(work.resolve("rehearsal.upg"), PLAYBOOK);
+      Files.writeString(work.resolve("warm-up.upg"), PLAYBOOK);
       Files.writeString(work.resolve("hosts.yml"), """
           nodes:
             hosts:
               node: { ansible_host: 127.0.0.1, ansible_port: %s, home: "%s" }
           """.formatted(port, work));
       var there = environment.in(work);
-      Main.execute(there, "run", "rehearsal.upg", "-i", "hosts.yml", "--ssh-config", config);
+      Main.execute(there, "run", "warm-up.upg", "-i", "hosts.yml", "--ssh-config", config);
       Files.createFile(work.resolve("goes-on"));
       return Main.execute(there, "resume");
     } finally {

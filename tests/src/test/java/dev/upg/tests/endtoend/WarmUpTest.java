@@ -12,17 +12,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 @Thorough
-final class RehearsalTest {
+final class WarmUpTest {
   /** What it doesn't come to is loaded slowly at each start, and nobody is told. */
   @Test
   void itChecksFailsAndGoesOn(@TempDir Path folder) throws IOException, InterruptedException {
     var playbook = Path.of(System.getProperty("upg.root"), "playbooks/pegasus/settings.upg");
-    try (var rehearsal = UpgProcess.startRehearsal(folder, playbook.toString())) {
-      int code = rehearsal.end();
-      assertEquals(0, code, rehearsal.seen());
-      assertTrue(rehearsal.seen().contains("no problems in 1 file"), rehearsal.seen());
-      assertTrue(rehearsal.seen().contains("it goes on later"), rehearsal.seen());
-      assertTrue(rehearsal.seen().contains("Resuming"), rehearsal.seen());
+    try (var warmUp = UpgProcess.startWarmUp(folder, playbook.toString())) {
+      int code = warmUp.end();
+      assertEquals(0, code, warmUp.seen());
+      assertTrue(warmUp.seen().contains("no problems in 1 file"), warmUp.seen());
+      assertTrue(warmUp.seen().contains("it goes on later"), warmUp.seen());
+      assertTrue(warmUp.seen().contains("Resuming"), warmUp.seen());
     }
   }
 }
