@@ -3,11 +3,8 @@ package dev.upg.machines.ssh;
 import dev.upg.Thorough;
 import dev.upg.machines.host.Host;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The contracts over SSH, to one server for all of them. Some of them cut its connections, so each waits for its turn. */
-@Execution(ExecutionMode.CONCURRENT)
+/** The contracts over SSH. They share one server, and some cut its connections, so none of them may run concurrently. */
 abstract class FarHostContract {
   /** This machine, by way of the server. */
   abstract Host host();

@@ -14,8 +14,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -64,7 +62,6 @@ abstract class RealServerContract extends FarHostContract {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aWayLeadsThroughIt() throws Exception {
     try (var target = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
         var way = host().way("127.0.0.1", target.getLocalPort());
@@ -78,7 +75,6 @@ abstract class RealServerContract extends FarHostContract {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aPortWhereNobodyListensIsUnreachable() throws Exception {
     int port = FreePorts.next();
     var failure = assertThrows(HostFailure.Unreachable.class, () -> host().way("127.0.0.1", port));
