@@ -72,6 +72,11 @@
           <exclusion><groupId>org.javatuples</groupId><artifactId>javatuples</artifactId></exclusion>
         </exclusions>
       </dependency>
+      <!-- The official driver, for runs that are stored in PostgreSQL. Its annotations are needed only to compile the driver itself. -->
+      <dependency>
+        <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version>
+        <exclusions><exclusion><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId></exclusion></exclusions>
+      </dependency>
       <!-- Silences sshj's and MINA's logging: what a person must know is in our own failures. -->
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>2.0.17</version></dependency>
       <!-- MINA asks for 1.7, which would not find the silent logger and would say so on stderr. -->

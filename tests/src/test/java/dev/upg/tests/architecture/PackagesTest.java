@@ -60,6 +60,7 @@ final class PackagesTest {
           openssh: host local shell
           http: host
           dolphindb: host
+          postgres:
           vault:
           inventory: diagnostic host source vault
           bind: check diagnostic host inventory source tree type value vault
@@ -118,6 +119,7 @@ final class PackagesTest {
     only("com.hierynomus..", "dev.upg.machines.ssh..");
     only("org.apache.sshd..", "dev.upg.practice.host..");
     only("com.xxdb..", "dev.upg.machines.dolphindb..");
+    only("org.postgresql..", "dev.upg.machines.postgres..");
     only("picocli..", "dev.upg.cli..");
     only("org.yaml..", "dev.upg.practice.folder..", "dev.upg.machines.inventory..", "dev.upg.cli..");
     only("com.github.difflib..", "dev.upg.show.view..");
