@@ -34,6 +34,7 @@ final class PackagesTest {
       run: language machines
       practice: language machines
       show: language machines run
+      rehearse: language practice
       lsp: language lint machines run
       cli: language lint lsp machines practice run show
       """);
@@ -83,6 +84,7 @@ final class PackagesTest {
           report: diagnostic json source
           runreport: clock diagnostic evidence journal json report
           notify: diagnostic event
+          rehearse: check diagnostic practice source
           lsp: check compile diagnostic format inventory library lint parse source tree type worstcase
           """);
 

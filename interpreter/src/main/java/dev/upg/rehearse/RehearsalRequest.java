@@ -1,0 +1,35 @@
+package dev.upg.rehearse;
+
+import dev.upg.language.check.CheckedProgram;
+import dev.upg.practice.PracticeDatabase;
+import dev.upg.practice.PracticeShape;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * What to rehearse, and where.
+ *
+ * @param setup playbooks that run undisturbed on each new cluster first, such as the upgrade before a rollback
+ * @param faults as for {@code --fault}; they apply to every run, including the undisturbed one
+ * @param jobs how many clusters run at the same time
+ * @param keepIn the directory under whose {@code .upg/runs} the runs with a violation are kept
+ */
+public record RehearsalRequest(Playbook playbook, List<Playbook> setup, PracticeDatabase database, PracticeShape shape,
+    List<String> faults, Selection selection, int jobs, Path keepIn) {
+  /** @param settings override the cluster's parameters */
+  public record Playbook(CheckedProgram program, Path file, Map<String, Object> settings, List<String> limit) {}
+
+  /**
+   * Which disasters to try.
+   *
+   * @param seed determines their order. An ID means the same disaster with any seed
+   * @param only IDs of disasters or of kinds; empty for all
+   * @param points the maximum number
+   * @param time no disaster starts later than this after the undisturbed run
+   */
+  public record Selection(long seed, List<String> only, OptionalInt points, Optional<Duration> time) {}
+}

@@ -1,0 +1,46 @@
+package dev.upg.rehearse;
+
+import dev.upg.language.source.Span;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * An invariant that didn't hold.
+ *
+ * @param message what was wrong, such as {@code balancer is off, expected on}
+ * @param at the statement that broke it, if that is known
+ */
+public record Violation(Invariant invariant, String message, Optional<Span> at) {
+  public enum Invariant {
+    /** The playbook takes no server down while too many others are down. */
+    AVAILABILITY("no more servers down than allowed"),
+    /** No server is restarted more often than in the undisturbed run, and an abort starts nothing new. */
+    CHANGED_ONCE("each node changed once"),
+    /** Settings end as they started. */
+    SETTINGS_RESTORED("all settings restored"),
+    /** No job directory, lock or stray file remains. */
+    NOTHING_LEFT("nothing left on any node"),
+    /** The run can be finished, and the cluster then matches the undisturbed one. */
+    SAME_END("same result as the undisturbed run"),
+    /** After a success, each server is healthy and on the right version. */
+    NO_FALSE_SUCCESS("no success reported for an unfinished node"),
+    /** The cluster's client finds all of its acknowledged writes. */
+    NO_LOST_WRITES("no acknowledged write lost"),
+    /** The user's own. */
+    CUSTOM("invariants in cluster.yml");
+
+    private final String title;
+
+    Invariant(String title) {
+      this.title = title;
+    }
+
+    public String id() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public String title() {
+      return title;
+    }
+  }
+}
