@@ -1,64 +1,62 @@
 package dev.upg.machines.postgres;
 
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** A PostgreSQL database and how to log in to it. */
 public final class PostgresAddress {
-  private final String location;
-  private final String user;
-  private final String password;
+  private final ConnectionUrl url;
+  private final ConnectionSettings settings;
 
-  private PostgresAddress(URI url, Map<String, String> environment) {
-    var login = url.getUserInfo().split(":", 2);
-    location = url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()) + url.getRawPath();
-    user = login[0];
-    password = login.length > 1 ? login[1] : environment.getOrDefault("PGPASSWORD", "");
+  private PostgresAddress(ConnectionUrl url, ConnectionSettings settings) {
+    this.url = url;
+    this.settings = settings;
   }
 
   /** Doesn't connect or load the driver. Relative file names are resolved against {@code directory}. */
   public static PostgresAddress parse(String url, Map<String, String> environment, Path directory)
       throws PostgresException {
-    var invalid = new PostgresException("Invalid PostgreSQL URL", "Use postgresql://USER@HOST:PORT/DATABASE.");
-    try {
-      var parsed = new URI(url);
-      if (!"postgresql".equals(parsed.getScheme()) || parsed.getUserInfo() == null || parsed.getQuery() != null) {
-        throw invalid;
-      }
-      return new PostgresAddress(parsed, environment);
-    } catch (URISyntaxException e) {
-      throw invalid;
-    }
+    var parsed = new ConnectionUrl(url);
+    return new PostgresAddress(parsed, new ConnectionSettings(parsed, environment, directory));
   }
 
-  /** Opens a connection in autocommit mode. Queries have no timeout until the caller sets a network timeout. */
+  /**
+   * Opens a connection in autocommit mode. Queries have no timeout until the caller sets a network timeout. The servers are tried in
+   * order until one accepts or rejects the login. Password and certificate files are read each time, so they can be rotated during a run.
+   */
   public Connection connect() throws PostgresException {
-    var properties = new Properties();
-    properties.putAll(Map.of("user", user, "password", password, "loginTimeout", "10"));
-    try {
-      return DriverManager.getConnection("jdbc:postgresql://" + location, properties);
-    } catch (SQLException e) {
-      throw new PostgresException("Can't connect to " + this + ": " + e.getMessage(), "Check the URL and the password.",
-          e.getSQLState(),
-          String.valueOf(e.getSQLState()).matches("(08|53|57).*"));
+    var reasons = new StringJoiner("; ", "Can't connect to " + this + ": ", "");
+    var remaining = settings.servers().iterator();
+    while (true) {
+      var server = remaining.next();
+      try {
+        return new Login(settings, server).connect();
+      } catch (PostgresException e) {
+        boolean obvious = settings.servers().size() == 1
+            && toString().contains(server.toString().replaceFirst(":5432$", ""));
+        reasons.add((obvious ? "" : server + ": ") + e.getMessage());
+        if (!e.temporary() || !remaining.hasNext()) {
+          throw new PostgresException(reasons.toString(), e.help(), e.getSQLState(), e.temporary());
+        }
+      }
     }
   }
 
   /** The passwords to hide in output. */
   public List<String> secrets() {
-    return password.isEmpty() ? List.of() : List.of(password);
+    return Stream
+        .concat(url.secrets().stream(),
+            settings.servers().stream().map(server -> Password.find(settings, server).value))
+        .filter(secret -> !secret.isEmpty()).distinct().toList();
   }
 
-  /** The URL without passwords. */
+  /** The URL as it was typed, without passwords. */
   @Override
   public String toString() {
-    return "postgresql://" + user + "@" + location;
+    return url.toString();
   }
 }

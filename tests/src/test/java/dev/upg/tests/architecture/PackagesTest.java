@@ -59,9 +59,10 @@ final class PackagesTest {
           local: host shell
           ssh: host local shell
           openssh: host local shell
-          http: host
+          tls:
+          http: host tls
           dolphindb: host
-          postgres:
+          postgres: tls
           vault:
           inventory: diagnostic host source vault
           bind: check diagnostic host inventory source tree type value vault
