@@ -31,7 +31,7 @@
     <resources>
       <!-- Only the version is filled in; pages of `upg explain` are full of ${…} of the language. -->
       <resource><directory>src/main/resources</directory><filtering>true</filtering><includes><include>upg.properties</include></includes></resource>
-      <resource><directory>src/main/resources</directory><excludes><exclude>upg.properties</exclude></excludes></resource>
+      <resource><directory>src/main/resources</directory><excludes><exclude>upg.properties</exclude><exclude>node/**</exclude></excludes></resource>
     </resources>
     <plugins>
       <plugin>
@@ -98,6 +98,20 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
+          <!-- The jar gets the scripts for nodes in their compact form only. -->
+          <execution>
+            <id>node-scripts</id>
+            <phase>compile</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>java</executable>
+              <arguments>
+                <argument>-classpath</argument><argument>${project.build.outputDirectory}</argument>
+                <argument>dev.upg.machines.host.ScriptCompactor</argument>
+                <argument>${project.basedir}/src/main/resources/node</argument><argument>${project.build.outputDirectory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
           <!-- The tests talk to a real OpenSSH server: installs one where that can be done. -->
           <execution>
             <id>setup</id>

@@ -9,6 +9,7 @@
 #   room        blanks that reserve space for `code` on a full disk
 #   more, full  the disk check of relay.sh, and the flag that it failed
 #   pipe, got, fed   for an upload: the FIFO that counts its bytes, their number, and the exit status of tee
+. ./clock.sh
 
 upg_refuse() {
   printf 'say refused %s\n' "$*"
@@ -23,9 +24,12 @@ upg_abandon() {
 # mkdir is atomic, so only one of several attempts to start the same job gets past this.
 upg_create() {
   [ -n "${HOME-}" ] || upg_refuse "HOME is not set" || return
+  # shellcheck disable=SC2174 # Only `jobs` has to be private.
+  [ -d "$HOME/.upg/jobs" ] || mkdir -p -m 700 "$HOME/.upg/jobs"
   mkdir -m 700 "$upg_dir" && return
   if ! [ -d "$upg_dir" ]; then
-    # shellcheck disable=SC2174 # Only `jobs` has to be private.
+    # Capturing the error takes another process, so only this second attempt does.
+    # shellcheck disable=SC2174
     upg_error=$({ mkdir -p -m 700 "$HOME/.upg/jobs" && mkdir -m 700 "$upg_dir"; } 2>&1) && return
     [ -d "$upg_dir" ] || upg_refuse "$upg_error" || return
   fi
@@ -60,22 +64,6 @@ upg_open_input() {
   fi
 }
 
-# Prints the time in seconds. On Linux only the first call runs `date`; later ones add the uptime since then.
-upg_now() {
-  upg_uptime=
-  [ -n "$upg_first_time" ] || upg_time=$(date +%s) || return
-  [ -r /proc/uptime ] && read -r upg_uptime upg_rest </proc/uptime
-  case $upg_uptime in
-    [1-9]*.??) upg_uptime=${upg_uptime%.*}${upg_uptime#*.} ;;
-    *) echo "$upg_time"; return ;;
-  esac
-  if [ -z "$upg_first_time" ]; then
-    upg_first_time=$upg_time
-    upg_first_uptime=$upg_uptime
-  fi
-  echo $((upg_first_time + (upg_uptime - upg_first_uptime + 99) / 100))
-}
-
 upg_prepare_and_run() {
   upg_create || return 255
   cd "$upg_dir" && echo "$2" >user && [ -s user ] && true >out && true >err && printf %16384s "" >room ||
@@ -83,7 +71,7 @@ upg_prepare_and_run() {
   upg_open_input "$3" "$4" || return 255
   shift 4
   echo open "$upg_id"
-  upg_now >start
+  upg_read_clock && echo "$upg_now" >start
   upg_setsid=setsid
   command -v setsid >/dev/null || { upg_setsid=; set -m; }
   # This must stay in the foreground: a background process ignores INT and QUIT, and the command would inherit that.
@@ -105,4 +93,3 @@ upg_start() {
 }
 
 upg_origin=$PWD
-upg_first_time=

@@ -3,57 +3,43 @@ package dev.upg.machines.host;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/**
- * The POSIX scripts that run on a node, from the resource directory {@code node}. Each is compacted to one line on first use. To allow that, a script
- * keeps comments on lines of their own, has no string that spans lines, and puts a {@code case} pattern on one line with its commands. A line
- * {@code . ./FILE} is replaced by that file.
- *
- * <p>Names start with {@code upg_}, so they never overwrite the user's environment. They are shortened, which also keeps a command such as
- * {@code pkill -f keeper} from matching them. Names of one letter are shared with Java and stay.
- */
+/** The POSIX scripts that run on a node, from the resource directory {@code node}. The build runs {@link ScriptCompactor} on them. */
 public enum NodeScript {
-  DETECT, RESIDENT, SINGLE, KEEPER, STATUS, FOLLOW, FORGET, PROCESSES, LOCK;
-
-  private static final String INCLUDE = ". ./";
-  /** A line that no semicolon may follow. */
-  private static final Pattern CONTINUED = Pattern.compile(".*([{|&;]|; then|; do)|else|case .* in|for \\w+ do");
-  private static final Pattern NAME = Pattern.compile("upg_[a-z_]{2,}");
+  DETECT, RESIDENT, SINGLE, KEEPER, STATUS, FOLLOW, FORGET, PROCESSES, SIGNAL, LOCK,
+  // These run in a command's own shell, before the command. They are in the subdirectory `prefix`.
+  PREFIX_READ, PREFIX_NEWLINE, PREFIX_PID, PREFIX_MARK, PREFIX_STDERR, PREFIX_CD;
 
   private String text;
 
+  /** The source, relative to {@code node}. */
   public String file() {
-    return name().toLowerCase(Locale.ROOT) + ".sh";
+    return name().toLowerCase(Locale.ROOT).replace('_', '/') + ".sh";
   }
 
+  String resource() {
+    return "/node/" + file() + ".min";
+  }
+
+  /** One line that ends with a semicolon. */
   public synchronized String text() {
     if (text == null) {
-      var script = new StringBuilder();
-      lines(file()).forEach(line -> script.append(terminated(line)));
-      var names = new HashMap<String, String>();
-      text = NAME.matcher(script).replaceAll(name -> names.computeIfAbsent(name.group(), any -> "upg_" + names.size()));
+      try (var source = NodeScript.class.getResourceAsStream(resource())) {
+        if (source == null) {
+          throw new IllegalStateException(resource() + " is missing; build upg with Maven");
+        }
+        text = new String(source.readAllBytes(), StandardCharsets.UTF_8);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
     return text;
   }
 
-  private static String terminated(String line) {
-    if (line.endsWith("\\")) {
-      return line.substring(0, line.length() - 1);
-    }
-    return line + (CONTINUED.matcher(line).matches() ? " " : ";");
-  }
-
-  private static Stream<String> lines(String file) {
-    try (var source = NodeScript.class.getResourceAsStream("/node/" + file)) {
-      return new String(source.readAllBytes(), StandardCharsets.UTF_8).lines().map(String::strip)
-          .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-          .flatMap(line -> line.startsWith(INCLUDE) ? lines(line.substring(INCLUDE.length())) : Stream.of(line));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** The text, preceded by a command that sets its arguments. */
+  public String with(List<String> arguments) {
+    return "set -- " + ShellQuote.words(arguments) + ";" + text();
   }
 }

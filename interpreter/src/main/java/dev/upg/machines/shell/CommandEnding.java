@@ -17,7 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Ends a command with everything it started: TERM, some time to obey, KILL, and a look whether all are gone. */
 final class CommandEnding {
@@ -56,7 +56,7 @@ final class CommandEnding {
         boolean kill = poll >= POLLS_AFTER_TERM;
         keeper.ifPresent(living::remove);
         var script = poll == 0 || kill
-            ? signal(kill ? "KILL" : "TERM", living) + NodeScript.PROCESSES.text()
+            ? signal(kill ? "KILL" : "TERM", living)
             : NodeScript.PROCESSES.text();
         keeper.ifPresent(living::add);
         living = ProcessTable.of(ask(script, user)).belongingTo(living);
@@ -72,10 +72,9 @@ final class CommandEnding {
     }
   }
 
-  /** Whom the signal doesn't reach any more, or who isn't ours, shows in the next table. */
   private static String signal(String name, Set<Long> processes) {
-    return "kill -s " + name + " " + processes.stream().sorted().map(String::valueOf).collect(Collectors.joining(" "))
-        + " 2>/dev/null;";
+    return NodeScript.SIGNAL
+        .with(Stream.concat(Stream.of(name), processes.stream().sorted().map(String::valueOf)).toList());
   }
 
   private ProcessTable table(Optional<String> user) throws HostFailure, IOException, InterruptedException {

@@ -13,8 +13,6 @@ import java.util.Optional;
 /** What to start for a job, and what to send to its stdin. */
 final class JobLaunch {
   private static final String NOBODY = "-";
-  /** Gives the command's shell its stderr; see {@code keeper.sh}. */
-  private static final String TAKE_STDERR = "exec 2>&9 9>&-;";
   /** A shell reads a request one byte at a time, so more input than this is cheaper on a channel of its own. */
   private static final int LONGEST_INLINE_INPUT = 8 * 1024;
 
@@ -27,7 +25,8 @@ final class JobLaunch {
   static Launch starting(String host, Command command, String job, long fileBytes, ShellProfile profile)
       throws HostFailure.CannotRun {
     Launch.refuse(host, command, profile);
-    var script = (command.user().isPresent() ? Launch.MARK_STDERR : TAKE_STDERR) + Launch.script(command, profile);
+    var script = (command.user().isPresent() ? NodeScript.PREFIX_PID : NodeScript.PREFIX_STDERR).text()
+        + Launch.script(command, profile);
     boolean onALine = Launch.mayBeOnALine(script, command, profile);
     var input = new ByteArrayOutputStream();
     if (!onALine) {

@@ -2,6 +2,7 @@ package dev.upg.machines.shell;
 
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.ShellQuote;
 
 import java.io.ByteArrayOutputStream;
@@ -23,18 +24,15 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
   static final String MARK = "\u0001upg";
 
   private static final Pattern VARIABLE_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
-  static final String MARK_STDERR = "printf '\\1upg %s\\n' \"$$\" >&2;";
-  private static final String MARK_STDOUT = "printf '\\1upg\\n';";
   /** Linux takes arguments up to 128 KiB; quoting twice may double the text. */
   private static final int LONGEST_ON_A_LINE = 32 * 1024;
 
-  private static final String NEWLINE_VARIABLE = "upg_n=$(printf '\\n.');upg_n=${upg_n%.};";
   private static final String NEWLINE = "'\"$upg_n\"'";
 
   /** @throws HostFailure.CannotRun when this machine can't do it, or none could */
   static Launch of(String host, Command command, ShellProfile profile) throws HostFailure.CannotRun {
     refuse(host, command, profile);
-    var script = MARK_STDERR + MARK_STDOUT + script(command, profile);
+    var script = NodeScript.PREFIX_PID.text() + NodeScript.PREFIX_MARK.text() + script(command, profile);
     var input = bytes(command.stdin().orElse(""));
     int marks = command.user().isPresent() ? 2 : 1;
     var lines = lines(script, command.user(), profile);
@@ -56,7 +54,7 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
   private static String onCommandLine(String script, Optional<String> user, ShellProfile profile) {
     var shell = profile.shell() + " -c " + ShellQuote.word(script);
     return user.isPresent()
-        ? MARK_STDERR + profile.starting() + sudo(user.get()) + shell
+        ? NodeScript.PREFIX_PID.text() + profile.starting() + sudo(user.get()) + shell
         : profile.starting() + shell;
   }
 
@@ -64,7 +62,7 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
   private static byte[] lines(String script, Optional<String> user, ShellProfile profile) {
     var stdin = new ByteArrayOutputStream();
     user.ifPresent(
-        name -> stdin.writeBytes(line(MARK_STDERR + "exec " + sudo(name) + profile.waitingShell())));
+        name -> stdin.writeBytes(line(NodeScript.PREFIX_PID.text() + "exec " + sudo(name) + profile.waitingShell())));
     stdin.writeBytes(line(onOneLine(script)));
     return stdin.toByteArray();
   }
@@ -94,7 +92,7 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
     new TreeMap<>(command.environment()).forEach(
         (name, value) -> script.append("export ").append(name).append('=').append(ShellQuote.word(value)).append(';'));
     // eval reads the text as a whole, here-documents and all, after the marks and with none of our variables left.
-    return script.append("eval 'unset upg_u upg_n;'").append(ShellQuote.word(command.text())).toString();
+    return script.append("eval 'unset upg_u upg_n upg_d;'").append(ShellQuote.word(command.text())).toString();
   }
 
   /** One line for a waiting shell. */
@@ -108,7 +106,7 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
 
   /** {@code read} takes one line, so a newline inside of single quotes comes from a variable. */
   static String onOneLine(String script) {
-    return script.indexOf('\n') < 0 ? script : NEWLINE_VARIABLE + withoutNewlines(script);
+    return script.indexOf('\n') < 0 ? script : NodeScript.PREFIX_NEWLINE.text() + withoutNewlines(script);
   }
 
   /** The same for a shell that has the variable already. */
@@ -118,9 +116,7 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
 
   private static String changeTo(String directory) {
     var word = ShellQuote.word(directory.equals("-") ? "./-" : directory);
-    return "CDPATH= cd -- " + word
-        + " >/dev/null 2>&1||{ printf 'upg: %s: no such directory, or permission denied\\n' "
-        + word + " >&2;exit 126;};";
+    return "upg_d=" + word + ";" + NodeScript.PREFIX_CD.text();
   }
 
   private static void refuseUnsendable(String host, Command command) throws HostFailure.CannotRun {

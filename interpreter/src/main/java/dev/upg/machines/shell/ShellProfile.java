@@ -1,5 +1,8 @@
 package dev.upg.machines.shell;
 
+import dev.upg.machines.host.NodeScript;
+import dev.upg.machines.host.ShellQuote;
+
 import java.util.Optional;
 
 /**
@@ -18,12 +21,6 @@ public record ShellProfile(String shell, boolean failsPipelines, boolean loginSh
     GIVEN, BY_SETSID, NONE
   }
 
-  /** Reads one line of stdin and runs it, unless it was cut off. Free of everything that csh and fish read otherwise than sh. */
-  private static final String FIRST_LINE_OF_STDIN = " -c 'IFS= read -r upg_u&&eval \"$upg_u\"'";
-
-  /** The same, whatever time bash is told to wait for a line. */
-  private static final String SOME_LINE_OF_STDIN = " -c 'IFS= TMOUT= read -r upg_u&&eval \"$upg_u\"' sh";
-
   private static final String ANSWER = "\u0001upg-shell ";
 
   static final ShellProfile PLAIN = new ShellProfile("sh", false, false, Group.NONE, false);
@@ -35,12 +32,12 @@ public record ShellProfile(String shell, boolean failsPipelines, boolean loginSh
 
   /** The same without becoming the leader of a process group. */
   String waitingShell() {
-    return shell + FIRST_LINE_OF_STDIN;
+    return shell + " -c " + ShellQuote.word(NodeScript.PREFIX_READ.text());
   }
 
   /** The line that starts a shell ahead of its command. */
   String aheadCommandLine() {
-    return starting() + shell + SOME_LINE_OF_STDIN;
+    return waitingCommandLine() + " sh";
   }
 
   /** What a command line begins with, for its process to become the leader of a process group. */

@@ -5,7 +5,6 @@ import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.OutputListener;
-import dev.upg.machines.host.ShellQuote;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -39,18 +38,18 @@ final class LockFile {
 
   /** Which run changed the node last, and how long ago; empty when nobody knows. */
   Optional<LockFailure.Held> lastChange() throws HostFailure, InterruptedException {
-    var text = execute(script("last", node.key(), node.record()), Optional.empty());
+    var text = execute(script("last", node.key(), node.record()));
     return found(text.lines().toList()) instanceof LockFailure.Held held ? Optional.of(held) : Optional.empty();
   }
 
   /** Takes the lock, or renews it where the run has it. @return why not: who has it, or that nobody knows who */
   Optional<LockFailure> hold(Holder me) throws HostFailure, InterruptedException {
-    return ask(script("hold", node.key(), record(), me.run()), me);
+    return ask("hold", "", me);
   }
 
   /** Takes it from a run, and from nobody else: one of two who try that at the same time has it then. */
   Optional<LockFailure> takeFrom(String run, Holder me) throws HostFailure, InterruptedException {
-    return ask(script("take", node.key(), record(), me.run(), run), me);
+    return ask("take", run, me);
   }
 
   /** The same with a file that names nobody. */
@@ -60,7 +59,7 @@ final class LockFile {
 
   /** Removes a lock of this run. */
   void release(Holder me) throws HostFailure, InterruptedException {
-    execute(script("release", node.key(), record(), me.run()), Optional.empty());
+    execute(script("release", node.key(), record(), me.run()));
   }
 
   private String record() {
@@ -68,11 +67,12 @@ final class LockFile {
   }
 
   private static String script(String... arguments) {
-    return "set -- " + ShellQuote.words(List.of(arguments)) + ";" + NodeScript.LOCK.text();
+    return NodeScript.LOCK.with(List.of(arguments));
   }
 
-  private Optional<LockFailure> ask(String script, Holder me) throws HostFailure, InterruptedException {
-    var lines = execute(script, Optional.of(me.text())).lines().toList();
+  private Optional<LockFailure> ask(String action, String former, Holder me) throws HostFailure, InterruptedException {
+    var lines = execute(script(action, node.key(), record(), me.run(), former, me.text().replace('\0', ' '))).lines()
+        .toList();
     return lines.equals(List.of("ours")) ? Optional.empty() : Optional.of(found(lines));
   }
 
@@ -90,10 +90,11 @@ final class LockFile {
         : new LockFailure.Held(node.name(), Holder.of(fields), idle(lines, fields));
   }
 
-  private String execute(String script, Optional<String> stdin) throws HostFailure, InterruptedException {
+  private String execute(String script) throws HostFailure, InterruptedException {
     var environment = node.folder().map(folder -> Map.of(LockNode.FOLDER, folder)).orElse(Map.of());
-    var result = result(new Command(script, Optional.empty(), Optional.empty(), environment, stdin, Optional.empty(),
-        TIMEOUT, Optional.empty()));
+    var result = result(
+        new Command(script, Optional.empty(), Optional.empty(), environment, Optional.empty(), Optional.empty(),
+            TIMEOUT, Optional.empty()));
     if (!result.succeeded()) {
       throw new HostFailure.CannotWrite(node.name(), "can't write the lock file: "
           + (result.stderr().isBlank() ? "exit status " + result.code() : result.stderr().strip()),

@@ -27,7 +27,7 @@ final class LaunchTest {
   @Test
   void sendsTheCommandByStdinWhenTheLoginShellIsAnother() throws Exception {
     var launch = Launch.of("h", Command.of("echo 'a\\b'!", LONG), FISH);
-    assertEquals("exec setsid sh -c 'IFS= read -r upg_u&&eval \"$upg_u\"'", launch.commandLine());
+    assertEquals("exec setsid sh -c 'IFS=\"\" TMOUT=\"\" read -r upg_u && eval \"$upg_u\";'", launch.commandLine());
     assertTrue(new String(launch.stdin(), StandardCharsets.UTF_8).endsWith("\n"));
   }
 

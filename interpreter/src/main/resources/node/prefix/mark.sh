@@ -1,0 +1,2 @@
+# Anything earlier on stdout came from the login shell or from sudo.
+printf '\1upg\n'
