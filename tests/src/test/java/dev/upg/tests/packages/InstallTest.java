@@ -95,6 +95,15 @@ class InstallTest {
   }
 
   @Test
+  void lintLoadsItsClassesFromTheStartupCache() throws Exception {
+    var shell = new Shell(work("cache"), Map.of("PATH", PATH, "_JAVA_OPTIONS", "-Xlog:class+load:file=loaded"));
+    shell.output(bundled.resolve("bin/upg").toString(), "lint", bundled.resolve("share/upg/playbooks").toString());
+    var loaded = Files.readAllLines(shell.folder().resolve("loaded"));
+    assertTrue(loaded.stream().anyMatch(line -> line.endsWith("UpgParser source: shared objects file")));
+    assertEquals(List.of(), loaded.stream().filter(line -> line.endsWith(".jar")).toList());
+  }
+
+  @Test
   void anotherUserRunsWhatRootUnpacked() throws Exception {
     assumeTrue("root".equals(System.getProperty("user.name")), "only root can become another user");
     var shell = new Shell(Path.of("/"), Map.of("PATH", PATH));
