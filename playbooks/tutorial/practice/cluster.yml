@@ -5,3 +5,4 @@ groups:
 parameters:
   version: 2.0
 timeout: 1m
+model: true

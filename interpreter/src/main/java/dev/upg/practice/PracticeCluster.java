@@ -1,7 +1,7 @@
 package dev.upg.practice;
 
 import dev.upg.language.diagnostic.Diagnostic;
-
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +30,11 @@ public interface PracticeCluster extends AutoCloseable {
   /** The internal state, for tests. Only a simulation knows it. */
   default PracticeState state() {
     throw new UnsupportedOperationException("not a simulation: " + description());
+  }
+
+  /** For a cluster that was started for a rehearsal. Call it once, before anything is changed. */
+  default ClusterControl control() throws IOException {
+    throw new UnsupportedOperationException("can't be rehearsed on: " + description());
   }
 
   /** What the measurements found that fails the run even if the playbook succeeded, such as lost writes. */

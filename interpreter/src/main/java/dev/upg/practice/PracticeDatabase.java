@@ -9,6 +9,11 @@ public interface PracticeDatabase {
 
   List<PracticeFault> faults();
 
+  /** False for real servers, whose waits can't be skipped. */
+  default boolean isModel() {
+    return true;
+  }
+
   /**
    * Checks versions, topology and faults; nothing is started yet. The running cluster has the measurements.
    *

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A practice cluster behind the curtain, for tests of whole runs.
+ * The actual state of a practice cluster, for rehearsals and tests.
  *
  * @param settings what a run may change and has to put back, by the database's names
  * @param healthy whether all data has all its copies
@@ -14,6 +14,10 @@ public record PracticeState(List<Server> servers, Map<String, String> settings, 
   public PracticeState {
     servers = List.copyOf(servers);
     settings = Map.copyOf(settings);
+  }
+
+  public Server server(String name) {
+    return servers.stream().filter(server -> server.name().equals(name)).findFirst().orElseThrow();
   }
 
   /** @param starts how often it was started, the first time included */

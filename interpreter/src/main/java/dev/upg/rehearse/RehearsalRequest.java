@@ -27,7 +27,7 @@ public record RehearsalRequest(Playbook playbook, List<Playbook> setup, Practice
    * Which disasters to try.
    *
    * @param seed determines their order. An ID means the same disaster with any seed
-   * @param only IDs of disasters or of kinds; empty for all
+   * @param only IDs of disasters, or their beginnings up to a colon, such as {@code kill} or {@code kill:12} for line 12; empty for all
    * @param points the maximum number
    * @param time no disaster starts later than this after the undisturbed run
    */

@@ -7,10 +7,11 @@ import java.util.Optional;
 /**
  * An invariant that didn't hold.
  *
+ * @param subject the setting, or the title of the user's invariant; otherwise empty
  * @param message what was wrong, such as {@code balancer is off, expected on}
  * @param at the statement that broke it, if that is known
  */
-public record Violation(Invariant invariant, String message, Optional<Span> at) {
+public record Violation(Invariant invariant, String subject, String message, Optional<Span> at) {
   public enum Invariant {
     /** The playbook takes no server down while too many others are down. */
     AVAILABILITY("no more servers down than allowed"),

@@ -34,7 +34,7 @@ final class PackagesTest {
       run: language machines
       practice: language machines
       show: language machines run
-      rehearse: language practice
+      rehearse: language machines practice run show
       lsp: language lint machines run
       cli: language lint lsp machines practice run show
       """);
@@ -79,13 +79,13 @@ final class PackagesTest {
           plan: bind check clock diagnostic effect eval event host source state tree value
           worstcase: bind check effect eval source tree type value
           session: bind check clock compile diagnostic effect eval event execute host journal library lock plan revision source state tree value worstcase
-          practice: clock diagnostic dolphindb host parse source
+          practice: clock diagnostic dolphindb host parse shell source
           view: clock diagnostic event host journal plan session
           evidence: event host json
           report: diagnostic json source
           runreport: clock diagnostic evidence journal json report
           notify: diagnostic event
-          rehearse: check diagnostic practice source
+          rehearse: bind builtin check clock diagnostic effect eval event evidence execute host inventory journal local practice session shell source tree type value view
           lsp: check compile diagnostic format inventory library lint parse source tree type worstcase
           """);
 

@@ -1,7 +1,6 @@
 package dev.upg.practice.cluster;
 
 import dev.upg.practice.PracticeFault;
-
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -49,6 +48,14 @@ public final class ActiveFaults<F extends Enum<F> & FaultKind> {
   /** All that there are, for the help. */
   public static <F extends Enum<F> & FaultKind> List<PracticeFault> told(Class<F> kinds) {
     return Arrays.stream(kinds.getEnumConstants()).map(FaultKind::told).toList();
+  }
+
+  void add(F fault, String argument) {
+    active.put(fault, argument);
+  }
+
+  void remove(F fault) {
+    active.remove(fault);
   }
 
   public boolean has(F fault) {

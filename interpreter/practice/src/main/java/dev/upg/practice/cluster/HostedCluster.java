@@ -7,7 +7,6 @@ import dev.upg.practice.host.SshHosts;
 import dev.upg.practice.host.WorkFolder;
 import dev.upg.practice.script.ScriptFiles;
 import dev.upg.practice.script.Spool;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,11 +36,15 @@ public abstract class HostedCluster implements PracticeCluster {
   }
 
   /** Starts the hosts; nothing of the database is on them yet. */
-  protected final SshHosts bringUpHosts(List<String> names, CommandWatcher watcher) throws IOException {
+  protected final SshHosts bringUpHosts(List<String> names, CommandWatcher watcher, boolean direct) throws IOException {
     work = keep(new WorkFolder()).path();
     keep(ScriptFiles.reaper(work));
-    hosts = keep(new SshHosts(work, names, watcher));
+    hosts = keep(SshHosts.of(names.stream().map(SshHosts.Spec::new).toList(), work, watcher, direct));
     spool = new Spool(work.resolve("spool"));
+    return hosts;
+  }
+
+  protected final SshHosts sshHosts() {
     return hosts;
   }
 

@@ -6,7 +6,6 @@ import dev.upg.practice.dolphindb.model.Chunk;
 import dev.upg.practice.dolphindb.model.DolphindbModel;
 import dev.upg.practice.dolphindb.model.Member;
 import dev.upg.practice.dolphindb.model.Mode;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +43,10 @@ public final class DolphindbFaults {
   /** A line for each fault that was asked for and hasn't struck, with why. */
   List<String> idle() {
     return faults.idle();
+  }
+
+  ActiveFaults<Fault> active() {
+    return faults;
   }
 
   boolean corruptsPackage() {

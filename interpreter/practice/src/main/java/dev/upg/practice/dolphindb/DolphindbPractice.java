@@ -1,17 +1,18 @@
 package dev.upg.practice.dolphindb;
 
+import dev.upg.practice.ClusterControl;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeState;
 import dev.upg.practice.cluster.HostedCluster;
 import dev.upg.practice.cluster.InventoryText;
+import dev.upg.practice.cluster.SimulationControl;
 import dev.upg.practice.dolphindb.DolphindbSnapshot.NodeState;
 import dev.upg.practice.dolphindb.model.DolphindbModel;
 import dev.upg.practice.dolphindb.model.Member;
 import dev.upg.practice.dolphindb.model.Mode;
 import dev.upg.practice.dolphindb.model.Storage;
 import dev.upg.practice.host.SshHosts;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A practice DolphinDB: hosts with nodes of one version, the package of another one, and a writer where there are data nodes. */
 public final class DolphindbPractice extends HostedCluster {
@@ -48,7 +50,7 @@ public final class DolphindbPractice extends HostedCluster {
       faults = DolphindbFaults.of(options.faults(), layout);
       var members = layout.members();
       model = layout.model(members, options.clock().now());
-      var hosts = bringUpHosts(layout.hosts(), options.watcher());
+      var hosts = bringUpHosts(layout.hosts(), options.watcher(), options.rehearsal());
       processes = keep(new ProcessController(model, options.clock(), faults, spool(),
           new Machines(hosts, options.clock(), faults::licensedVersion)));
       for (var name : layout.hosts()) {
@@ -126,6 +128,38 @@ public final class DolphindbPractice extends HostedCluster {
     synchronized (model) {
       return faults.idle();
     }
+  }
+
+  @Override
+  public ClusterControl control() throws IOException {
+    var servers = new LinkedHashMap<String, SimulationControl.Placement>();
+    Stream.of(Mode.SINGLE, Mode.CONTROLLER, Mode.AGENT, Mode.DATANODE).flatMap(mode -> model.of(mode).stream())
+        .forEach(member -> servers.put(member.alias(),
+            new SimulationControl.Placement(member.host(), Installation.server(homes().get(member.host())))));
+    return new SimulationControl<Fault>(this, options.clock(), model, processes.table(), faults.active(), servers) {
+
+      @Override
+      protected void launch(String server) throws IOException {
+        var home = servers.get(server).home();
+        switch (model.member(server).mode()) {
+          case SINGLE -> Installation.start(home, "startSingle.sh");
+          case CONTROLLER -> Installation.start(home.resolve("clusterDemo"), "startController.sh");
+          case AGENT -> Installation.start(home.resolve("clusterDemo"), "startAgent.sh");
+          default -> {
+            synchronized (model) {
+              processes.startDataNode(model.member(server));
+            }
+          }
+        }
+      }
+
+      @Override
+      protected Map<String, Fault> faultsOf(String server) {
+        return layout.stores().contains(server)
+            ? Map.of(NEVER_STARTS, Fault.NEVER_STARTS, SLOW, Fault.SLOW_DATA_NODE)
+            : Map.of(NEVER_STARTS, Fault.NEVER_STARTS);
+      }
+    };
   }
 
   /** A look behind the curtain, for tests. */

@@ -11,7 +11,6 @@ import dev.upg.practice.script.ProcessTable;
 import dev.upg.practice.script.Request;
 import dev.upg.practice.script.ScriptServer;
 import dev.upg.practice.script.Spool;
-
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;
@@ -125,6 +124,10 @@ final class ProcessController implements AutoCloseable {
   /** Waits for the first start of all nodes. */
   void awaitNodes() throws IOException {
     scripts.awaitStarts("nodes");
+  }
+
+  ProcessTable table() {
+    return serving;
   }
 
   private int servers() {

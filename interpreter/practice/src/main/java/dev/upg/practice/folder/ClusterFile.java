@@ -1,13 +1,13 @@
 package dev.upg.practice.folder;
 
 import dev.upg.practice.PracticeException;
-
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -20,14 +20,18 @@ import java.util.stream.Stream;
 record ClusterFile(String name, Map<String, List<String>> groups, List<String> ports, List<String> hostPorts,
     Map<String, String> environment, Map<String, String> variables, Map<String, String> parameters,
     Map<String, Release> software, Optional<String> from, Optional<String> to, Map<String, String> needs,
-    Map<String, String> measure, Duration timeout, boolean unprivileged) {
+    Map<String, String> measure, Duration timeout, boolean unprivileged, Rehearsal rehearsal) {
+  /** The keys that only {@code upg rehearse} uses. */
+  record Rehearsal(boolean model, OptionalInt maxDown, Map<String, String> invariants,
+      Map<String, String> postconditions) {}
+
   private static final int MAX_HOSTS = 100;
   private static final String IDENTIFIER = "[A-Za-z_]\\w*";
   private static final String NAME = "\\w[\\w.+-]*";
 
   static ClusterFile of(Setting root) throws PracticeException {
     var top = root.fields("name", "groups", "ports", "host_ports", "environment", "variables", "parameters", "software",
-        "from", "to", "needs", "measure", "timeout", "unprivileged");
+        "from", "to", "needs", "measure", "timeout", "unprivileged", "model", "max_down", "invariant", "postcondition");
     for (var key : top.containsKey("software") ? List.of("name", "groups", "from", "to") : List.of("name", "groups")) {
       if (!top.containsKey(key)) {
         throw root.error("`" + key + "` is missing", "required at this level");
@@ -56,7 +60,11 @@ record ClusterFile(String name, Map<String, List<String>> groups, List<String> p
         map(top, "needs", "\\w[\\w.+ -]*", (key, value) -> value.text()),
         map(top, "measure", ".+", (key, value) -> value.text()),
         Duration.parse("PT" + text(top, "timeout", "[1-9]\\d{0,4}[smh]", "a duration such as 90s or 5m").orElse("5m")),
-        text(top, "unprivileged", "true|false", "true or false").map(Boolean::parseBoolean).orElse(false));
+        flag(top, "unprivileged"),
+        new Rehearsal(flag(top, "model"),
+            text(top, "max_down", "\\d{1,3}", "a number of servers").stream().mapToInt(Integer::parseInt).findAny(),
+            map(top, "invariant", ".+", (key, value) -> value.text()),
+            map(top, "postcondition", ".+", (key, value) -> value.text())));
     if (file.hosts().size() > MAX_HOSTS) {
       throw top.get("groups").expected("at most " + MAX_HOSTS + " hosts");
     }
@@ -70,6 +78,10 @@ record ClusterFile(String name, Map<String, List<String>> groups, List<String> p
   boolean mentions(String variable) {
     return Stream.of(environment, variables, parameters).flatMap(map -> map.values().stream())
         .anyMatch(text -> text.contains(variable));
+  }
+
+  private static boolean flag(Map<String, Setting> fields, String key) throws PracticeException {
+    return text(fields, key, "true|false", "true or false").map(Boolean::parseBoolean).orElse(false);
   }
 
   private static Release release(String name, Setting setting) throws PracticeException {

@@ -5,7 +5,6 @@ import dev.upg.practice.PracticeFault;
 import dev.upg.practice.PracticeFolders;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticePlan;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +27,12 @@ record FolderDatabase(Path path, ClusterFile file, List<PracticeFault> faults, P
     var releases = Stream.of(options.shape().from().or(file::from), options.shape().to().or(file::to))
         .flatMap(Optional::stream).map(this::release).toList();
     var chosen = options.faults().stream().map(this::fault).toList();
-    return () -> new ScriptedCluster(this, releases, chosen, options.watcher());
+    return () -> new ScriptedCluster(this, releases, chosen, options);
+  }
+
+  @Override
+  public boolean isModel() {
+    return file.rehearsal().model();
   }
 
   boolean has(String script) {

@@ -4,7 +4,6 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.machines.clock.TimeText;
 import dev.upg.practice.PracticeException;
-
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -46,7 +45,7 @@ record ScriptHost(String name, Path home, Map<String, String> variables, Workspa
     while (true) {
       var result = run("check", timeout);
       if (result.succeeded()) {
-        return result.out().strip().lines().reduce("", (earlier, later) -> later);
+        return result.lastLine();
       }
       if (System.nanoTime() > deadline) {
         throw withLogs(result.diagnostic(name + " is not healthy after " + TimeText.whole(timeout) + ": `check`"));

@@ -2,12 +2,12 @@ package dev.upg.practice.folder;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
-import dev.upg.practice.CommandWatcher;
+import dev.upg.practice.ClusterControl;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeCluster;
+import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.host.OpenParts;
 import dev.upg.practice.host.SshHosts;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,13 +31,14 @@ public final class ScriptedCluster implements PracticeCluster {
   private final List<FolderDatabase.Fault> faults;
   private final Workspace workspace;
   private final SshHosts ssh;
+  private final Duration startup;
   private final List<ScriptHost> hosts;
   private final Optional<WriteLedger> ledger;
   private final List<Sampler> samplers = new ArrayList<>();
   private Optional<WriteLedger.Report> writes = Optional.empty();
 
   ScriptedCluster(FolderDatabase folder, List<Release> releases, List<FolderDatabase.Fault> faults,
-      CommandWatcher watcher)
+      PracticeOptions options)
       throws IOException {
     this.folder = folder;
     this.releases = releases;
@@ -48,15 +49,24 @@ public final class ScriptedCluster implements PracticeCluster {
           folder.context().variable().apply("PATH").orElse("/usr/local/bin:/usr/bin:/bin")));
       workspace.copyScripts(folder.path());
       var specs = Topology.hosts(file, workspace, new Software(workspace, folder).prepare(releases));
-      folder.context().progress().accept("Starting a practice cluster on this machine…");
-      ssh = parts.keep(new SshHosts(specs, workspace.path(), watcher));
+      if (!options.rehearsal()) {
+        folder.context().progress().accept("Starting a practice cluster on this machine…");
+      }
+      ssh = parts.keep(SshHosts.of(specs, workspace.path(), options.watcher(), options.rehearsal()));
       Files.writeString(inventory(), Topology.inventory(file, specs, ssh));
       hosts = specs.stream().map(spec -> new ScriptHost(spec.name(), ssh.host(spec.name()).folder(), spec.environment(),
           workspace, file.timeout())).toList();
+      long start = System.nanoTime();
       startServers();
-      ledger = folder.has("write") ? Optional.of(new WriteLedger(hosts.getFirst())) : Optional.empty();
+      startup = Duration.ofNanos(System.nanoTime() - start);
+      // A client that writes in real time would make a run in virtual time unrepeatable.
+      ledger = folder.has("write") && !(options.rehearsal() && folder.isModel())
+          ? Optional.of(new WriteLedger(hosts.getFirst()))
+          : Optional.empty();
       runFaults();
-      file.measure().forEach((title, command) -> samplers.add(parts.keep(new Sampler(title, command, hosts))));
+      if (!options.rehearsal()) {
+        file.measure().forEach((title, command) -> samplers.add(parts.keep(new Sampler(title, command, hosts))));
+      }
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
@@ -121,6 +131,11 @@ public final class ScriptedCluster implements PracticeCluster {
   public synchronized Optional<WriteLedger.Report> writes() {
     writes = writes.or(() -> ledger.map(WriteLedger::finish));
     return writes;
+  }
+
+  @Override
+  public ClusterControl control() throws IOException {
+    return new FolderControl(this, folder, hosts, ssh.direct(), startup);
   }
 
   @Override

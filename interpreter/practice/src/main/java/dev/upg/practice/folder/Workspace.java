@@ -8,7 +8,6 @@ import dev.upg.machines.clock.TimeText;
 import dev.upg.practice.PracticeException;
 import dev.upg.practice.host.WorkFolder;
 import dev.upg.practice.script.ScriptFiles;
-
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -46,6 +45,10 @@ final class Workspace implements AutoCloseable {
   record Result(Optional<String> failure, String out, String err) {
     boolean succeeded() {
       return failure.isEmpty();
+    }
+
+    String lastLine() {
+      return out.strip().lines().reduce("", (earlier, later) -> later);
     }
 
     Diagnostic diagnostic(String what) {

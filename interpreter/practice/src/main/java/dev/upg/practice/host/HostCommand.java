@@ -3,14 +3,6 @@ package dev.upg.practice.host;
 import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.CommandWatcher.Moment;
 import dev.upg.practice.SshHost;
-
-import org.apache.sshd.server.Environment;
-import org.apache.sshd.server.ExitCallback;
-import org.apache.sshd.server.channel.ChannelSession;
-import org.apache.sshd.server.command.Command;
-import org.apache.sshd.server.session.ServerSession;
-import org.apache.sshd.server.session.ServerSessionAware;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -25,6 +17,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.apache.sshd.server.Environment;
+import org.apache.sshd.server.ExitCallback;
+import org.apache.sshd.server.channel.ChannelSession;
+import org.apache.sshd.server.command.Command;
+import org.apache.sshd.server.session.ServerSession;
+import org.apache.sshd.server.session.ServerSessionAware;
 
 /**
  * A command in a real shell, in the folder of its host. As with a real server it is the leader of a session of its own where
@@ -98,10 +96,7 @@ final class HostCommand implements Command, ServerSessionAware {
     }
     words.addAll(shell);
     var builder = new ProcessBuilder(words).directory(host.folder().toFile());
-    builder.environment().put("HOME", host.folder().toString());
-    builder.environment().put("TMPDIR", host.folder().toString());
-    // Of dev.upg.run.lock: the hosts are one machine.
-    builder.environment().put("UPG_LOCK_DIR", host.folder().toString());
+    builder.environment().putAll(host.environment());
     builder.environment().putAll(variables);
     builder.environment().putAll(environment.getEnv());
     process = builder.start();

@@ -1,19 +1,9 @@
 package dev.upg.practice.host;
 
 import dev.upg.practice.CommandWatcher;
+import dev.upg.practice.DirectHost;
 import dev.upg.practice.FreePorts;
 import dev.upg.practice.SshHost;
-
-import org.apache.sshd.common.NamedFactory;
-import org.apache.sshd.common.config.keys.KeyUtils;
-import org.apache.sshd.common.config.keys.PublicKeyEntry;
-import org.apache.sshd.common.kex.BuiltinDHFactories;
-import org.apache.sshd.common.keyprovider.KeyPairProvider;
-import org.apache.sshd.core.CoreModuleProperties;
-import org.apache.sshd.server.ServerBuilder;
-import org.apache.sshd.server.SshServer;
-import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,9 +17,17 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.sshd.common.NamedFactory;
+import org.apache.sshd.common.config.keys.KeyUtils;
+import org.apache.sshd.common.config.keys.PublicKeyEntry;
+import org.apache.sshd.common.kex.BuiltinDHFactories;
+import org.apache.sshd.common.keyprovider.KeyPairProvider;
+import org.apache.sshd.core.CoreModuleProperties;
+import org.apache.sshd.server.ServerBuilder;
+import org.apache.sshd.server.SshServer;
+import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
 
 /** The SSH servers of a practice cluster: one a host, on loopback, each with its own host key, all with one client key. */
 public final class SshHosts implements AutoCloseable {
@@ -42,15 +40,21 @@ public final class SshHosts implements AutoCloseable {
   private final List<SshHost> hosts = new ArrayList<>();
   private final List<SshServer> servers = new ArrayList<>();
   private final Collection<ProcessHandle> leftBehind = new ConcurrentLinkedQueue<>();
-  private final ExecutorService threads;
+  private final List<DirectHost> direct = new ArrayList<>();
+  private final ExecutorService threads = Executors
+      .newCachedThreadPool(Thread.ofPlatform().daemon().name("practice-command-", 1).factory());
   private final Path config;
 
   /** A host to start: its loopback address, and extra variables for its commands. */
-  public record Spec(String name, String address, Map<String, String> environment) {}
+  public record Spec(String name, String address, Map<String, String> environment) {
+    public Spec(String name) {
+      this(name, "127.0.0.1", Map.of());
+    }
+  }
 
   /** Starts hosts that all listen on 127.0.0.1. */
   public SshHosts(Path work, List<String> names, CommandWatcher watcher) throws IOException {
-    this(names.stream().map(name -> new Spec(name, "127.0.0.1", Map.of())).toList(), work, watcher);
+    this(names.stream().map(Spec::new).toList(), work, watcher);
   }
 
   /**
@@ -59,10 +63,6 @@ public final class SshHosts implements AutoCloseable {
    * @throws IOException when a port can't be opened or a file can't be written; nothing is left running then
    */
   public SshHosts(List<Spec> specs, Path work, CommandWatcher watcher) throws IOException {
-    var number = new AtomicInteger();
-    threads = Executors
-        .newCachedThreadPool(task -> Thread.ofPlatform().daemon().name("practice-command-" + number.incrementAndGet())
-            .unstarted(task));
     config = work.resolve("ssh_config");
     try {
       var client = SshKeys.generate();
@@ -78,6 +78,25 @@ public final class SshHosts implements AutoCloseable {
       close();
       throw e;
     }
+  }
+
+  /** Starts no server. The ports only tell the hosts apart in the inventory. */
+  private SshHosts(List<Spec> specs, Path work) throws IOException {
+    config = work.resolve("ssh_config");
+    for (var spec : specs) {
+      var folder = Files.createDirectories(work.resolve("hosts").resolve(spec.name()));
+      hosts.add(new SshHost(spec.name(), folder, spec.address(), hosts.size() + 1));
+      direct.add(new DirectHost(hosts.getLast(), spec.environment()));
+    }
+  }
+
+  /** @param direct whether the hosts are reached through {@link #direct} instead of SSH */
+  public static SshHosts of(List<Spec> specs, Path work, CommandWatcher watcher, boolean direct) throws IOException {
+    return direct ? new SshHosts(specs, work) : new SshHosts(specs, work, watcher);
+  }
+
+  public List<DirectHost> direct() {
+    return List.copyOf(direct);
   }
 
   private SshHost start(Spec spec, Path folder, KeyPair key, KeyPair client, CommandWatcher watcher)
@@ -137,6 +156,7 @@ public final class SshHosts implements AutoCloseable {
   /** Cuts all connections and ends their commands. */
   @Override
   public void close() {
+    direct.forEach(DirectHost::close);
     try {
       for (var server : servers) {
         server.stop(true);

@@ -9,7 +9,6 @@ import dev.upg.practice.openmldb.model.OpType;
 import dev.upg.practice.openmldb.model.OpenmldbModel;
 import dev.upg.practice.openmldb.model.Refused;
 import dev.upg.practice.openmldb.model.Role;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -155,5 +154,9 @@ public final class OpenmldbFaults {
       faults.strikes(Fault.OP_HANGS, has(Fault.OP_HANGS) && model.hasSabotagedOp());
       return faults.idle();
     }
+  }
+
+  ActiveFaults<Fault> active() {
+    return faults;
   }
 }

@@ -1,10 +1,12 @@
 package dev.upg.practice.openmldb;
 
+import dev.upg.practice.ClusterControl;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeState;
 import dev.upg.practice.cluster.HostedCluster;
 import dev.upg.practice.cluster.InventoryText;
+import dev.upg.practice.cluster.SimulationControl;
 import dev.upg.practice.host.SshHosts;
 import dev.upg.practice.openmldb.client.Site;
 import dev.upg.practice.openmldb.model.Component;
@@ -13,7 +15,7 @@ import dev.upg.practice.openmldb.model.OpenmldbModel;
 import dev.upg.practice.openmldb.model.PartitionId;
 import dev.upg.practice.openmldb.model.Role;
 import dev.upg.practice.port.ZookeeperPort;
-
+import dev.upg.practice.script.ScriptFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +38,7 @@ public final class OpenmldbPractice extends HostedCluster {
   private final PracticeOptions options;
   private final Path archive;
   private final Path spark;
+  private final Installation installation;
 
   /**
    * Brings it up.
@@ -51,9 +54,9 @@ public final class OpenmldbPractice extends HostedCluster {
       model = layout.model(layout.components(), options.clock().now());
       faults = OpenmldbFaults.of(options.faults(), layout.from().build(), model);
       var zookeeper = keep(new ZookeeperPort()).hosts();
-      var hosts = bringUpHosts(OpenmldbLayout.hosts(), options.watcher());
+      var hosts = bringUpHosts(OpenmldbLayout.hosts(), options.watcher(), options.rehearsal());
       var site = new Site(zookeeper, OpenmldbLayout.ROOT, ZoneId.systemDefault());
-      var installation = new Installation(hosts, zookeeper, faults);
+      installation = new Installation(hosts, zookeeper, faults);
       processes = keep(new ProcessController(model, options.clock(), faults, spool(), site, installation));
       for (var name : OpenmldbLayout.hosts()) {
         identify(name, name);
@@ -124,6 +127,37 @@ public final class OpenmldbPractice extends HostedCluster {
           ? Stream.concat(faults.idle().stream(), Stream.of("a job was killed when its taskmanager stopped")).toList()
           : faults.idle();
     }
+  }
+
+  @Override
+  public ClusterControl control() throws IOException {
+    var servers = new LinkedHashMap<String, SimulationControl.Placement>();
+    OpenmldbLayout.places().forEach(
+        place -> servers.put(place.name(), new SimulationControl.Placement(place.name(), installation.home(place))));
+    return new SimulationControl<Fault>(this, options.clock(), model, processes.table(), faults.active(), servers) {
+
+      @Override
+      protected void launch(String server) throws IOException {
+        installation.start(OpenmldbLayout.place(server), isMonitored(server));
+      }
+
+      @Override
+      protected Map<String, Fault> faultsOf(String server) {
+        return OpenmldbLayout.names(Role.TABLET).contains(server)
+            ? Map.of(NEVER_STARTS, Fault.NEVER_STARTS, SLOW, Fault.LAGS)
+            : Map.of(NEVER_STARTS, Fault.NEVER_STARTS);
+      }
+
+      @Override
+      public void repairData() throws IOException {
+        // The next resume shows whether it helped, so the exit status is ignored.
+        ScriptFiles.run("sh", "-c", """
+            cd "$1" && zookeeper=$(grep -E '^--zk_(cluster|root_path)=' conf/nameserver.flags) &&
+            python3 tools/openmldb_ops.py --openmldb_bin_path=./bin/openmldb $zookeeper --cmd=recoverdata &&
+            ./bin/openmldb $zookeeper --role=ns_client --interactive=false --cmd='deleteop failed' || true
+            """, "recover", servers.get(OpenmldbLayout.names(Role.NAMESERVER).getFirst()).home().toString());
+      }
+    };
   }
 
   /** A look behind the curtain, for tests. */

@@ -14,7 +14,6 @@ import dev.upg.practice.script.ProcessTable;
 import dev.upg.practice.script.Request;
 import dev.upg.practice.script.ScriptServer;
 import dev.upg.practice.script.Spool;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -161,6 +160,10 @@ final class ProcessController implements AutoCloseable {
   /** Waits for the first start of all components. */
   void awaitComponents() throws IOException {
     scripts.awaitStarts("components");
+  }
+
+  ProcessTable table() {
+    return serving;
   }
 
   private int servers() {

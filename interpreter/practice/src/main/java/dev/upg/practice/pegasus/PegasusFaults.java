@@ -11,7 +11,6 @@ import dev.upg.practice.pegasus.model.Role;
 import dev.upg.practice.pegasus.model.ServerState;
 import dev.upg.practice.pegasus.model.ServerVersion;
 import dev.upg.practice.pegasus.shell.ShellListener;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,6 +70,10 @@ public final class PegasusFaults implements ShellListener, CommandWatcher {
     synchronized (model) {
       return faults.idle();
     }
+  }
+
+  ActiveFaults<Fault> active() {
+    return faults;
   }
 
   private boolean concerns(Fault fault, ServerState process) {

@@ -1,17 +1,18 @@
 package dev.upg.practice.pegasus;
 
+import dev.upg.practice.ClusterControl;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeState;
 import dev.upg.practice.cluster.HostedCluster;
 import dev.upg.practice.cluster.InventoryText;
+import dev.upg.practice.cluster.SimulationControl;
 import dev.upg.practice.host.SshHosts;
 import dev.upg.practice.pegasus.model.Gpid;
 import dev.upg.practice.pegasus.model.PegasusModel;
 import dev.upg.practice.pegasus.model.PegasusSnapshot;
 import dev.upg.practice.pegasus.model.Role;
 import dev.upg.practice.port.ZookeeperPort;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +46,7 @@ public final class PegasusPractice extends HostedCluster {
       model = layout.model(zookeeper.hosts(), PegasusFaults.tables(asked), options.clock().now());
       faults = new PegasusFaults(model, layout.from().version(), asked);
       var installation = new Installation(layout.metaServers(), zookeeper.hosts());
-      var hosts = bringUpHosts(layout.names(), faults.and(options.watcher()));
+      var hosts = bringUpHosts(layout.names(), faults.and(options.watcher()), options.rehearsal());
       processes = keep(new ProcessController(model, options.clock(), faults, spool(), layout.nodes(), hosts));
       for (var node : layout.nodes()) {
         var home = Installation.home(hosts.host(node.name()).folder());
@@ -100,6 +101,35 @@ public final class PegasusPractice extends HostedCluster {
             .map(node -> new PracticeState.Server(node.name(), node.version(), node.running(), node.starts())).toList(),
         snapshot.leader().map(PegasusSnapshot.LeaderState::settings).orElse(Map.of()), snapshot.healthy(),
         snapshot.mostDown());
+  }
+
+  @Override
+  public ClusterControl control() throws IOException {
+    var servers = new LinkedHashMap<String, SimulationControl.Placement>();
+    layout.names().forEach(
+        name -> servers.put(name, new SimulationControl.Placement(name, Installation.home(homes().get(name)))));
+    return new SimulationControl<Fault>(this, options.clock(), model, processes.table(), faults.active(), servers) {
+
+      @Override
+      protected void launch(String server) throws IOException {
+        Installation.start(servers.get(server).home(), layout.nodes().get(layout.names().indexOf(server)));
+      }
+
+      @Override
+      protected Map<String, Fault> faultsOf(String server) {
+        return layout.names(Role.REPLICA).contains(server)
+            ? Map.of(NEVER_STARTS, Fault.NEVER_STARTS, SLOW, Fault.LEARNING_STALLS)
+            : Map.of(NEVER_STARTS, Fault.NEVER_STARTS);
+      }
+
+      @Override
+      public void heal(String fault, String server) {
+        super.heal(fault, server);
+        synchronized (model) {
+          model.learnsAgain(model.process(server).address());
+        }
+      }
+    };
   }
 
   /** A look behind the curtain, for tests. */

@@ -10,7 +10,6 @@ import dev.upg.practice.script.ProcessTable;
 import dev.upg.practice.script.Request;
 import dev.upg.practice.script.ScriptServer;
 import dev.upg.practice.script.Spool;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -112,6 +111,10 @@ final class ProcessController implements AutoCloseable {
   /** Waits for the first start of all servers. */
   void awaitServers() throws IOException {
     scripts.awaitStarts("servers");
+  }
+
+  ProcessTable table() {
+    return serving;
   }
 
   private int servers() {

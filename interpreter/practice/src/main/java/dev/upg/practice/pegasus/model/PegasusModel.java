@@ -304,6 +304,10 @@ public final class PegasusModel {
     reconfiguration.neverLearns(node);
   }
 
+  public void learnsAgain(Address node) {
+    reconfiguration.learnsAgain(node);
+  }
+
   /** For how long each partition was without a primary that serves. */
   public Map<Gpid, Duration> withoutPrimary() {
     return availability.withoutPrimary();

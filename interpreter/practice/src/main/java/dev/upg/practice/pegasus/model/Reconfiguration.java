@@ -30,6 +30,10 @@ final class Reconfiguration {
     slow.add(node);
   }
 
+  void learnsAgain(Address node) {
+    slow.remove(node);
+  }
+
   /**
    * Works off what is queued for the partition. Real servers answer one step within milliseconds and the leader sends the
    * next at once, so a moved primary is one change to whoever polls; only learning takes time.

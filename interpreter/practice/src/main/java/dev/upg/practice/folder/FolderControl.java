@@ -1,0 +1,211 @@
+package dev.upg.practice.folder;
+
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.practice.ClusterControl;
+import dev.upg.practice.DirectHost;
+import dev.upg.practice.HostProcesses;
+import dev.upg.practice.PracticeFault;
+import dev.upg.practice.PracticeState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** Controls the cluster of a practice directory through its scripts. */
+final class FolderControl implements ClusterControl {
+  private static final Duration MIN_STARTUP = Duration.ofSeconds(30);
+  /** A real server can fail a single check, for example during an election. */
+  private static final Duration GRACE = Duration.ofSeconds(5);
+
+  private final ScriptedCluster cluster;
+  private final FolderDatabase folder;
+  private final Workspace workspace;
+  private final Map<String, ScriptHost> hosts = new LinkedHashMap<>();
+  private final List<DirectHost> direct;
+  private final Duration startup;
+  private final Optional<FileSnapshot> initial;
+
+  /** @param startup how long the cluster took to become healthy */
+  FolderControl(ScriptedCluster cluster, FolderDatabase folder, List<ScriptHost> hosts, List<DirectHost> direct,
+      Duration startup)
+      throws IOException {
+    this.cluster = cluster;
+    this.folder = folder;
+    this.workspace = hosts.getFirst().workspace();
+    this.direct = direct;
+    this.startup = MIN_STARTUP.plus(startup.multipliedBy(2));
+    hosts.forEach(host -> this.hosts.put(host.name(), host));
+    this.initial = folder.isModel()
+        ? Optional.of(new FileSnapshot(List.of(workspace.directory("hosts"), workspace.directory("shared"), scratch())))
+        : Optional.empty();
+  }
+
+  @Override
+  public Set<Feature> features() {
+    var features = EnumSet.noneOf(Feature.class);
+    if (folder.has("settings")) {
+      features.add(Feature.SETTINGS);
+    }
+    if (folder.has("write") && !folder.isModel()) {
+      features.add(Feature.WRITES);
+    }
+    if (HostProcesses.isSupported() && (folder.has("stop") || !folder.isModel())) {
+      features.add(Feature.CRASHES);
+    }
+    return features;
+  }
+
+  @Override
+  public Path scratch() throws IOException {
+    return workspace.directory("scratch");
+  }
+
+  @Override
+  public List<DirectHost> hosts() {
+    return direct;
+  }
+
+  @Override
+  public DirectHost host(String server) {
+    return direct.get(folder.file().hosts().indexOf(server));
+  }
+
+  @Override
+  public Map<String, String> nodes() {
+    var nodes = new LinkedHashMap<String, String>();
+    hosts.keySet().forEach(name -> nodes.put(name, name));
+    return nodes;
+  }
+
+  @Override
+  public PracticeState.Server server(String name) throws IOException {
+    var result = hosts.get(name).run("check", folder.file().timeout());
+    return new PracticeState.Server(name, result.succeeded() ? result.lastLine() : "", result.succeeded(), 1);
+  }
+
+  private PracticeState.Server await(String name, Duration limit) throws IOException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    var server = server(name);
+    while (!server.running() && !folder.isModel() && System.nanoTime() < deadline) {
+      ScriptHost.pause();
+      server = server(name);
+    }
+    return server;
+  }
+
+  @Override
+  public PracticeState state() throws IOException {
+    var servers = new ArrayList<PracticeState.Server>();
+    var settings = new HashMap<String, String>();
+    for (var host : hosts.values()) {
+      servers.add(await(host.name(), GRACE));
+      if (folder.has("settings")) {
+        var result = host.run("settings", host.timeout());
+        if (result.succeeded()) {
+          result.out().lines().filter(line -> !line.isBlank()).map(line -> line.split("=", 2)).forEach(
+              pair -> settings.put(pair[0].strip() + " on " + host.name(), pair.length == 2 ? pair[1].strip() : "set"));
+        } else if (servers.getLast().running()) {
+          result.require("`settings` on " + host.name(), "It must succeed whenever `check` does.");
+        }
+      }
+    }
+    return new PracticeState(servers, settings, true, 0);
+  }
+
+  @Override
+  public OptionalInt maxDown() {
+    return folder.file().rehearsal().maxDown();
+  }
+
+  @Override
+  public Map<String, String> brokenInvariants() throws IOException {
+    return broken(folder.file().rehearsal().invariants());
+  }
+
+  @Override
+  public Map<String, String> brokenPostconditions() throws IOException {
+    return broken(folder.file().rehearsal().postconditions());
+  }
+
+  private Map<String, String> broken(Map<String, String> conditions) throws IOException {
+    var broken = new LinkedHashMap<String, String>();
+    for (var condition : conditions.entrySet()) {
+      for (var host : hosts.values()) {
+        var result = host.shell(condition.getValue());
+        if (!result.succeeded()) {
+          var output = Workspace.tail(result.out() + result.err());
+          broken.put(condition.getKey(), "\"" + condition.getKey() + "\" doesn't hold on " + host.name()
+              + (output.isEmpty() ? "" : ": " + output));
+          break;
+        }
+      }
+    }
+    return broken;
+  }
+
+  @Override
+  public Optional<String> lostWrites() {
+    return cluster.writes().flatMap(WriteLedger.Report::failure).map(Diagnostic::title);
+  }
+
+  @Override
+  public List<String> faults(String server) {
+    return folder.faults().stream().map(PracticeFault::name).toList();
+  }
+
+  @Override
+  public void inject(String fault, String server) throws IOException {
+    hosts.get(server).require("faults/" + fault);
+  }
+
+  @Override
+  public void heal(String fault, String server) throws IOException {
+    hosts.get(server).require("faults/" + fault, "undo");
+  }
+
+  @Override
+  public void crash(String server) throws IOException {
+    var host = hosts.get(server);
+    if (!folder.isModel()) {
+      HostProcesses.killDetached(host.home());
+    }
+    if (folder.has("stop")) {
+      host.run("stop", host.timeout());
+    }
+  }
+
+  /** All are started before any is awaited, because a server may need a quorum. */
+  @Override
+  public void start(Collection<String> servers) throws IOException {
+    var started = new ArrayList<String>();
+    for (var name : servers) {
+      if (!server(name).running()) {
+        // An unhealthy process may still hold the ports.
+        crash(name);
+        hosts.get(name).run("start", folder.file().timeout());
+        started.add(name);
+      }
+    }
+    for (var name : started) {
+      await(name, startup);
+    }
+  }
+
+  @Override
+  public boolean reset() throws IOException {
+    if (initial.isPresent()) {
+      HostProcesses.killDetached(workspace.directory("hosts"));
+      initial.get().restore();
+    }
+    return initial.isPresent();
+  }
+}

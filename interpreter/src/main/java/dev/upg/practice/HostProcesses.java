@@ -1,0 +1,80 @@
+package dev.upg.practice;
+
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Finds and kills the processes of a practice host through Linux's {@code /proc} (proc_pid_stat(5), proc_pid_cwd(5)). */
+public final class HostProcesses {
+  private static final Path PROC = Path.of("/proc");
+  private static final int PASSES = 100;
+
+  private record Stat(long pid, long parent, long session, boolean hasTerminal) {}
+
+  private HostProcesses() {}
+
+  public static boolean isSupported() {
+    return Files.isDirectory(PROC.resolve("self"));
+  }
+
+  /** Kills the servers and abandoned jobs that run in a directory. It spares upg's own children, and a person's shell. */
+  public static void killDetached(Path directory) {
+    killAll(() -> pids().filter(pid -> runsIn(pid, directory)).flatMap(pid -> stat(pid).stream())
+        .filter(stat -> !stat.hasTerminal && !isOurs(stat)));
+  }
+
+  /** Kills a process and the session that it leads. A job has a session of its own, and survives. */
+  static void killSession(ProcessHandle leader) {
+    leader.destroyForcibly();
+    killAll(() -> pids().flatMap(pid -> stat(pid).stream()).filter(stat -> stat.session == leader.pid()));
+  }
+
+  /** It takes several passes, because a process may fork just before it is killed. */
+  private static void killAll(Supplier<Stream<Stat>> search) {
+    for (int pass = 0; pass < PASSES; pass++) {
+      var found = search.get().toList();
+      if (found.isEmpty()) {
+        return;
+      }
+      found.forEach(stat -> ProcessHandle.of(stat.pid).ifPresent(ProcessHandle::destroyForcibly));
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2L + pass));
+    }
+  }
+
+  private static boolean isOurs(Stat stat) {
+    return stat.pid == ProcessHandle.current().pid() || stat(stat.parent).filter(HostProcesses::isOurs).isPresent();
+  }
+
+  private static Stream<Long> pids() {
+    return Stream.ofNullable(PROC.toFile().list()).flatMap(Stream::of).filter(name -> Character.isDigit(name.charAt(0)))
+        .map(Long::valueOf);
+  }
+
+  private static boolean runsIn(long pid, Path directory) {
+    try {
+      return Files.readSymbolicLink(PROC.resolve(pid + "/cwd")).startsWith(directory);
+    } catch (IOException goneOrAnotherUsers) {
+      return false;
+    }
+  }
+
+  /** Empty for a process that has exited. A stream is used because an interrupt would close a channel. */
+  private static Optional<Stat> stat(long pid) {
+    try (var in = new FileInputStream(PROC + "/" + pid + "/stat")) {
+      var text = new String(in.readNBytes(256), StandardCharsets.ISO_8859_1);
+      var fields = text.substring(text.lastIndexOf(')') + 1).strip().split(" ", 6);
+      return fields.length < 6 || "ZX".contains(fields[0])
+          ? Optional.empty()
+          : Optional.of(new Stat(pid, Long.parseLong(fields[1]), Long.parseLong(fields[3]), !fields[4].equals("0")));
+    } catch (IOException gone) {
+      return Optional.empty();
+    }
+  }
+}

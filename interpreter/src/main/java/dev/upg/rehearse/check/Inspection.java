@@ -1,0 +1,230 @@
+package dev.upg.rehearse.check;
+
+import dev.upg.language.source.Span;
+import dev.upg.practice.ClusterControl;
+import dev.upg.practice.ClusterControl.Feature;
+import dev.upg.practice.PracticeState;
+import dev.upg.rehearse.Violation;
+import dev.upg.rehearse.Violation.Invariant;
+import dev.upg.rehearse.plan.Baseline;
+import dev.upg.rehearse.plan.SourceMap;
+import dev.upg.rehearse.plan.Trace;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.History;
+import dev.upg.run.session.RunIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares the end of a trial with the undisturbed run. The trial picks the checks that apply to its disaster. */
+public final class Inspection {
+  private final ClusterControl cluster;
+  private final Baseline baseline;
+  private final Monitor monitor;
+  private final SourceMap sources;
+  private final PracticeState state;
+  private final List<Violation> violations = new ArrayList<>();
+
+  public Inspection(ClusterControl cluster, Baseline baseline, Monitor monitor, SourceMap sources,
+      PracticeState state) {
+    this.cluster = cluster;
+    this.baseline = baseline;
+    this.monitor = monitor;
+    this.sources = sources;
+    this.state = state;
+    violations.addAll(monitor.brokenInvariants());
+  }
+
+  public List<Violation> violations() {
+    return violations.stream().sorted(Comparator.comparing(Violation::invariant)).toList();
+  }
+
+  /** @param exact whether only the playbook stopped servers, so that the simulation's own count applies too */
+  public void availability(boolean exact) {
+    var excess = monitor.takedowns().stream().filter(takedown -> takedown.others().size() >= baseline.maxDown())
+        .findFirst();
+    if (excess.isPresent()) {
+      var takedown = excess.get();
+      var others = takedown.others();
+      add(Invariant.AVAILABILITY, takedown.node() + " was taken down" + (others.isEmpty()
+          ? ""
+          : " while " + String.join(" and ", others) + (others.size() == 1 ? " was" : " were") + " not healthy") + ": "
+          + (others.size() + 1) + " down at once, " + baseline.maxDown() + " allowed",
+          sources.statement(takedown.by().key()));
+    } else if (exact && state.mostDown() > Math.max(baseline.after().mostDown(), baseline.maxDown())) {
+      add(Invariant.AVAILABILITY, state.mostDown() + " servers were down at once, but only "
+          + baseline.after().mostDown() + " in the undisturbed run");
+    }
+  }
+
+  /** @param finished whether fewer restarts are wrong too */
+  public void changedOnce(boolean finished) {
+    boolean exact = cluster.features().contains(Feature.SIMULATION);
+    for (var server : state.servers()) {
+      var name = server.name();
+      int before = baseline.before().server(name).starts();
+      long found = exact ? server.starts() - before : monitor.stops().getOrDefault(name, 0);
+      // A check can miss a quick restart, so one is always allowed.
+      long expected = exact
+          ? baseline.after().server(name).starts() - before
+          : Math.max(1, baseline.takedowns().stream().filter(takedown -> takedown.node().equals(name)).count());
+      if (found > expected || exact && finished && found < expected) {
+        add(Invariant.CHANGED_ONCE, name + " was restarted " + times(found) + ", expected " + times(expected),
+            monitor.lastChange(name));
+      }
+    }
+  }
+
+  private static String times(long count) {
+    return count == 1 ? "once" : count + " times";
+  }
+
+  /** An abort may only restore settings. */
+  public void abortStartedNothing(List<Entry> entries) {
+    intents(entries.stream().dropWhile(entry -> !(entry instanceof Entry.Began began && began.how().equals("abort")))
+        .toList())
+        .filter(intent -> !intent.key().contains("/leave")).findFirst()
+        .ifPresent(intent -> add(Invariant.CHANGED_ONCE, "the abort ran " + Trace.title(intent),
+            sources.statement(intent.key())));
+  }
+
+  public void settings(List<Entry> entries) {
+    var expected = baseline.before().settings();
+    var names = new TreeSet<>(state.settings().keySet());
+    // A real server that is down can't report its settings.
+    if (cluster.features().contains(Feature.SIMULATION)
+        || state.servers().stream().allMatch(PracticeState.Server::running)) {
+      names.addAll(expected.keySet());
+    }
+    var skipped = skippedCleanup(entries);
+    var at = skipped.flatMap(intent -> sources.statement(intent.key()));
+    for (var name : names) {
+      if (!Objects.equals(expected.get(name), state.settings().get(name))) {
+        violations.add(new Violation(Invariant.SETTINGS_RESTORED, name.replaceFirst(" on \\S+$", ""),
+            name + " is " + shown(state.settings().get(name)) + ", expected " + shown(expected.get(name)), at));
+      }
+    }
+    if (!cluster.features().contains(Feature.SETTINGS)) {
+      skipped.ifPresent(
+          intent -> add(Invariant.SETTINGS_RESTORED, Trace.title(intent) + " in an `always` block never ran", at));
+    }
+  }
+
+  private static String shown(String value) {
+    return value == null ? "unset" : "`" + value + "`";
+  }
+
+  /** A change in one of the user's {@code always} blocks that never ran, although its {@code try} changed something. */
+  private Optional<Entry.Intent> skippedCleanup(List<Entry> entries) {
+    var ran = entries.stream().filter(Entry.Result.class::isInstance).map(entry -> ((Entry.Result) entry).key())
+        .toList();
+    return intents(baseline.entries())
+        .filter(intent -> intent.key().contains("/always/") && !RunIdentity.isOfLibrary(intent.where()))
+        .filter(intent -> {
+          var attempt = intent.key().substring(0, intent.key().lastIndexOf("/always/"));
+          return ran.stream().noneMatch(key -> History.isUnder(key, attempt + "/always"))
+              && intents(entries).anyMatch(other -> History.isUnder(other.key(), attempt));
+        }).findFirst();
+  }
+
+  private static Stream<Entry.Intent> intents(List<Entry> entries) {
+    return entries.stream().filter(Entry.Intent.class::isInstance).map(Entry.Intent.class::cast);
+  }
+
+  /** @param unlocked false if upg was killed after its last entry. The next run takes such a lock without asking */
+  public void nothingLeft(boolean unlocked) {
+    for (var host : cluster.hosts()) {
+      if (!names(host.home().resolve(".upg/jobs")).isEmpty()) {
+        add(Invariant.NOTHING_LEFT, "a job directory was left in ~/.upg/jobs on " + host.name());
+      }
+      if (unlocked && Files.exists(host.home().resolve("upg-lock/machine"))) {
+        add(Invariant.NOTHING_LEFT, "the cluster lock was left on " + host.name());
+      }
+    }
+  }
+
+  /** The number of files decides, because their names may be random or contain a timestamp. */
+  public void noStrayFiles() {
+    files(cluster).forEach((host, names) -> {
+      var expected = baseline.files().get(host);
+      if (names.size() > expected.size()) {
+        names.removeAll(expected);
+        add(Invariant.NOTHING_LEFT,
+            host + " has files that the undisturbed run doesn't leave: " + String.join(", ", names));
+      }
+    });
+  }
+
+  /** What each host has in its home directory, which is also its TMPDIR, except for logs and upg's own directories. */
+  public static Map<String, Set<String>> files(ClusterControl cluster) {
+    var files = new TreeMap<String, Set<String>>();
+    cluster.hosts().forEach(host -> files.put(host.name(), names(host.home())));
+    files.values().forEach(names -> names.removeIf(name -> name.matches("\\.upg|upg-lock|.*\\.(log|out)\\b.*")));
+    return files;
+  }
+
+  private static Set<String> names(Path directory) {
+    return Stream.ofNullable(directory.toFile().list()).flatMap(Stream::of)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** @param tampered whether servers were changed behind the playbook's back. It then answers only for those that it works on */
+  public void success(boolean tampered) throws IOException {
+    for (var server : state.servers()) {
+      var name = server.name();
+      var expected = baseline.after().server(name);
+      if (tampered && !baseline.restarted().contains(name)) {
+        continue;
+      }
+      boolean upgraded = !expected.version().equals(baseline.before().server(name).version());
+      if (!server.running() && expected.running()) {
+        unhealthy(name);
+      } else if (server.running() && !expected.running()) {
+        add(Invariant.SAME_END, name + " is running, but the undisturbed run leaves it stopped");
+      } else if (!server.version().equals(expected.version()) && (upgraded || !tampered)) {
+        add(Invariant.NO_FALSE_SUCCESS,
+            "the run succeeded, but " + name + " runs " + server.version() + " instead of " + expected.version(),
+            monitor.lastChange(name));
+      }
+    }
+    if (!tampered && !state.healthy()) {
+      add(Invariant.NO_FALSE_SUCCESS, "the run succeeded, but some data doesn't have all its replicas");
+    }
+    cluster.brokenPostconditions().forEach((title, text) -> violations
+        .add(new Violation(Invariant.CUSTOM, title, "after the run, " + text, Optional.empty())));
+  }
+
+  /** For the undisturbed run, which has nothing to be compared with. */
+  public void allServersBack() {
+    state.servers().stream().filter(server -> !server.running()).map(PracticeState.Server::name)
+        .filter(name -> baseline.before().server(name).running() && !monitor.isRetired(cluster.nodes().get(name)))
+        .forEach(this::unhealthy);
+  }
+
+  private void unhealthy(String server) {
+    add(Invariant.NO_FALSE_SUCCESS, "the run succeeded, but " + server + " is not healthy", monitor.lastChange(server));
+  }
+
+  public void writes() {
+    cluster.lostWrites().ifPresent(text -> add(Invariant.NO_LOST_WRITES, text));
+  }
+
+  private void add(Invariant invariant, String message) {
+    add(invariant, message, Optional.empty());
+  }
+
+  public void add(Invariant invariant, String message, Optional<Span> at) {
+    violations.add(new Violation(invariant, "", message, at));
+  }
+}

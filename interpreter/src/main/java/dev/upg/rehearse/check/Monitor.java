@@ -1,0 +1,206 @@
+package dev.upg.rehearse.check;
+
+import dev.upg.language.source.Span;
+import dev.upg.language.value.Value;
+import dev.upg.practice.ClusterControl;
+import dev.upg.practice.PracticeState;
+import dev.upg.rehearse.Violation;
+import dev.upg.rehearse.plan.SourceMap;
+import dev.upg.rehearse.plan.Takedown;
+import dev.upg.rehearse.plan.Trace;
+import dev.upg.run.bind.Bound;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.History;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Follows the journal, and asks the cluster which servers each change took down. Thread-safe. */
+public final class Monitor {
+  private final ClusterControl cluster;
+  private final Bound bound;
+  private final SourceMap sources;
+  private final boolean simulated;
+  private final Map<String, String> nodes;
+  private final Map<String, PracticeState.Server> servers = new LinkedHashMap<>();
+  private final Map<String, Entry.Intent> intents = new HashMap<>();
+  private final Map<String, Entry.Intent> lastChange = new HashMap<>();
+  private final Set<String> batch = new HashSet<>();
+  /** Nodes that were in progress when another one crashed. No playbook can notice that in time. */
+  private final Set<String> excused = new HashSet<>();
+  private final List<Takedown> takedowns = new ArrayList<>();
+  private final Map<String, Integer> stops = new HashMap<>();
+  /** Nodes that the playbook left down and came back to, as in an offline upgrade. */
+  private final Set<String> parked = new HashSet<>();
+  /** Nodes whose last check was that they are not running. */
+  private final Set<String> retired = new HashSet<>();
+  private final List<Violation> broken = new ArrayList<>();
+  private boolean disturbed;
+  /** Whether a server that was down may be healthy by now. Checking one that is down can take long. */
+  private boolean stale;
+
+  public Monitor(ClusterControl cluster, Bound bound, SourceMap sources, PracticeState before) {
+    this.cluster = cluster;
+    this.bound = bound;
+    this.sources = sources;
+    this.simulated = cluster.features().contains(ClusterControl.Feature.SIMULATION);
+    this.nodes = cluster.nodes();
+    before.servers().forEach(server -> servers.put(server.name(), server));
+  }
+
+  public synchronized void on(Entry entry) throws IOException {
+    switch (entry) {
+      case Entry.Began began -> batch.clear();
+      case Entry.Node node when node.state() == Entry.Node.State.STARTED -> batch.add(node.node());
+      case Entry.Node node -> {
+        batch.remove(node.node());
+        excused.remove(node.node());
+      }
+      case Entry.Intent intent -> beforeChange(intent);
+      case Entry.Result result -> afterChange(intents.get(result.key()), true);
+      case Entry.Failed failed -> afterChange(intents.get(failed.key()), false);
+      case Entry.Gate gate -> afterGate(gate);
+      default -> {
+      }
+    }
+  }
+
+  private void beforeChange(Entry.Intent intent) throws IOException {
+    var subject = subject(intent);
+    var down = down();
+    observe(node -> down.contains(node) && (stale || !node.equals(subject)));
+    stale = false;
+    if (down().contains(subject) && !intent.key().matches(".*/(leave|always)/.*")
+        && History.item(intent.key()).isPresent()
+        && !takedowns.isEmpty() && takedowns.getLast().others().contains(subject)) {
+      parked.add(subject);
+    }
+    intents.put(intent.key(), intent);
+    lastChange.put(subject, intent);
+    intent.node().ifPresent(node -> lastChange.put(node, intent));
+  }
+
+  private void afterChange(Entry.Intent intent, boolean succeeded) throws IOException {
+    var subject = subject(intent);
+    var down = down();
+    if (!simulated && succeeded && sources.disrupts(intent) && servers.containsKey(subject)) {
+      // The command may have restarted the server so quickly that no check would notice.
+      update(List.of(new PracticeState.Server(subject, "", false, 1)));
+    } else {
+      observe(node -> !down.contains(node) && (node.equals(subject) || intent.node().equals(Optional.of(node))));
+    }
+    if (!disturbed && broken.isEmpty()) {
+      cluster.brokenInvariants().forEach((title, text) -> broken.add(
+          new Violation(Violation.Invariant.CUSTOM, title, "after " + Trace.title(intent) + ", " + text,
+              sources.statement(intent.key()))));
+    }
+  }
+
+  private void afterGate(Entry.Gate gate) throws IOException {
+    observe(node -> false);
+    var concerned = batch.isEmpty() ? down() : batch;
+    if (gate.condition().startsWith("not ")) {
+      retired.addAll(concerned);
+    } else {
+      retired.removeAll(batch);
+      stale = true;
+    }
+  }
+
+  /** The node that a change is for. It may run elsewhere, such as on an admin host. */
+  private String subject(Entry.Intent intent) {
+    return History.item(intent.key()).filter(nodes::containsValue).or(intent::node).orElse("");
+  }
+
+  /** A simulation is always asked about all of its servers. */
+  private void observe(Predicate<String> wanted) throws IOException {
+    var seen = new ArrayList<PracticeState.Server>(simulated ? cluster.state().servers() : List.of());
+    for (var server : nodes.keySet()) {
+      if (!simulated && wanted.test(nodes.get(server))) {
+        seen.add(cluster.server(server));
+      }
+    }
+    update(seen);
+  }
+
+  private void update(List<PracticeState.Server> seen) {
+    var taken = new TreeSet<String>();
+    for (var now : seen) {
+      var before = servers.put(now.name(), now);
+      var node = nodes.get(now.name());
+      if (before.running() && (!now.running() || now.starts() > before.starts()) && lastChange.containsKey(node)) {
+        stops.merge(now.name(), 1, Integer::sum);
+        taken.add(node);
+      }
+    }
+    for (var node : taken) {
+      var others = down();
+      others.removeIf(other -> other.equals(node) || !arePeers(node, other) || excused.contains(node));
+      takedowns.add(new Takedown(node, lastChange.get(node), others, Set.copyOf(batch)));
+    }
+  }
+
+  private Set<String> down() {
+    return servers.values().stream().filter(server -> !server.running()).map(server -> nodes.get(server.name()))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The disaster or the operator has stopped or started these servers, so the playbook is not to blame. */
+  public synchronized void changedExternally(Collection<String> names) throws IOException {
+    disturbed = true;
+    excused.addAll(batch);
+    for (var name : names) {
+      servers.put(name, cluster.server(name));
+    }
+  }
+
+  public boolean arePeers(String node, String other) {
+    return bound.groups().values().stream()
+        .anyMatch(group -> group.stream().map(Value.NodeRef::name).toList().containsAll(List.of(node, other)));
+  }
+
+  public synchronized boolean isDown(String server) {
+    return !servers.get(server).running();
+  }
+
+  public synchronized List<Takedown> takedowns() {
+    return List.copyOf(takedowns);
+  }
+
+  /** How often the playbook stopped or restarted each server. */
+  public synchronized Map<String, Integer> stops() {
+    return Map.copyOf(stops);
+  }
+
+  /** How many nodes this run meant to have down at once: a batch, plus those that it left down on purpose. */
+  public synchronized int intendedDown() {
+    return takedowns.stream()
+        .mapToInt(takedown -> (int) Stream.concat(Stream.concat(Stream.of(takedown.node()), takedown.batch().stream()),
+            takedown.others().stream().filter(node -> parked.contains(node) || isRetired(node))).distinct().count())
+        .max().orElse(1);
+  }
+
+  synchronized boolean isRetired(String node) {
+    return retired.contains(node) && down().contains(node);
+  }
+
+  synchronized Optional<Span> lastChange(String server) {
+    return takedowns.reversed().stream().filter(takedown -> takedown.node().equals(nodes.get(server))).findFirst()
+        .flatMap(takedown -> sources.statement(takedown.by().key()));
+  }
+
+  synchronized List<Violation> brokenInvariants() {
+    return List.copyOf(broken);
+  }
+}

@@ -1,0 +1,140 @@
+package dev.upg.rehearse.engine;
+
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.machines.clock.Clock;
+import dev.upg.rehearse.RehearsalRequest;
+import dev.upg.rehearse.inject.Injector;
+import dev.upg.rehearse.inject.KillSwitch;
+import dev.upg.run.builtin.Natives;
+import dev.upg.run.eval.NativeFunction;
+import dev.upg.run.event.EventListener;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.RunFolder;
+import dev.upg.run.session.Continuation;
+import dev.upg.run.session.RunRequest;
+import dev.upg.run.session.RunSession;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Where the operator of a trial types: it starts, resumes and aborts one run, through the same session as the commands do. */
+final class ControlMachine {
+  private static final Map<String, NativeFunction> NATIVES = Natives.all();
+
+  enum Mode {
+    RESUME, RERUN, ABORT;
+
+    String command() {
+      return switch (this) {
+        case RESUME -> "`upg resume`";
+        case RERUN -> "`upg resume --rerun`";
+        case ABORT -> "`upg abort`";
+      };
+    }
+  }
+
+  /** @param finished whether the journal says that the run succeeded or was aborted */
+  record Exit(boolean killed, boolean finished, Optional<Diagnostic> failure) {
+    String reason() {
+      return failure.map(Diagnostic::title).orElse("it was stopped");
+    }
+
+    boolean isBug() {
+      return failure.filter(diagnostic -> diagnostic.code() == Code.BUG).isPresent();
+    }
+  }
+
+  private final Stage stage;
+  private final RehearsalRequest.Playbook playbook;
+  private final Path directory;
+  private final Injector injector;
+  private final Clock clock;
+  private final KillSwitch cancellation;
+  private Optional<RunFolder> run = Optional.empty();
+  private List<Entry> entries = List.of();
+
+  ControlMachine(Stage stage, RehearsalRequest.Playbook playbook, Injector injector, Clock clock,
+      KillSwitch cancellation) throws IOException {
+    this.stage = stage;
+    this.playbook = playbook;
+    this.directory = stage.control().scratch();
+    this.injector = injector;
+    this.clock = clock;
+    this.cancellation = cancellation;
+  }
+
+  /** A run that died before its first entry has done nothing, and is started again. */
+  boolean hasStarted() {
+    return entries.stream().anyMatch(Entry.Began.class::isInstance);
+  }
+
+  List<Entry> entries() {
+    return entries;
+  }
+
+  Exit invoke(Mode mode, EventListener listener, Consumer<String> asked) throws IOException, InterruptedException {
+    var bound = stage.bound(playbook);
+    var continuation = hasStarted()
+        ? Optional.of(new Continuation(run.orElseThrow(), JournalFile.read(run.get().journal()), mode == Mode.ABORT,
+            false, mode == Mode.RERUN))
+        : Optional.<Continuation>empty();
+    var request = new RunRequest(bound, directory, playbook.file(), List.of(stage.cluster().inventory()),
+        Map.of("title", bound.program().title(), "playbook", playbook.file().toString(), "practice", "yes"),
+        Optional.of(stage.cluster().description()), Optional.empty(), List.of(), continuation, Optional.empty());
+    var process = new KillSwitch();
+    var front = new Invocation(process, clock, event -> {
+      injector.trace().on(event);
+      listener.on(event);
+    }, asked);
+    Runnable cancel = process::kill;
+    if (cancellation.register(cancel)) {
+      try {
+        new RunSession(request, NATIVES, () -> injector.connector(process),
+            journal -> injector.journal(journal, process, false), clock, front).execute();
+      } catch (RuntimeException e) {
+        // What a killed run does while it unwinds doesn't count.
+        if (!process.isKilled()) {
+          front.show(List.of(Diagnostic.error(Code.BUG,
+              "This is a bug in upg: " + e + " " + Stream.of(e.getStackTrace()).limit(1).toList())));
+
+        }
+      } finally {
+        cancellation.unregister(cancel);
+      }
+    }
+    if (cancellation.isKilled()) {
+      throw new InterruptedException();
+    }
+    boolean killed = process.isKilled();
+    // No thread outlives a real process either.
+    process.kill();
+    run = front.folder().or(() -> run);
+    entries = run.isPresent() ? JournalFile.read(run.get().journal()).entries() : List.of();
+    return new Exit(killed, hasStarted() && entries.getLast() instanceof Entry.Ended end
+        && Set.of("succeeded", "aborted").contains(end.outcome()), front.failure());
+  }
+
+  /** Copies the run to where {@code upg show} and {@code upg report} find it. */
+  Optional<Path> keep(Path in) throws IOException {
+    if (run.isEmpty()) {
+      return Optional.empty();
+    }
+    var kept = RunFolder.create(in, Clock.system().now(), ZoneId.systemDefault()).path();
+    try (var files = Files.list(run.get().path())) {
+      for (var file : files.toList()) {
+        Files.copy(file, kept.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+    return Optional.of(kept);
+  }
+}

@@ -1,0 +1,142 @@
+package dev.upg.rehearse.engine;
+
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.machines.clock.Clock;
+import dev.upg.rehearse.inject.KillSwitch;
+import dev.upg.run.effect.Stoppable;
+import dev.upg.run.event.EventListener;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.execute.Confirmation;
+import dev.upg.run.execute.Operator;
+import dev.upg.run.execute.Run;
+import dev.upg.run.journal.RunFolder;
+import dev.upg.run.session.FrontEnd;
+import dev.upg.run.session.ThisProcess;
+import dev.upg.show.evidence.EvidenceFile;
+import dev.upg.show.evidence.ProcessFacts;
+import dev.upg.show.view.RunLog;
+import java.io.IOException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** One {@code upg run}, {@code resume} or {@code abort} of a trial. It has no terminal and no webhooks, and its operator answers yes. */
+final class Invocation implements FrontEnd {
+  private final KillSwitch process;
+  private final Clock clock;
+  private final EventListener listener;
+  private final Confirmation person;
+  private Optional<RunFolder> folder = Optional.empty();
+  private volatile Optional<Diagnostic> failure = Optional.empty();
+
+  Invocation(KillSwitch process, Clock clock, EventListener listener, Consumer<String> asked) {
+    this.process = process;
+    this.clock = clock;
+    this.listener = listener;
+    this.person = question -> {
+      if (process.isKilled()) {
+        throw new InterruptedException();
+      }
+      asked.accept(question);
+      return true;
+    };
+  }
+
+  /** Empty unless it got the cluster lock. */
+  Optional<RunFolder> folder() {
+    return folder;
+  }
+
+  Optional<Diagnostic> failure() {
+    return failure;
+  }
+
+  @Override
+  public void show(List<Diagnostic> diagnostics) {
+    failure = diagnostics.stream().findFirst();
+  }
+
+  @Override
+  public void hint(String text) {}
+
+  @Override
+  public void error(String text) {
+    failure = Optional.of(Diagnostic.error(Code.PRACTICE, text));
+  }
+
+  /** A node's clock knows nothing of virtual time, so a setup run can look like a later change. No other run exists here. */
+  @Override
+  public Confirmation person() {
+    return question -> question.startsWith("Other runs changed") || person.confirm(question);
+  }
+
+  @Override
+  public boolean canConfirm() {
+    return true;
+  }
+
+  /** The threads of a killed run would otherwise sit out their waits. The kill may come from one that holds the run's locks. */
+  @Override
+  public boolean attach(Stoppable work) {
+    return process.register(() -> Thread.startVirtualThread(() -> work.stop("kill")));
+  }
+
+  @Override
+  public void stop(String why) {
+    error(why);
+  }
+
+  @Override
+  public FrontEnd.Observer observe(RunFolder run) throws IOException {
+    folder = Optional.of(run);
+    var log = RunLog.open(run.log(), ZoneId.systemDefault());
+    var evidence = EvidenceFile.open(run.evidence());
+    return new FrontEnd.Observer() {
+      @Override
+      public Operator operator() {
+        return new Operator("rehearsal", question -> true, true, person, Optional.empty());
+      }
+
+      @Override
+      public void started(String how) {
+        log.begin(clock.now(), List.of("rehearsal: upg " + how));
+        evidence.began(clock.now(),
+            new ProcessFacts(how, System.getProperty("user.name"), ThisProcess.machine(), ProcessHandle.current().pid(),
+                System.getProperty("user.dir"), ThisProcess.upg(), System.getProperty("java.version"),
+                System.getProperty("os.name"), Map.of(), List.of(), Map.of()));
+      }
+
+      @Override
+      public void on(RunEvent event) {
+        if (process.isKilled()) {
+          return;
+        }
+        if (event instanceof RunEvent.Failed failed) {
+          failure = Optional.of(failed.cause());
+        }
+        log.on(event);
+        evidence.on(event);
+        listener.on(event);
+      }
+
+      @Override
+      public RunEvent.Outcome execute(Run execution) {
+        clock.atWork(-1);
+        try {
+          return execution.execute();
+        } finally {
+          clock.atWork(1);
+        }
+      }
+
+      @Override
+      public void close() {
+        evidence.close();
+        log.close();
+      }
+    };
+  }
+}

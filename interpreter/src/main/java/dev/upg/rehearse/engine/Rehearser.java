@@ -1,0 +1,193 @@
+package dev.upg.rehearse.engine;
+
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.machines.clock.Clock;
+import dev.upg.practice.ClusterControl;
+import dev.upg.practice.ClusterControl.Feature;
+import dev.upg.rehearse.RehearsalListener;
+import dev.upg.rehearse.RehearsalRefused;
+import dev.upg.rehearse.RehearsalRequest;
+import dev.upg.rehearse.RehearsalResult;
+import dev.upg.rehearse.TrialResult;
+import dev.upg.rehearse.inject.KillSwitch;
+import dev.upg.rehearse.plan.Baseline;
+import dev.upg.rehearse.plan.Scenario;
+import dev.upg.run.effect.Stoppable;
+import dev.upg.run.effect.Stopping;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Runs one rehearsal. */
+public final class Rehearser implements Stoppable {
+  private final RehearsalRequest request;
+  private final RehearsalListener listener;
+  private final Clock wall = Clock.system();
+  private final KillSwitch cancellation = new KillSwitch();
+  private final Map<Integer, TrialResult> results = new TreeMap<>();
+  private final AtomicInteger next = new AtomicInteger();
+
+  private record Plan(String cluster, TrialResult undisturbed, Baseline baseline, int available,
+      List<Scenario> scenarios, List<String> unsupported) {}
+
+  public Rehearser(RehearsalRequest request, RehearsalListener listener) {
+    this.request = request;
+    this.listener = listener;
+  }
+
+  /**
+   * All clusters are gone when this returns.
+   *
+   * @throws InterruptedIOException if it was stopped before the undisturbed run ended
+   * @throws IOException if a cluster can't start, or the request is {@linkplain RehearsalRefused refused}
+   */
+  public RehearsalResult execute() throws IOException {
+    var plan = inParallel(1, this::plan).stream().findAny().orElseThrow(() -> new InterruptedIOException("stopped"));
+    if (plan.undisturbed.violations().isEmpty()) {
+      listener.planned(plan.cluster, plan.undisturbed, plan.scenarios.stream().map(Scenario::disaster).toList(),
+          plan.available);
+      var start = wall.now();
+      inParallel(Math.min(request.jobs(), plan.scenarios.size()), () -> work(plan, start));
+    }
+    return new RehearsalResult(plan.cluster, plan.undisturbed, plan.available, List.copyOf(results.values()),
+        plan.unsupported, cancellation.isKilled());
+  }
+
+  private Plan plan() throws IOException, InterruptedException {
+    try (var stage = new Stage(request)) {
+      var trial = trial(stage, Optional.empty(), Optional.empty());
+      var result = trial.run(request.keepIn());
+      var catalog = trial.catalog();
+      boolean passed = result.violations().isEmpty();
+      return new Plan(stage.cluster().description(), result, trial.baseline(), catalog.size(),
+          passed ? catalog.select(request.selection()) : List.of(),
+          passed ? unsupported(stage.control(), trial.baseline()) : List.of());
+    }
+  }
+
+  private Void work(Plan plan, Instant start) throws IOException, InterruptedException {
+    var index = take(plan, start);
+    while (index.isPresent()) {
+      try (var stage = new Stage(request)) {
+        do {
+          var trial = trial(stage, Optional.of(plan.scenarios.get(index.getAsInt())), Optional.of(plan.baseline));
+          finished(index.getAsInt(), trial.run(request.keepIn()), plan, wall.since(start));
+          index = take(plan, start);
+        } while (index.isPresent() && stage.control().reset());
+      }
+    }
+    return null;
+  }
+
+  private OptionalInt take(Plan plan, Instant start) {
+    int index = next.getAndIncrement();
+    boolean late = index > 0
+        && request.selection().time().filter(time -> wall.since(start).compareTo(time) >= 0).isPresent();
+    return index >= plan.scenarios.size() || late || cancellation.isKilled()
+        ? OptionalInt.empty()
+        : OptionalInt.of(index);
+  }
+
+  private Trial trial(Stage stage, Optional<Scenario> scenario, Optional<Baseline> baseline)
+      throws IOException, InterruptedException {
+    for (var playbook : request.setup()) {
+      var exit = new Trial(stage, playbook, Optional.empty(), Optional.empty(), cancellation).operate();
+      if (!exit.finished()) {
+        throw new RehearsalRefused(Stream
+            .concat(Stream.of(Diagnostic.error(Code.PRACTICE, "The setup playbook `" + playbook.file() + "` failed")),
+                exit.failure().stream())
+            .toList());
+      }
+    }
+    return new Trial(stage, request.playbook(), scenario, baseline, cancellation);
+  }
+
+  private synchronized void finished(int index, TrialResult result, Plan plan, Duration elapsed) {
+    // A stop can cut a trial's checks short.
+    if (cancellation.isKilled()) {
+      return;
+    }
+    results.put(index, result);
+    var forAll = elapsed.dividedBy(results.size()).multipliedBy(plan.scenarios.size() - results.size());
+    var remaining = request.selection().time().map(time -> time.minus(elapsed))
+        .filter(left -> left.compareTo(forAll) < 0).orElse(forAll);
+    listener.finished(result, remaining.isNegative() ? Duration.ZERO : remaining);
+  }
+
+  /** The first failure stops the other workers. What they throw while they stop is ignored. */
+  private <T> List<T> inParallel(int workers, Callable<T> work) throws IOException {
+    var values = Collections.synchronizedList(new ArrayList<T>());
+    var failure = new AtomicReference<Throwable>();
+    var threads = IntStream.range(0, workers)
+        .mapToObj(number -> Thread.ofPlatform().name("rehearsal-" + number).start(() -> {
+          try {
+            if (cancellation.register(Thread.currentThread()::interrupt)) {
+              values.add(work.call());
+            }
+          } catch (Exception | Error e) {
+            if (!cancellation.isKilled()) {
+              failure.compareAndSet(null, e);
+              cancellation.kill();
+            }
+          }
+        })).toList();
+    Stopping.join(threads, cancellation::kill);
+    return switch (failure.get()) {
+      case null -> values;
+      case IOException e -> throw e;
+      case Throwable bug -> throw new IllegalStateException(bug);
+    };
+  }
+
+  private static List<String> unsupported(ClusterControl cluster, Baseline baseline) {
+    var lines = new ArrayList<String>();
+    var features = cluster.features();
+    if (!features.contains(Feature.SETTINGS)) {
+      lines.add("Settings were not compared: the practice directory has no `settings` script.");
+    }
+    if (!features.contains(Feature.WRITES)) {
+      lines.add("Lost writes were not checked: no client writes to this cluster during a rehearsal.");
+    }
+    if (!features.contains(Feature.CRASHES)) {
+      lines.add("Crashes and reboots were not tried: they need Linux, and a model needs a `stop` script.");
+    }
+    if (baseline.restarted().isEmpty()) {
+      lines.add(
+          "Server faults were not tried: no server was seen going down. If one does, mark that action `@disrupts`.");
+      return lines;
+    }
+    for (var fault : List.of(ClusterControl.NEVER_STARTS, ClusterControl.SLOW)) {
+      if (baseline.restarted().stream().noneMatch(server -> cluster.faults(server).contains(fault))) {
+        lines.add("The fault `" + fault + "` was not tried: " + (features.contains(Feature.SIMULATION)
+            ? "the simulation doesn't have it for these servers."
+            : "the practice directory has no `faults/" + fault + "`."));
+      }
+    }
+    return lines;
+  }
+
+  /** The clusters are about to be removed, so nothing needs restoring. */
+  @Override
+  public void stop(String by) {
+    cancellation.kill();
+  }
+
+  @Override
+  public void stopNow(String by) {
+    stop(by);
+  }
+}

@@ -1,0 +1,168 @@
+package dev.upg.rehearse.engine;
+
+import dev.upg.practice.ClusterControl;
+import dev.upg.practice.DirectHost;
+import dev.upg.rehearse.check.Monitor;
+import dev.upg.rehearse.inject.Injector;
+import dev.upg.rehearse.plan.Scenario;
+import dev.upg.run.journal.Entry;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Does to the servers of a trial what the disaster and the operator do. Thread-safe. */
+final class Servers implements Injector.Observer {
+  private final ClusterControl cluster;
+
+  private final Monitor monitor;
+  private final Story story;
+  private final Scenario.ServerEvent event;
+  private boolean pending;
+  private boolean struck;
+  private boolean healed;
+  /** A problem of the practice cluster itself. The run must not take it for one of its journal. */
+  private Optional<IOException> failure = Optional.empty();
+
+  Servers(ClusterControl cluster, Monitor monitor, Story story, Optional<Scenario.ServerEvent> event)
+      throws IOException {
+    this.cluster = cluster;
+
+    this.monitor = monitor;
+    this.story = story;
+    this.event = event.orElse(null);
+    this.pending = event.isPresent();
+    if (this.event instanceof Scenario.Fault(var name, var server)) {
+      cluster.inject(name, server);
+      if (!Set.of(ClusterControl.SLOW, ClusterControl.NEVER_STARTS).contains(name)) {
+        monitor.changedExternally(List.of(server));
+        happened(server + " gets the fault `" + name + "`");
+      }
+    }
+  }
+
+  /** False if the disaster includes something that never happened to its server. */
+  synchronized boolean isTriggered() {
+    return event == null || struck;
+  }
+
+  private void happened(String what) {
+    pending = false;
+    struck = true;
+    story.struck(what);
+  }
+
+  @Override
+  public void struck(String what) {
+    story.struck(what);
+  }
+
+  @Override
+  public synchronized void recorded(Entry entry) {
+    try {
+      monitor.on(entry);
+      noticeFault();
+      if (pending && event instanceof Scenario.Crash(var server, var other)
+          && monitor.takedowns().stream().anyMatch(one -> one.node().equals(other))) {
+        pending = false;
+        if (crash(server)) {
+          happened(server + " crashes while " + other + " is down");
+        }
+      }
+    } catch (IOException e) {
+      failure = failure.or(() -> Optional.of(e));
+    }
+  }
+
+  synchronized void noticeFault() {
+    if (pending && event instanceof Scenario.Fault(var name, var server) && monitor.stops().containsKey(server)
+        && cluster.hasStruck(name)) {
+      happened(server + (name.equals(ClusterControl.SLOW) ? " is slow to recover" : " doesn't start"));
+    }
+  }
+
+  private boolean crash(String server) throws IOException {
+    boolean wasRunning = cluster.server(server).running();
+    cluster.crash(server);
+    monitor.changedExternally(List.of(server));
+    return wasRunning && monitor.isDown(server);
+  }
+
+  @Override
+  public synchronized void reboot(DirectHost host) {
+    try {
+      host.powerOff();
+      restart(serversOn(host));
+    } catch (IOException e) {
+      failure = failure.or(() -> Optional.of(e));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private List<String> serversOn(DirectHost host) {
+    return cluster.nodes().keySet().stream().filter(server -> cluster.host(server).equals(host)).toList();
+  }
+
+  private void restart(List<String> servers) throws IOException, InterruptedException {
+    for (var server : servers) {
+      cluster.crash(server);
+    }
+    start(servers);
+  }
+
+  synchronized void start(Collection<String> servers) throws IOException, InterruptedException {
+    cluster.start(servers);
+    monitor.changedExternally(servers);
+  }
+
+  /** Changes the cluster while no upg is running. */
+  synchronized void drift() throws IOException, InterruptedException {
+    if (!pending || !(event instanceof Scenario.Drift drift)) {
+      return;
+    }
+    pending = false;
+    var server = drift.server();
+    boolean changed = true;
+    switch (drift.change()) {
+      case CRASH -> changed = crash(server);
+      case START -> {
+        changed = !cluster.server(server).running();
+        start(List.of(server));
+      }
+      case RESTART -> restart(serversOn(cluster.host(server)));
+      case UPGRADE -> {
+        cluster.install(server, true);
+        var nodes = cluster.nodes();
+        restart(nodes.keySet().stream().filter(other -> nodes.get(other).equals(nodes.get(server))).toList());
+      }
+      case DOWNGRADE -> cluster.install(server, false);
+    }
+    if (changed) {
+      happened(drift.text());
+    }
+  }
+
+  /** The operator fixes what the disaster broke, and leaves the rest to the playbook. */
+  synchronized void heal() throws IOException, InterruptedException {
+    if (healed || event == null) {
+      return;
+    }
+    healed = true;
+    pending &= !(event instanceof Scenario.Fault);
+    if (event instanceof Scenario.Fault(var name, var server)) {
+      cluster.heal(name, server);
+      story.add("the operator fixes the cause on " + server);
+    } else if (struck && monitor.isDown(event.server())) {
+      start(List.of(event.server()));
+      story.add("the operator starts " + event.server());
+    }
+  }
+
+  synchronized void throwFailure() throws IOException {
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package dev.upg.rehearse.engine;
+
+import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.machines.clock.Clock;
+import dev.upg.machines.inventory.InventoryReader;
+import dev.upg.practice.ClusterControl;
+import dev.upg.practice.CommandWatcher;
+import dev.upg.practice.PracticeCluster;
+import dev.upg.practice.PracticeException;
+import dev.upg.practice.PracticeOptions;
+import dev.upg.rehearse.RehearsalRefused;
+import dev.upg.rehearse.RehearsalRequest;
+import dev.upg.run.bind.Binder;
+import dev.upg.run.bind.Bound;
+import java.io.IOException;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A running practice cluster with its clock. Each worker has one, and resets or replaces it between trials. */
+final class Stage implements AutoCloseable {
+  private final PracticeCluster cluster;
+  private final ClusterControl control;
+  private final Clock clock;
+  private final Map<RehearsalRequest.Playbook, Bound> bound = new IdentityHashMap<>();
+
+  Stage(RehearsalRequest request) throws IOException {
+    clock = request.database().isModel() ? Clock.leaping() : Clock.system();
+    // Virtual time must not race ahead while no run is active.
+    clock.atWork(1);
+    try {
+      cluster = request.database()
+          .plan(new PracticeOptions(clock, request.faults(), request.shape(), CommandWatcher.NONE, true)).start();
+    } catch (IllegalArgumentException e) {
+      throw new PracticeException(e.getMessage(), "See `upg rehearse --help`.");
+    }
+    try {
+      control = cluster.control();
+      for (var playbook : request.setup()) {
+        bind(playbook);
+      }
+      bind(request.playbook());
+    } catch (IOException | RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  private void bind(RehearsalRequest.Playbook playbook) throws IOException {
+    var diagnostics = new Diagnostics();
+    var settings = new LinkedHashMap<String, Object>(cluster.parameters());
+    settings.keySet().retainAll(playbook.program().declaredParameters().keySet());
+    settings.putAll(playbook.settings());
+    var result = Binder
+        .bind(playbook.program(), InventoryReader.read(cluster.inventory(), diagnostics), settings, playbook.limit(),
+            diagnostics)
+        .orElseThrow(() -> new RehearsalRefused(diagnostics.sorted()));
+    for (var node : new TreeMap<>(result.addresses()).entrySet()) {
+      if (control.hosts().stream().noneMatch(host -> host.isAt(node.getValue()))) {
+        throw new PracticeException("`" + node.getKey() + "` doesn't point to a practice host",
+            "Remove `ansible_host`, `ansible_port` and `ansible_connection` from `variables` in cluster.yml.");
+      }
+    }
+    bound.put(playbook, result);
+  }
+
+  PracticeCluster cluster() {
+    return cluster;
+  }
+
+  ClusterControl control() {
+    return control;
+  }
+
+  Clock clock() {
+    return clock;
+  }
+
+  Bound bound(RehearsalRequest.Playbook playbook) {
+    return bound.get(playbook);
+  }
+
+  @Override
+  public void close() {
+    boolean interrupted = Thread.interrupted();
+    cluster.close();
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,211 @@
+package dev.upg.rehearse.engine;
+
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Label;
+import dev.upg.machines.clock.Clock;
+import dev.upg.practice.ClusterControl;
+import dev.upg.practice.PracticeState;
+import dev.upg.rehearse.Disaster;
+import dev.upg.rehearse.Disaster.Kind;
+import dev.upg.rehearse.RehearsalRequest;
+import dev.upg.rehearse.TrialResult;
+import dev.upg.rehearse.Violation;
+import dev.upg.rehearse.check.Inspection;
+import dev.upg.rehearse.check.Monitor;
+import dev.upg.rehearse.inject.Injector;
+import dev.upg.rehearse.inject.KillSwitch;
+import dev.upg.rehearse.inject.SkippingClock;
+import dev.upg.rehearse.plan.Baseline;
+import dev.upg.rehearse.plan.Catalog;
+import dev.upg.rehearse.plan.Scenario;
+import dev.upg.rehearse.plan.SourceMap;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.Entry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** One run of a playbook with at most one disaster, and an operator who sees it through to the end. */
+final class Trial {
+  /** After these, upg alone must end exactly as the undisturbed run does. */
+  private static final Set<Kind> TRANSPARENT = EnumSet.of(Kind.KILL, Kind.KILLS, Kind.ABORT, Kind.DROP, Kind.DROPS);
+  /** These stop servers behind the playbook's back. */
+  private static final Set<Kind> TAMPERING = EnumSet.of(Kind.CRASH, Kind.REBOOT, Kind.DRIFT, Kind.FAULT);
+  /** After a disaster, a wait times out early once it has polled twice as often as in the undisturbed run, plus this. */
+  private static final int SPARE_POLLS = 10;
+
+  /** What the operator tries after each failure, in order. */
+  private enum Remedy {
+    NONE, FIX_CAUSE, START_SERVERS, RERUN, REPAIR_DATA
+  }
+
+  private final Clock wall = Clock.system();
+  private final Instant start = wall.now();
+  private final Story story = new Story();
+  private final Map<String, Integer> polls = new ConcurrentHashMap<>();
+  private final ClusterControl cluster;
+  private final SourceMap sources;
+  private final Optional<Disaster> disaster;
+  private final PracticeState before;
+  private final SkippingClock clock;
+  private final Monitor monitor;
+  private final Servers servers;
+  private final Injector injector;
+  private final ControlMachine upg;
+  private Optional<Baseline> baseline;
+  private volatile Remedy remedy = Remedy.NONE;
+
+  /** The undisturbed run has neither a scenario nor a baseline. */
+  Trial(Stage stage, RehearsalRequest.Playbook playbook, Optional<Scenario> scenario, Optional<Baseline> baseline,
+      KillSwitch cancellation) throws IOException {
+    this.cluster = stage.control();
+    this.sources = new SourceMap(playbook.program());
+    this.disaster = scenario.map(Scenario::disaster);
+    this.baseline = baseline;
+    this.before = baseline.isPresent() ? baseline.get().before() : cluster.state();
+    this.clock = new SkippingClock(stage.clock());
+    this.monitor = new Monitor(cluster, stage.bound(playbook), sources, before);
+    this.servers = new Servers(cluster, monitor, story, scenario.flatMap(Scenario::event));
+    this.injector = new Injector(scenario.map(one -> one.schedule().get()).orElse(Scenario.Schedule.NEVER),
+        cluster.hosts(), cluster.scratch(), clock, servers);
+    this.upg = new ControlMachine(stage, playbook, injector, clock, cancellation);
+  }
+
+  Baseline baseline() {
+    return baseline.orElseThrow();
+  }
+
+  Catalog catalog() {
+    return new Catalog(baseline(), cluster, sources, monitor::arePeers);
+  }
+
+  TrialResult run(Path keepIn) throws IOException, InterruptedException {
+    var exit = operate();
+    var state = cluster.state();
+    if (baseline.isEmpty()) {
+      baseline = Optional.of(new Baseline(before, state, upg.entries(), injector.trace().points(), monitor.takedowns(),
+          monitor.stops().keySet(),
+          cluster.maxDown().orElseGet(monitor::intendedDown), Map.copyOf(polls), Inspection.files(cluster)));
+    }
+    var violations = inspect(exit, state);
+    return story.result(disaster, servers.isTriggered(), violations,
+        violations.isEmpty() ? Optional.empty() : upg.keep(keepIn), wall.since(start));
+  }
+
+  /** Runs, and resumes or aborts until the run is finished or the operator has nothing left to try. */
+  ControlMachine.Exit operate() throws IOException, InterruptedException {
+    var mode = ControlMachine.Mode.RESUME;
+    while (true) {
+      int strikes = story.strikes();
+      var command = upg.hasStarted() ? mode.command() : "the run";
+      var waits = new ConcurrentHashMap<Long, Integer>();
+      var exit = upg.invoke(mode, event -> followWaits(event, waits),
+          question -> story.intervened("the operator answers yes: " + question.replace('\n', ' ')));
+      servers.throwFailure();
+      if (exit.finished()) {
+        story.add(command + " succeeds");
+        return exit;
+      }
+      if (exit.killed()) {
+        servers.drift();
+        mode = is(Set.of(Kind.ABORT)) ? ControlMachine.Mode.ABORT : mode;
+        continue;
+      }
+      var failure = command + " fails: " + exit.reason();
+      if (story.strikes() > strikes) {
+        story.add(failure);
+        if (is(TRANSPARENT)) {
+          continue;
+        }
+      } else {
+        story.intervened(failure);
+      }
+      if (disaster.isEmpty() || remedy == Remedy.REPAIR_DATA || exit.isBug()) {
+        return exit;
+      }
+      applyNextRemedy();
+      mode = remedy == Remedy.RERUN && mode == ControlMachine.Mode.RESUME ? ControlMachine.Mode.RERUN : mode;
+    }
+  }
+
+  private void applyNextRemedy() throws IOException, InterruptedException {
+    remedy = Remedy.values()[remedy.ordinal() + 1];
+    if (remedy == Remedy.FIX_CAUSE) {
+      servers.heal();
+      return;
+    }
+    var down = cluster.state().servers().stream().filter(server -> !server.running()).map(PracticeState.Server::name)
+        .filter(name -> baseline().after().server(name).running() || !monitor.stops().containsKey(name)).toList();
+    if (!down.isEmpty()) {
+      story.add("the operator starts " + String.join(", ", down));
+      servers.start(down);
+    }
+    if (remedy == Remedy.REPAIR_DATA) {
+      cluster.repairData();
+    }
+  }
+
+  /** An early timeout only makes the run stop safely. The last attempt gets the full time, so it can't cause a violation. */
+  private void followWaits(RunEvent event, Map<Long, Integer> waits) {
+    if (event instanceof RunEvent.WaitPolled poll) {
+      int count = waits.merge(poll.id(), 1, Integer::sum);
+      polls.merge(poll.condition(), count, Math::max);
+      if (disaster.isPresent() && !is(TRANSPARENT) && remedy != Remedy.REPAIR_DATA
+          && count > 2 * baseline().polls().getOrDefault(poll.condition(), 0) + SPARE_POLLS) {
+        servers.noticeFault();
+        if (story.strikes() > 0) {
+          clock.skip(poll.left());
+        }
+      }
+    }
+  }
+
+  private List<Violation> inspect(ControlMachine.Exit exit, PracticeState state) throws IOException {
+    var inspection = new Inspection(cluster, baseline(), monitor, sources, state);
+    boolean exact = is(TRANSPARENT) && remedy.compareTo(Remedy.FIX_CAUSE) <= 0;
+    // These can strike between a health check and the next change, where no playbook can notice them.
+    if (!is(Set.of(Kind.DRIFT, Kind.REBOOT))) {
+      inspection.availability(exact);
+    }
+    if (!exit.finished()) {
+      inspection.add(Violation.Invariant.SAME_END,
+          (disaster.isEmpty() ? "the playbook fails without any disaster: " : "the run can't be finished: ")
+              + exit.reason(),
+          exit.failure().flatMap(Diagnostic::at).map(Label::span));
+      return inspection.violations();
+    }
+    boolean aborted = upg.entries().stream()
+        .anyMatch(entry -> entry instanceof Entry.Began began && began.how().equals("abort"));
+    if (aborted) {
+      inspection.abortStartedNothing(upg.entries());
+    } else {
+      inspection.success(is(TAMPERING));
+    }
+    if (disaster.isEmpty()) {
+      inspection.allServersBack();
+    }
+    if (exact) {
+      inspection.changedOnce(!aborted);
+    }
+    if (!aborted && (exact || is(Set.of(Kind.FAIL, Kind.HANG)))) {
+      inspection.noStrayFiles();
+    }
+    inspection.settings(upg.entries());
+    inspection.nothingLeft(!exit.killed());
+    // A database with asynchronous replication loses writes in a crash, whatever the playbook does.
+    if (!is(TAMPERING)) {
+      inspection.writes();
+    }
+    return inspection.violations();
+  }
+
+  private boolean is(Set<Kind> kinds) {
+    return disaster.map(Disaster::kind).filter(kinds::contains).isPresent();
+  }
+}

@@ -1,0 +1,194 @@
+package dev.upg.rehearse.inject;
+
+import dev.upg.machines.host.Command;
+import dev.upg.machines.host.CommandResult;
+import dev.upg.machines.host.Host;
+import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.JobAnswer;
+import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.host.Way;
+import dev.upg.machines.local.LocalHost;
+import dev.upg.machines.shell.CommandRunner;
+import dev.upg.practice.DirectHost;
+import dev.upg.rehearse.plan.Point;
+import dev.upg.rehearse.plan.Strike;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+
+/**
+ * A host as one process of a trial sees it.
+ *
+ * @param target empty for the control machine, which only opens connections
+ */
+record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch process, HeldJobs held,
+    SkippingClock clock,
+    Injector.Observer observer) implements Host {
+  /** A playbook may accept a common exit status as an answer, and a wrong answer is not a failure. */
+  private static final String FAILURE = "echo 'upg rehearse: injected failure' >&2; exit 113";
+  /** A busy machine must not cause timeouts that nobody planned. */
+  private static final Duration MIN_TIMEOUT = Duration.ofMinutes(1);
+  private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?::1]?");
+
+  @FunctionalInterface
+  private interface Call<T> { T on(CommandRunner runner) throws HostFailure, InterruptedException; }
+
+  @Override
+  public CommandResult execute(Command given, OutputListener output) throws HostFailure, InterruptedException {
+    requireAlive();
+    // The hosts are directories of this machine, so `as USER` must not lead to sudo.
+    var command = new Command(given.text(), Optional.empty(), given.directory(), given.environment(), given.stdin(),
+        given.stdinFile(),
+        generous(given.timeout()), given.job(), given.repl());
+    var point = point(command);
+    var strike = injector.strike(point);
+    if (strike.isEmpty()) {
+      return send(runner -> runner.execute(command, output));
+    }
+    return switch (strike.get()) {
+      case KILL_DURING, DROP_DURING, REBOOT -> strikeDuring(command, output, strike.get(), point);
+      case FAIL -> {
+        observer.struck(Strike.FAIL.at(point));
+        var failing = Command.of(FAILURE, MIN_TIMEOUT);
+        yield send(runner -> runner.execute(command.job().map(failing::asJob).orElse(failing), output));
+      }
+      case HANG -> {
+        observer.struck(Strike.HANG.at(point));
+        clock.skip(given.timeout());
+        throw new HostFailure.TimedOut(name(), given.timeout(), true);
+      }
+      default -> throw drop(strike.get(), point, runner -> runner.execute(command, output));
+    };
+  }
+
+  private Point point(Command command) {
+    if (command.job().isPresent()) {
+      return injector.trace().change(command.job().get());
+    }
+
+    return injector.trace().request(Point.Type.PROBE, name());
+  }
+
+  private Point internal(String what) {
+    return injector.trace().internal(what + " on " + name());
+  }
+
+  private CommandResult strikeDuring(Command command, OutputListener output, Strike strike, Point point)
+      throws HostFailure, InterruptedException {
+    var ended = new AtomicBoolean();
+    var striking = CompletableFuture.runAsync(() -> {
+      if (held.awaitHeld(command.job().orElseThrow(), ended::get)) {
+        observer.struck(strike.at(point));
+        switch (strike) {
+          case KILL_DURING -> process.kill();
+          case REBOOT -> observer.reboot(target.orElseThrow());
+          default -> target.orElseThrow().connection().cut();
+        }
+      }
+    }, Thread.ofPlatform().daemon().name("rehearsal-strike")::start);
+    try {
+      return send(runner -> runner.execute(held.held(command), output));
+    } finally {
+      ended.set(true);
+      striking.join();
+    }
+  }
+
+  private HostFailure drop(Strike strike, Point point, Call<?> call) throws HostFailure, InterruptedException {
+    if (strike == Strike.DROP_AFTER) {
+      send(call);
+    }
+    observer.struck(strike.at(point));
+    return new HostFailure.ConnectionLost(name(), point.type() == Point.Type.CHANGE,
+        "The connection to `" + name() + "` was lost", null);
+  }
+
+  @Override
+  public JobAnswer attach(String job, Duration timeout, OutputListener output)
+      throws HostFailure, InterruptedException {
+    return sendInternal("a job status request",
+        runner -> runner.attach(job, generous(timeout), held.releasing(job, output)));
+  }
+
+  @Override
+  public boolean forget(List<String> jobs) throws InterruptedException {
+    try {
+      return sendInternal("the job cleanup", runner -> runner.forget(jobs));
+    } catch (HostFailure e) {
+      return false;
+    }
+  }
+
+  private <T> T sendInternal(String what, Call<T> call) throws HostFailure, InterruptedException {
+    requireAlive();
+    var point = internal(what);
+    var strike = injector.strike(point);
+    if (strike.isPresent()) {
+      throw drop(strike.get(), point, call);
+    }
+    return send(call);
+  }
+
+  private <T> T send(Call<T> call) throws HostFailure, InterruptedException {
+    var connection = target.orElseThrow(() -> outside("run commands outside the practice hosts")).connection();
+    Runnable cut = connection::cut;
+    if (!process.register(cut)) {
+      throw killed();
+    }
+    try {
+      return call.on(connection.runner());
+    } finally {
+      process.unregister(cut);
+    }
+  }
+
+  @Override
+  public Way way(String host, int port) throws HostFailure {
+    requireAlive();
+    if (!LOOPBACK.matcher(host).matches()) {
+      throw outside("connect to " + host);
+    }
+    var point = injector.trace().request(Point.Type.CALL, name());
+    if (injector.strike(point).isPresent()) {
+      observer.struck(Strike.FAIL.at(point));
+      throw new HostFailure.Unreachable(name(), "nc " + host + " " + port,
+          "Can't connect to " + host + ":" + port + ": injected failure", null);
+    }
+    var way = new LocalHost().way(host, port);
+    if (!process.register(way::close)) {
+      way.close();
+      throw killed();
+    }
+    return way;
+  }
+
+  private void requireAlive() throws HostFailure {
+    if (process.isKilled()) {
+      throw killed();
+    }
+  }
+
+  private HostFailure killed() {
+    return new HostFailure.CannotRun(name(), "upg was killed", "");
+  }
+
+  private HostFailure outside(String what) {
+    return new HostFailure.CannotRun(name(), "A rehearsal doesn't " + what,
+        "Use a host of the practice cluster, or skip this step with a parameter.");
+  }
+
+  private String name() {
+    return target.map(DirectHost::name).orElse("this machine");
+  }
+
+  /** Zero ends a job at once, so it stays. */
+  private static Duration generous(Duration timeout) {
+    return timeout.isZero() || timeout.compareTo(MIN_TIMEOUT) > 0 ? timeout : MIN_TIMEOUT;
+  }
+
+  @Override
+  public void close() {}
+}

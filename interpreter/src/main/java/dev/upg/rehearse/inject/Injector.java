@@ -1,0 +1,112 @@
+package dev.upg.rehearse.inject;
+
+import dev.upg.machines.host.Connector;
+import dev.upg.machines.host.Host;
+import dev.upg.machines.host.HostAddress;
+import dev.upg.practice.DirectHost;
+import dev.upg.rehearse.plan.Point;
+import dev.upg.rehearse.plan.Scenario;
+import dev.upg.rehearse.plan.Strike;
+import dev.upg.rehearse.plan.Trace;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Journal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Strikes at the scheduled points of one trial, across all its processes. Thread-safe. */
+public final class Injector {
+  /** The rest of the trial. */
+  public interface Observer {
+    void struck(String what);
+
+    /** The entry is in the journal, and its thread waits. */
+    void recorded(Entry entry);
+
+    void reboot(DirectHost host);
+  }
+
+  private final Trace trace = new Trace();
+  private final Scenario.Schedule schedule;
+  private final List<DirectHost> hosts;
+  private final HeldJobs held;
+  private final SkippingClock clock;
+  private final Observer observer;
+
+  public Injector(Scenario.Schedule schedule, List<DirectHost> hosts, Path scratch, SkippingClock clock,
+      Observer observer) {
+    this.schedule = schedule;
+    this.hosts = hosts;
+    this.held = new HeldJobs(scratch);
+    this.clock = clock;
+    this.observer = observer;
+  }
+
+  public Trace trace() {
+    return trace;
+  }
+
+  synchronized Optional<Strike> strike(Point point) {
+    return schedule.at(point);
+  }
+
+  /** @param durable whether to wait for the disk as a real run does. A file survives a simulated kill without that */
+  public Journal journal(Journal journal, KillSwitch process, boolean durable) {
+    return new Journal() {
+      @Override
+      public void write(Entry entry) throws IOException {
+        record(entry, false);
+      }
+
+      @Override
+      public void keep(Entry entry) throws IOException {
+        record(entry, durable);
+      }
+
+      private void record(Entry entry, boolean keep) throws IOException {
+        synchronized (process) {
+          process.requireAlive();
+          var point = trace.entry(entry);
+          var strike = strike(point);
+          strike.ifPresent(kill -> {
+            observer.struck(kill.at(point));
+            process.kill();
+          });
+          if (strike.equals(Optional.of(Strike.KILL_BEFORE))) {
+            process.requireAlive();
+          } else if (keep) {
+            journal.keep(entry);
+          } else {
+            journal.write(entry);
+          }
+        }
+        observer.recorded(entry);
+        process.requireAlive();
+      }
+
+      @Override
+      public List<Entry> entries() throws IOException {
+        return journal.entries();
+      }
+    };
+  }
+
+  public Connector connector(KillSwitch process) {
+    trace.newProcess();
+    var known = new ConcurrentHashMap<HostAddress, Host>();
+    return new Connector() {
+      @Override
+      public Host host(HostAddress address) {
+        return known.computeIfAbsent(address,
+            any -> new FaultyHost(hosts.stream().filter(host -> host.isAt(address)).findAny(),
+                Injector.this, process, held, clock, observer));
+      }
+
+      /** The cluster owns the connections. */
+      @Override
+      public void close() {}
+    };
+  }
+}

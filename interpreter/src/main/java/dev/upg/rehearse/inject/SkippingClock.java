@@ -1,0 +1,35 @@
+package dev.upg.rehearse.inject;
+
+import dev.upg.machines.clock.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The run's clock. It can jump ahead of the cluster's, so that a timeout that is certain takes no time. */
+public final class SkippingClock implements Clock {
+  private final Clock cluster;
+  private final AtomicLong skippedMillis = new AtomicLong();
+
+  public SkippingClock(Clock cluster) {
+    this.cluster = cluster;
+  }
+
+  public void skip(Duration duration) {
+    skippedMillis.addAndGet(Math.max(0, duration.toMillis() + 1));
+  }
+
+  @Override
+  public Instant now() {
+    return cluster.now().plusMillis(skippedMillis.get());
+  }
+
+  @Override
+  public void sleep(Duration duration) throws InterruptedException {
+    cluster.sleep(duration);
+  }
+
+  @Override
+  public void atWork(int more) {
+    cluster.atWork(more);
+  }
+}

@@ -1,0 +1,233 @@
+package dev.upg.rehearse.plan;
+
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.source.Span;
+import dev.upg.practice.ClusterControl;
+import dev.upg.practice.ClusterControl.Feature;
+import dev.upg.rehearse.Disaster;
+import dev.upg.rehearse.Disaster.Kind;
+import dev.upg.rehearse.RehearsalRefused;
+import dev.upg.rehearse.RehearsalRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** All disasters for one playbook on one cluster. */
+public final class Catalog {
+  /** A run with repeated strikes hits every fourth point, so four such runs cover them all. */
+  private static final int STRIDE = 4;
+  private static final int RANDOM_RUNS = 5;
+  private static final int RANDOM_STRIKES = 12;
+
+  /** A run with repeated strikes costs several others, so its kind gets fewer turns. */
+  private static final int REPEATED_COST = 8;
+
+  /** Within a kind, these are tried in order. */
+  private enum Priority { TAKEDOWN, CHANGE, OTHER }
+
+  private final Baseline baseline;
+  private final ClusterControl cluster;
+  private final SourceMap sources;
+  private final Map<Scenario, Priority> scenarios = new LinkedHashMap<>();
+
+  /** @param peers whether two nodes share a group */
+  public Catalog(Baseline baseline, ClusterControl cluster, SourceMap sources, BiPredicate<String, String> peers) {
+    this.baseline = baseline;
+    this.cluster = cluster;
+    this.sources = sources;
+    // A probe belongs to the statement that writes the next entry.
+    var next = "";
+    for (var point : baseline.points().reversed()) {
+      next = point.type().isEntry() ? point.place() : next;
+      addStrikes(point.type() == Point.Type.PROBE || point.type() == Point.Type.CALL
+          ? new Point(point.type(), point.name(), next, point.text())
+          : point);
+    }
+    baseline.points().stream().dropWhile(point -> point.type() != Point.Type.INTENT)
+        .filter(point -> point.type().isEntry() && !point.place().isEmpty()).forEach(this::addDrifts);
+    var seen = new HashSet<String>();
+    baseline.takedowns().stream().filter(takedown -> seen.add(takedown.node()))
+        .forEach(takedown -> addServerEvents(takedown, peers));
+    addRepeated(Kind.KILLS, "upg is killed", List.of(Strike.KILL_BEFORE, Strike.KILL_AFTER, Strike.KILL_DURING));
+    addRepeated(Kind.DROPS, "the connection drops", List.of(Strike.DROP_BEFORE, Strike.DROP_DURING, Strike.DROP_AFTER));
+  }
+
+  public int size() {
+    return scenarios.size();
+  }
+
+  /** The kinds take turns, so that even a short rehearsal tries each of them. */
+  public List<Scenario> select(RehearsalRequest.Selection selection) throws RehearsalRefused {
+    for (var name : selection.only()) {
+      if (Stream.of(Kind.values()).map(Kind::id).noneMatch(name::equals)
+          && scenarios.keySet().stream().noneMatch(one -> matches(one, name))) {
+        throw new RehearsalRefused(
+            List.of(Diagnostic.error(Code.PRACTICE, "This playbook has no disaster `" + name + "`")
+                .help("IDs can change when the playbook does. Use an ID from a new rehearsal, or a kind:\n"
+                    + Stream.of(Kind.values()).map(Kind::id).collect(Collectors.joining(", ")) + ".")));
+      }
+    }
+    var chosen = scenarios.keySet().stream()
+        .filter(one -> selection.only().isEmpty() || selection.only().stream().anyMatch(name -> matches(one, name)))
+        .sorted(Comparator.<Scenario, Priority>comparing(scenarios::get).thenComparingLong(
+            one -> new SplittableRandom(selection.seed() ^ (long) one.disaster().id().hashCode() << Integer.SIZE)
+                .nextLong()))
+        .toList();
+    var turns = new EnumMap<Kind, Integer>(Kind.class);
+    var turn = new IdentityHashMap<Scenario, Integer>();
+    for (var one : chosen) {
+      var kind = one.disaster().kind();
+      turn.put(one, turns.getOrDefault(kind, 0));
+      turns.merge(kind, kind == Kind.KILLS || kind == Kind.DROPS ? REPEATED_COST : 1, Integer::sum);
+    }
+    return chosen.stream()
+        .sorted(Comparator.<Scenario, Integer>comparing(turn::get).thenComparing(one -> one.disaster().kind()))
+        .limit(selection.points().orElse(Integer.MAX_VALUE)).toList();
+  }
+
+  private static boolean matches(Scenario scenario, String name) {
+    return (scenario.disaster().id() + ":").startsWith(name.endsWith(":") ? name : name + ":");
+  }
+
+  private static List<Strike> strikes(Point point) {
+    return switch (point.type()) {
+      case INTENT, RESULT, ENTRY -> List.of(Strike.KILL_BEFORE, Strike.KILL_AFTER);
+      case CHANGE -> List.of(Strike.KILL_DURING, Strike.DROP_BEFORE, Strike.DROP_DURING, Strike.DROP_AFTER, Strike.FAIL,
+          Strike.HANG, Strike.REBOOT);
+      case PROBE -> List.of(Strike.DROP_AFTER, Strike.FAIL, Strike.HANG);
+      case CALL -> List.of(Strike.FAIL);
+      case INTERNAL -> List.of(Strike.DROP_BEFORE, Strike.DROP_AFTER);
+    };
+  }
+
+  private void addStrikes(Point point) {
+    for (var strike : strikes(point)) {
+      var kind = switch (strike) {
+        case KILL_BEFORE, KILL_AFTER, KILL_DURING -> Kind.KILL;
+        case DROP_BEFORE, DROP_DURING, DROP_AFTER -> Kind.DROP;
+        case FAIL -> Kind.FAIL;
+        case HANG -> Kind.HANG;
+        case REBOOT -> Kind.REBOOT;
+      };
+      if (kind != Kind.REBOOT || cluster.features().contains(Feature.CRASHES)) {
+        add(kind, point, strike, kind == Kind.KILL ? ", then the run is resumed" : "", Optional.empty());
+      }
+      if (strike == Strike.KILL_AFTER || strike == Strike.KILL_DURING) {
+        add(Kind.ABORT, point, strike, ", then the run is aborted", Optional.empty());
+      }
+    }
+  }
+
+  /** Each change hits one server at each point: all combinations would outnumber the other disasters many times over. */
+  private void addDrifts(Point point) {
+    if (!cluster.features().contains(Feature.CRASHES)) {
+      return;
+    }
+    for (var change : Scenario.Drift.Change.values()) {
+      var servers = baseline.restarted().stream().sorted().filter(server -> switch (change) {
+        case CRASH, RESTART -> true;
+        case START ->
+          point.type() == Point.Type.RESULT && point.place().contains("[" + cluster.nodes().get(server) + "]");
+        case UPGRADE, DOWNGRADE -> cluster.features().contains(Feature.INSTALLS);
+      }).toList();
+      if (!servers.isEmpty()) {
+        var drift = new Scenario.Drift(change,
+            servers.get(new SplittableRandom((point.name() + change).hashCode()).nextInt(servers.size())));
+        add(Kind.DRIFT, point, Strike.KILL_AFTER, ", and " + drift.text() + " before the resume", Optional.of(drift));
+      }
+    }
+  }
+
+  private void add(Kind kind, Point point, Strike strike, String then, Optional<Scenario.ServerEvent> event) {
+    var digest = UUID.nameUUIDFromBytes((point.name() + strike + then).getBytes(StandardCharsets.UTF_8)).toString()
+        .substring(0, 8);
+    var priority = switch (point.type()) {
+      case INTENT, RESULT,
+          CHANGE ->
+        baseline.takedowns().stream().anyMatch(takedown -> takedown.by().key().equals(point.place()))
+            ? Priority.TAKEDOWN
+            : Priority.CHANGE;
+      default -> Priority.OTHER;
+    };
+    scenarios.put(new Scenario(disaster(kind, sources.statement(point.place()).map(Span::line).orElse(0) + ":" + digest,
+        strike.at(point) + then, point.place()), () -> onceAt(List.of(point), strike), event), priority);
+  }
+
+  private void addServerEvents(Takedown takedown, BiPredicate<String, String> peers) {
+    var place = takedown.by().key();
+    cluster.nodes().forEach((server, node) -> {
+      if (node.equals(takedown.node()) && baseline.restarted().contains(server)) {
+        for (var fault : cluster.faults(server)) {
+          add(switch (fault) {
+            case ClusterControl.NEVER_STARTS -> disaster(Kind.NEVER_STARTS, server, server + " doesn't start", place);
+            case ClusterControl.SLOW -> disaster(Kind.SLOW, server, server + " is slow to recover", place);
+            default -> disaster(Kind.FAULT, fault + ":" + server, server + " has the fault `" + fault + "`", place);
+          }, new Scenario.Fault(fault, server));
+        }
+      } else if (!node.equals(takedown.node()) && !takedown.others().contains(node) && peers.test(node, takedown.node())
+          && cluster.features().contains(Feature.CRASHES)) {
+        add(disaster(Kind.CRASH, server + ":" + takedown.node(),
+            server + " crashes while " + takedown.node() + " is down", place),
+            new Scenario.Crash(server, takedown.node()));
+      }
+    });
+  }
+
+  private void add(Disaster disaster, Scenario.ServerEvent event) {
+    scenarios.put(new Scenario(disaster, () -> Scenario.Schedule.NEVER, Optional.of(event)), Priority.TAKEDOWN);
+  }
+
+  private void addRepeated(Kind kind, String what, List<Strike> strikes) {
+    for (var strike : strikes) {
+      var when = strike.name().substring(strike.name().indexOf('_') + 1).toLowerCase(Locale.ROOT);
+      var shares = baseline.points().stream().filter(point -> strikes(point).contains(strike))
+          .collect(Collectors.groupingBy(point -> new SplittableRandom(point.name().hashCode()).nextInt(STRIDE) + 1));
+      shares.forEach((share, points) -> scenarios.put(new Scenario(disaster(kind, when + "-" + share,
+          what + " " + when + " one in " + STRIDE
+              + (points.getFirst().type().isEntry() ? " journal entries" : " commands"),
+          ""),
+          () -> onceAt(points, strike), Optional.empty()), Priority.OTHER));
+    }
+    IntStream.rangeClosed(1, RANDOM_RUNS).forEach(number -> scenarios.put(new Scenario(
+        disaster(kind, "random-" + number, what + " at random points, also during recovery", ""),
+        () -> atRandom(number, strikes), Optional.empty()), Priority.OTHER));
+  }
+
+  private static Scenario.Schedule onceAt(List<Point> points, Strike strike) {
+    var left = points.stream().map(Point::name).collect(Collectors.toCollection(HashSet::new));
+    return point -> left.remove(point.name()) ? Optional.of(strike) : Optional.empty();
+  }
+
+  /** The name of a point decides, so extra polls don't shift the strikes. */
+  private Scenario.Schedule atRandom(int number, List<Strike> wanted) {
+    int odds = Math.max(STRIDE, Integer.highestOneBit(baseline.entries().size() / RANDOM_STRIKES));
+    var struck = new HashSet<String>();
+    return point -> {
+      var possible = strikes(point).stream().filter(wanted::contains).toList();
+      var random = new SplittableRandom((number + point.name()).hashCode());
+      return !possible.isEmpty() && random.nextInt(odds) == 0 && struck.size() < 2 * RANDOM_STRIKES
+          && struck.add(point.name())
+              ? Optional.of(possible.get(random.nextInt(possible.size())))
+              : Optional.empty();
+    };
+  }
+
+  private Disaster disaster(Kind kind, String name, String description, String place) {
+    return new Disaster(kind.id() + ":" + name.replaceAll("[^\\w.:-]", "_"), kind, description,
+        sources.statement(place));
+  }
+}

@@ -1,0 +1,13 @@
+package dev.upg.rehearse.plan;
+
+import dev.upg.run.journal.Entry;
+import java.util.Set;
+
+/**
+ * The playbook took a node out of service.
+ *
+ * @param by the last change for that node
+ * @param others the nodes of its groups that were down already
+ * @param batch the nodes that the playbook was working on
+ */
+public record Takedown(String node, Entry.Intent by, Set<String> others, Set<String> batch) {}

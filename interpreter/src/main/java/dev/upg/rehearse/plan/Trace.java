@@ -1,0 +1,126 @@
+package dev.upg.rehearse.plan;
+
+import dev.upg.language.diagnostic.Cells;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.History;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Names the points of a run as it passes them. Positions in the journal would vary with the number of polls and the order of threads, so a name is
+ * based on the place in the playbook. Thread-safe.
+ */
+public final class Trace {
+  private static final int TITLE = 60;
+  private static final Pattern DIGITS = Pattern.compile("\\d+");
+
+  private final Map<String, Point> points = new LinkedHashMap<>();
+  private final Map<String, Integer> occurrences = new HashMap<>();
+  private final Map<Thread, RunEvent.CommandStarted> sending = new HashMap<>();
+  /** By key and by job. */
+  private final Map<String, Entry.Intent> intents = new HashMap<>();
+  /** A request is named after the last entry of its thread, or of the thread that started it. */
+  private final InheritableThreadLocal<String> anchor = new InheritableThreadLocal<>();
+
+  public synchronized List<Point> points() {
+    return List.copyOf(points.values());
+  }
+
+  public synchronized Point entry(Entry entry) {
+    if (entry instanceof Entry.Intent intent) {
+      intents.put(intent.key(), intent);
+      intent.job().ifPresent(job -> intents.put(job, intent));
+    }
+    var point = switch (entry) {
+      case Entry.Intent e -> ofChange(Point.Type.INTENT, "the intent to run ", e.key());
+      case Entry.Started e -> ofChange(Point.Type.ENTRY, "the start of ", e.job());
+      case Entry.Result e -> ofChange(Point.Type.RESULT, "the result of ", e.key());
+      case Entry.Failed e -> ofChange(Point.Type.RESULT, "the failure of ", e.key());
+      case Entry.Forgotten e -> ofChange(Point.Type.ENTRY, "the cleanup after ", e.job());
+      case Entry.Look e -> at(e.key(), "a probe's result");
+      case Entry.Gate e -> at(e.place(), "the check " + quoted(e.condition()));
+      case Entry.Done e -> at(e.place(), "the end of a statement");
+      case Entry.Planned e -> at(e.place(), "the start of a loop");
+      case Entry.ScopeEntered e -> at(e.place(), "the start of " + quoted(e.shown()));
+      case Entry.ScopeLeaving e -> at(e.place(), "the end of a `with` block");
+      case Entry.ScopeLeft e -> at(e.place(), "the restore of " + quoted(e.shown()));
+      case Entry.Rescued e -> at(e.place(), "the start of a `rescue`");
+      case Entry.Dropped e -> at(e.place(), "that a statement starts over");
+      case Entry.Node e ->
+        at("", "the " + (e.state() == Entry.Node.State.STARTED ? "start" : "end") + " of work on " + e.node());
+      case Entry.VersionSeen e -> at("", "the version of " + e.node());
+      case Entry.Began e -> at("", "the start of the " + e.how());
+      case Entry.Ended e -> at("", "the end of the run");
+      default -> at("", "a decision");
+    };
+    if (!(entry instanceof Entry.Started)) {
+      anchor.set(point.name());
+    }
+    return point;
+  }
+
+  public synchronized Point change(String job) {
+    return ofChange(Point.Type.CHANGE, "", job);
+  }
+
+  /** Repeats of a request are the same point. Digits are ignored, because ports and temporary directories differ between clusters. */
+  public synchronized Point request(Point.Type type, String host) {
+    var command = sending.get(Thread.currentThread());
+    if (command == null || command.changes() && type == Point.Type.PROBE) {
+      return internal("a lock request on " + host);
+    }
+    var text = command.input().filter(input -> !input.isBlank()).map(input -> input + " | ").orElse("")
+        + command.text();
+    return add(new Point(type, anchor.get() + " " + command.node() + " " + DIGITS.matcher(text).replaceAll(""), "",
+        quoted(text) + " on " + command.node()));
+  }
+
+  public synchronized Point internal(String text) {
+    return add(new Point(Point.Type.INTERNAL, anchor.get() + " " + text, "", text));
+  }
+
+  /** Events tell the playbook's requests from upg's own, and have their secrets hidden. */
+  public synchronized void on(RunEvent event) {
+    if (event instanceof RunEvent.CommandStarted command) {
+      sending.put(Thread.currentThread(), command);
+    } else if (event instanceof RunEvent.CommandEnded) {
+      sending.remove(Thread.currentThread());
+    }
+  }
+
+  /** A killed process never reports the end of its commands. */
+  public synchronized void newProcess() {
+    sending.clear();
+  }
+
+  public static String title(Entry.Intent intent) {
+    return quoted(intent.title()) + intent.node().map(node -> " on " + node).orElse("");
+  }
+
+  public static String quoted(String text) {
+    return "`" + Cells.cut(text.strip().replaceAll("\\s+", " "), TITLE, "…") + "`";
+  }
+
+  private Point ofChange(Point.Type type, String prefix, String keyOrJob) {
+    var intent = intents.get(keyOrJob);
+    return counted(type, prefix + intent.key(), intent.key(), prefix + title(intent));
+  }
+
+  private Point at(String place, String text) {
+    return counted(Point.Type.ENTRY, text + place, place,
+        text + History.item(place).map(item -> " for " + item).orElse(""));
+  }
+
+  private Point counted(Point.Type type, String name, String place, String text) {
+    return add(new Point(type, name + " " + occurrences.merge(name, 1, Integer::sum), place, text));
+  }
+
+  private Point add(Point point) {
+    points.putIfAbsent(point.name(), point);
+    return point;
+  }
+}
