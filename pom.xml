@@ -38,7 +38,7 @@
     <golden.update>false</golden.update>
     <!-- Which tests run, by their tags: the long ones have a profile of their own, below. -->
     <tests.wanted/>
-    <tests.left.out>thorough | servers</tests.left.out>
+    <tests.left.out>thorough | servers | rehearsals</tests.left.out>
     <tests.named/>
     <!-- Whether tests of many things of one kind try them all. -->
     <tests.whole>false</tests.whole>

@@ -24,9 +24,14 @@ public @interface Thorough {
 
     @Override
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-      return Instant.now().getEpochSecond() < UNTIL
-          ? ConditionEvaluationResult.enabled("there is time")
-          : ConditionEvaluationResult.disabled("no time left");
+      if (Instant.now().getEpochSecond() < UNTIL) {
+        return ConditionEvaluationResult.enabled("there is time");
+      }
+      // The long tests are a sample anyway. Anything else that is cut must show in the log.
+      if (context.getTags().contains("servers") || context.getTags().contains("rehearsals")) {
+        System.out.println("[WARNING] NOT RUN, no time left: " + context.getDisplayName());
+      }
+      return ConditionEvaluationResult.disabled("no time left");
     }
   }
 }

@@ -49,6 +49,11 @@ record Completable(String name, String about, List<Named> options, Value argumen
     if (type.isEnum()) {
       return new Value(Kind.choice, argument.paramLabel(), type.getEnumConstantNames());
     }
+    if (argument.completionCandidates() != null) {
+      var choices = new ArrayList<String>();
+      argument.completionCandidates().forEach(choices::add);
+      return new Value(Kind.choice, argument.paramLabel(), choices);
+    }
     return new Value(Path.class.equals(type.getType()) ? Kind.file : Kind.text, argument.paramLabel(), List.of());
   }
 }

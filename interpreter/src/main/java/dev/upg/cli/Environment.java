@@ -50,9 +50,15 @@ record Environment(PrintWriter out, PrintWriter err, Path directory, Function<St
   }
 
   Screen outScreen(Colour colour) {
-    boolean dumb = isDumb();
-    return new Screen(outIsTerminal && !dumb, isColoured(colour, outIsTerminal), unicode, size::width,
-        size::height);
+    return screen(colour, outIsTerminal);
+  }
+
+  Screen errScreen(Colour colour) {
+    return screen(colour, errIsTerminal);
+  }
+
+  private Screen screen(Colour colour, boolean terminal) {
+    return new Screen(terminal && !isDumb(), isColoured(colour, terminal), unicode, size::width, size::height);
   }
 
   boolean isColoured(Colour colour, boolean terminal) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
 
 /** {@code --practice} and the options that go with it. */
 final class PracticeArguments {
-  private static final String ON = "true";
+  static final String ON = "true";
   private static final String OFF = "false";
 
   @Option(names = "--practice", arity = "0..1", paramLabel = "DIR", fallbackValue = ON, preprocessor = PlaybookFollows.class, description = "Run on a temporary cluster on this machine: the one described in DIR, or in practice/ next to the playbook, or a built-in simulation.")
@@ -41,9 +41,6 @@ final class PracticeArguments {
   @Option(names = "--practice-nodes", paramLabel = "N", description = "In a simulation: the number of data servers.")
   private Optional<Integer> nodes = Optional.empty();
 
-  @Option(names = "--speed", paramLabel = "N", description = "In a simulation: run N times faster than real time instead of skipping waits.")
-  private Optional<Double> speed = Optional.empty();
-
   /** In {@code upg run --practice PLAYBOOK}, the playbook is not the option's value. */
   static final class PlaybookFollows implements IParameterPreprocessor {
     @Override
@@ -62,7 +59,16 @@ final class PracticeArguments {
     }
   }
 
-  Optional<Practice> practice(Path playbook, Environment environment, Function<String, ParameterException> wrong) {
+  /** For a command that always uses a practice cluster. */
+  Practice required(Path playbook, Environment environment, Function<String, ParameterException> wrong) {
+    if (practice.equalsIgnoreCase(OFF)) {
+      practice = ON;
+    }
+    return practice(playbook, Optional.empty(), environment, wrong).orElseThrow();
+  }
+
+  Optional<Practice> practice(Path playbook, Optional<Double> speed, Environment environment,
+      Function<String, ParameterException> wrong) {
     var simulationOption = speed.map(value -> "--speed").or(() -> tools.map(value -> "--practice-tools"))
         .or(() -> nodes.map(value -> "--practice-nodes"));
     if (practice.equalsIgnoreCase(OFF)) {

@@ -2,36 +2,19 @@ package dev.upg.cli;
 
 import dev.upg.cli.RunOptions.Practice;
 import dev.upg.language.check.CheckedProgram;
-import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.language.source.FileErrors;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.inventory.InventoryUse;
 import dev.upg.practice.PracticeCluster;
-import dev.upg.practice.PracticeClusters;
-import dev.upg.practice.PracticeDatabase;
-import dev.upg.practice.PracticeException;
-import dev.upg.practice.PracticeFault;
-import dev.upg.practice.PracticeFolders;
-import dev.upg.practice.PracticeOptions;
-import dev.upg.practice.PracticePlan;
 import dev.upg.run.effect.Stoppable;
-
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 
 /** The part of {@code upg run --practice} around the run: a cluster for the playbook's database, up for as long as the run. */
 final class PracticeSession {
-  /** {@code --fault list}. */
-  private static final String LIST = "list";
-
   private final Environment environment;
   private final Practice practice;
   private final Parts parts;
@@ -49,15 +32,11 @@ final class PracticeSession {
   int execute(CheckedProgram program, StopSignals signals, ToIntFunction<RunTarget> run) {
     var startup = new Startup();
     try {
-      var database = database(program);
-      if (practice.faults().contains(LIST)) {
-        database.faults().forEach(fault -> environment.out().println(line(fault)));
-        if (database.faults().isEmpty()) {
-          environment.out().println("This practice cluster has no faults.");
-        }
+      var choice = PracticeChoice.of(practice, program, environment, display::progress);
+      if (choice.listsFaults(environment.out())) {
         return Exit.FINE;
       }
-      var plan = plan(database, program);
+      var plan = choice.plan(clock, "upg run");
       if (practice.isSimulated()) {
         display.progress("Starting a practice cluster on this machine…");
       } else if (!signals.attach(startup)) {
@@ -73,44 +52,8 @@ final class PracticeSession {
         display.progress("Stopped. The practice cluster was removed.");
         return Exit.STOPPED;
       }
-      display.tell(List.of(e instanceof PracticeException known
-          ? known.diagnostic()
-          : Diagnostic.error(Code.PRACTICE, "The practice cluster can't start: " + FileErrors.reason(e)
-              + (e instanceof AccessDeniedException denied ? " (" + denied.getFile() + ")" : ""))
-              .help("It needs a shell, free loopback ports, and free space in " + System.getProperty("java.io.tmpdir")
-                  + ".")));
+      display.tell(List.of(PracticeChoice.diagnostic(e)));
       return Exit.REFUSED;
-    }
-  }
-
-  private PracticeDatabase database(CheckedProgram program) throws IOException {
-    if (practice.folder().isPresent()) {
-      return PracticeClusters.in(practice.folder().get(),
-          new PracticeFolders.Context(environment.directory(), environment.variable(), display::progress));
-    }
-    var simulated = PracticeClusters.databases();
-    return simulated.stream().filter(program.libraryModules()::contains).findFirst().map(PracticeClusters::of)
-        .orElseThrow(() -> new PracticeException(Diagnostic
-            .error(Code.PRACTICE, "This playbook has no practice cluster")
-            .note("There is no practice/cluster.yml next to it, and it uses none of the simulated databases: "
-                + String.join(", ", simulated) + ".")
-            .help("Use `--practice DIR` (see playbooks/PRACTICE.md), or run it on your own cluster with `-i FILE`.")));
-  }
-
-  private PracticePlan plan(PracticeDatabase database, CheckedProgram program) throws PracticeException {
-    var names = database.faults().stream().map(PracticeFault::name).toList();
-    for (var fault : practice.faults()) {
-      var name = fault.split("=", 2)[0];
-      if (!names.contains(name)) {
-        throw new PracticeException("Unknown fault `" + name + "`" + Suggestion.of(name, names),
-            "`--fault list` lists the faults.");
-      }
-    }
-    try {
-      return database
-          .plan(new PracticeOptions(clock, practice.faults(), practice.shape().forGroups(fewestNodes(program))));
-    } catch (IllegalArgumentException e) {
-      throw new PracticeException(e.getMessage(), "See `upg run --help` and `--fault list`.");
     }
   }
 
@@ -156,12 +99,6 @@ final class PracticeSession {
             cluster::measurements, cluster::remarks));
   }
 
-  private static Map<String, Long> fewestNodes(CheckedProgram program) {
-    return program.groups().values().stream()
-        .collect(Collectors.toMap(group -> group.declaration().source().orElse(group.name()),
-            group -> group.declaration().min(), Math::max));
-  }
-
   private String description(PracticeCluster cluster) {
     var pace = practice.speed().map(speed -> shown(speed) + " times faster than real time").orElse("waits are skipped");
     return cluster.description() + (practice.isSimulated() ? "; simulated; " + pace : "");
@@ -169,10 +106,5 @@ final class PracticeSession {
 
   private static String shown(double speed) {
     return speed == Math.rint(speed) ? Long.toString((long) speed) : Double.toString(speed);
-  }
-
-  private static String line(PracticeFault fault) {
-    var name = fault.argument().isEmpty() ? fault.name() : fault.name() + "=" + fault.argument();
-    return "%-28s %s".formatted(name, fault.description());
   }
 }

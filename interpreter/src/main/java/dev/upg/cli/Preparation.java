@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** From the text of a playbook to a program bound to its nodes and parameters, on a real cluster or a practice one. */
@@ -104,14 +105,18 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
     options.settingsFile()
         .ifPresent(file -> settings.putAll(SettingsFile.read(file, environment.directory(), keys, diagnostics)));
     settings.putAll(options.settings());
-    warnOfShownSecrets(program);
+    warnOfShownSecrets(program, options.settings().keySet(), environment);
     return Binder.bind(program, target.inventory(), settings, options.limit(), diagnostics);
   }
 
-  private void warnOfShownSecrets(CheckedProgram program) {
-    for (var name : options.settings().keySet()) {
-      var parameter = program.declaredParameters().get(name);
-      if (parameter != null && SecretVariables.holdsSecret(parameter.type())) {
+  static boolean isSecret(CheckedProgram program, String name) {
+    var parameter = program.declaredParameters().get(name);
+    return parameter != null && SecretVariables.holdsSecret(parameter.type());
+  }
+
+  static void warnOfShownSecrets(CheckedProgram program, Set<String> given, Environment environment) {
+    for (var name : given) {
+      if (isSecret(program, name)) {
         environment.err().println("upg: warning: `--set " + name
             + "=…` exposes the secret in the process list and your shell history.\nupg: Put `" + name
             + ": …` in a file that only you can read, and pass it with `--set-file FILE`.");

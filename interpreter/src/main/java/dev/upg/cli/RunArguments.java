@@ -45,6 +45,9 @@ final class RunArguments {
   @Mixin
   private PracticeArguments practice;
 
+  @Option(names = "--speed", paramLabel = "N", description = "In a simulation: run N times faster than real time instead of skipping waits.")
+  private Optional<Double> speed = Optional.empty();
+
   @Option(names = "--ssh-config", paramLabel = "FILE", description = "Overrides ~/.ssh/config.")
   private Optional<Path> sshConfig = Optional.empty();
 
@@ -55,13 +58,13 @@ final class RunArguments {
   private TransportOption transport;
 
   RunOptions options(Environment environment, RunPolicy policy) {
-    return new RunOptions(playbook, inventories, settings(settings, this::wrong), settingsFile, limit(),
+    return new RunOptions(playbook, inventories, settings(settings, this::wrong), settingsFile, limit(limit),
         practice(environment),
         sshConfig, transport.given(), vault.ids(), policy);
   }
 
   /** The names between commas; one at the end is no further name, and alone it names nobody. */
-  private List<String> limit() {
+  static List<String> limit(List<String> limit) {
     return limit.stream().map(text -> text.split(",")).flatMap(names -> names.length == 0
         ? Stream.of("")
         : Arrays.stream(names).map(String::strip)).toList();
@@ -91,7 +94,7 @@ final class RunArguments {
   }
 
   private Optional<Practice> practice(Environment environment) {
-    var chosen = practice.practice(playbook, environment, this::wrong);
+    var chosen = practice.practice(playbook, speed, environment, this::wrong);
     if (chosen.isPresent() && !inventories.isEmpty()) {
       throw wrong("`--practice` has its own inventory; remove `-i`");
     }

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The parts as users get them. */
-final class StandardParts implements Parts {
+class StandardParts implements Parts {
   @Override
   public Optional<Inventory> inventory(List<Path> files, InventoryUse use, Diagnostics diagnostics) {
     return InventoryReader.read(files, use, diagnostics);

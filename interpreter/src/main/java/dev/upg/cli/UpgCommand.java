@@ -75,6 +75,7 @@ final class UpgCommand implements Callable<Integer> {
     var commands = new LinkedHashMap<String, Supplier<Object>>();
     commands.put("run", () -> new RunCommand(environment, parts.get()));
     commands.put("plan", () -> new PlanCommand(environment, parts.get()));
+    commands.put("rehearse", () -> new RehearseCommand(environment));
     commands.put("resume", () -> new ResumeCommand(environment, parts.get()));
     commands.put("abort", () -> new AbortCommand(environment, parts.get()));
     commands.put("runs", () -> new RunsCommand(environment));

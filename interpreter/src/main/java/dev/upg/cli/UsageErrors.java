@@ -52,6 +52,9 @@ final class UsageErrors implements IParameterExceptionHandler {
   }
 
   private static String otherOption(String argument, CommandLine command) {
+    if (command.getCommandName().equals("rehearse") && argument.matches("(-i|--inventory)(=.*)?")) {
+      return "; a rehearsal only runs on a practice cluster, see `--practice DIR`";
+    }
     var foreign = takesParameters(command) ? ForeignOptions.option(argument) : Optional.<String>empty();
     return foreign.map(words -> "; " + words).orElseGet(() -> Suggestion.of(argument, command.getCommandSpec().options()
         .stream().flatMap(option -> List.of(option.names()).stream()).filter(option -> option.startsWith("--"))
@@ -86,7 +89,7 @@ final class UsageErrors implements IParameterExceptionHandler {
         ? Suggestion.oneOf(candidates)
         : types.contains(Double.class)
             ? "a number"
-            : types.contains(Integer.class) ? "an integer" : argument.paramLabel();
+            : types.contains(Integer.class) || types.contains(Long.class) ? "an integer" : argument.paramLabel();
     return "Invalid value for " + name(argument) + ": expected " + wanted + ", found `" + problem.getValue() + "`";
   }
 

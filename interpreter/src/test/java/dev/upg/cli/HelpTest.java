@@ -18,7 +18,8 @@ class HelpTest {
   private Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"run", "plan", "resume", "abort", "runs", "show", "report", "lint", "fmt", "doc", "explain",
+  @ValueSource(strings = {"run", "plan", "rehearse", "resume", "abort", "runs", "show", "report", "lint", "fmt", "doc",
+      "explain",
       "new",
       "inventory",
       "lsp", "version", "completion"})

@@ -1,5 +1,6 @@
 package dev.upg.cli;
 
+import dev.upg.machines.clock.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -10,11 +11,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Runs commands as a shell would, in a folder of their own, and keeps what they print. */
 public final class Session {
   private final Path folder;
   private final Map<String, String> variables = new HashMap<>();
+  private Supplier<Parts> parts = StandardParts::new;
   private byte[] input = {};
   private Optional<Iterator<String>> answers = Optional.empty();
 
@@ -59,10 +62,21 @@ public final class Session {
     return this;
   }
 
+  /** Shares the clock of a practice cluster that the test started. */
+  public Session on(Clock shared) {
+    parts = () -> new StandardParts() {
+      @Override
+      public Clock clock(Optional<RunOptions.Practice> practice) {
+        return shared;
+      }
+    };
+    return this;
+  }
+
   public Result run(String... arguments) {
     var out = new StringWriter();
     var err = new StringWriter();
-    int code = Main.execute(environment(new PrintWriter(out), new PrintWriter(err)), arguments);
+    int code = Main.execute(environment(new PrintWriter(out), new PrintWriter(err)), parts, arguments);
     return new Result(code, out.toString(), err.toString());
   }
 

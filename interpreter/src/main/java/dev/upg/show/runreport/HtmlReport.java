@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -17,10 +18,19 @@ import java.util.stream.Stream;
  * system is; on paper light.
  */
 public final class HtmlReport {
+  private static final String REHEARSAL_FAILED = "rehearsal failed";
+
   private HtmlReport() {}
+
+  /** Something that a rehearsal found wrong with the run, with labeled details. */
+  public record Violation(String message, Map<String, String> details) {}
 
   /** @param zone in which times are told */
   public static void write(RunReport report, ZoneId zone, PrintWriter out) {
+    write(report, List.of(), zone, out);
+  }
+
+  public static void write(RunReport report, List<Violation> violations, ZoneId zone, PrintWriter out) {
     var html = new Html();
     var times = new Times(zone);
     html.open("html", "lang", "en").open("head").empty("meta", "charset", "utf-8").empty("meta", "name", "viewport",
@@ -29,9 +39,11 @@ public final class HtmlReport {
     html.empty("meta", "http-equiv", "Content-Security-Policy", "content",
         "default-src 'none'; style-src 'unsafe-inline'; img-src data:");
     html.empty("link", "rel", "icon", "href", "data:,").empty("meta", "name", "color-scheme", "content", "light dark");
-    html.text("title", title(report) + ": " + report.state().word()).style(css()).close().open("body");
-    header(report, times, html);
+    html.text("title", title(report) + ": " + (violations.isEmpty() ? report.state().word() : REHEARSAL_FAILED))
+        .style(css()).close().open("body");
+    header(report, !violations.isEmpty(), times, html);
     html.open("main");
+    violations(violations, html);
     Failures.write(report, times, html);
     var facts = new Facts(report, times, html);
     facts.summary();
@@ -48,6 +60,20 @@ public final class HtmlReport {
     out.print("<!doctype html>\n" + html);
   }
 
+  private static void violations(List<Violation> violations, Html html) {
+    if (violations.isEmpty()) {
+      return;
+    }
+    html.open("section", "id", "violations").text("h2", "Violations");
+    for (var violation : violations) {
+      html.open("article", "class", "problem").text("h3", violation.message()).open("dl");
+      violation.details().forEach((label, text) -> html.text("dt", label).open("dd")
+          .text("code", text, "style", "white-space:pre-wrap").close());
+      html.close().close();
+    }
+    html.close();
+  }
+
   private static String label(NodeRecord.Fate fate) {
     return switch (fate) {
       case MADE -> "done";
@@ -61,9 +87,14 @@ public final class HtmlReport {
     return report.title().isEmpty() ? "Run " + report.run() : report.title();
   }
 
-  private static void header(RunReport report, Times times, Html html) {
+  private static void header(RunReport report, boolean violated, Times times, Html html) {
     html.open("header").text("p", "upg run " + report.run(), "class", "dim").text("h1", title(report));
-    html.open("p", "class", "result").text("span", report.state().word(), "class", "badge " + kind(report.state()));
+    html.open("p", "class", "result");
+    if (violated) {
+      html.text("span", REHEARSAL_FAILED, "class", "badge bad").text("span", "the run " + report.state().word());
+    } else {
+      html.text("span", report.state().word(), "class", "badge " + kind(report.state()));
+    }
     html.text("span", report.worked().map(worked -> (report.state() == RunReport.State.RUNNING ? "for " : "after ")
         + TimeText.of(worked)).orElse("") + (report.why().isEmpty() || report.state() == RunReport.State.ABORTED
             ? ""

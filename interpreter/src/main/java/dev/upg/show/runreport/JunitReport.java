@@ -171,7 +171,7 @@ public final class JunitReport {
     return cases.stream().filter(one -> one.result() == result).count();
   }
 
-  private static String seconds(Duration took) {
+  public static String seconds(Duration took) {
     return String.format(Locale.ROOT, "%.3f", took.toMillis() / 1000.0);
   }
 

@@ -155,7 +155,7 @@ public record RunReport(String run, String title, State state, String why, Optio
     return sentences;
   }
 
-  static String count(long number, String noun) {
+  public static String count(long number, String noun) {
     return String.format(Locale.ROOT, "%,d ", number) + (number == 1
         ? noun
         : noun.endsWith("s") ? noun + "es" : noun + "s");

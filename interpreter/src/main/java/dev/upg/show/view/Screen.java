@@ -39,7 +39,7 @@ public record Screen(boolean live, boolean colour, boolean unicode, IntSupplier 
     return unicode ? "…" : "...";
   }
 
-  String paint(Style style, String text) {
+  public String paint(Style style, String text) {
     return colour && !text.isEmpty() ? style.code() + text + Style.RESET : text;
   }
 
@@ -66,7 +66,7 @@ public record Screen(boolean live, boolean colour, boolean unicode, IntSupplier 
   }
 
   /** The few colours, as the 16 of every terminal: they stay readable on light and dark ground. */
-  enum Style {
+  public enum Style {
     PLAIN(""), BOLD("\u001b[1m"), DIM("\u001b[2m"), GREEN("\u001b[32m"), RED("\u001b[31m"), YELLOW("\u001b[33m");
 
     static final String RESET = "\u001b[0m";

@@ -7,27 +7,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Aligned columns, two blanks apart; a column that is empty in every row is left out. */
-final class Table {
+public final class Table {
   private static final String GAP = "  ";
 
   private final List<List<Cell>> rows = new ArrayList<>();
 
-  record Cell(String text, Style style) {
-    static Cell of(String text) {
+  public record Cell(String text, Style style) {
+    public static Cell of(String text) {
       return of(text, Style.PLAIN);
     }
 
-    static Cell of(String text, Style style) {
+    public static Cell of(String text, Style style) {
       return new Cell(text, style);
     }
   }
 
-  void row(Cell... cells) {
+  public void row(Cell... cells) {
     rows.add(List.of(cells));
   }
 
   /** @param width lines are cut to this many cells */
-  List<String> lines(Screen screen, int width) {
+  public List<String> lines(Screen screen, int width) {
     int columns = rows.stream().mapToInt(List::size).max().orElse(0);
     var widths = new int[columns];
     for (var row : rows) {

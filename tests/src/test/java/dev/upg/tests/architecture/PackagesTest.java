@@ -36,7 +36,7 @@ final class PackagesTest {
       show: language machines run
       rehearse: language machines practice run show
       lsp: language lint machines run
-      cli: language lint lsp machines practice run show
+      cli: language lint lsp machines practice rehearse run show
       """);
 
   /** The same of the packages in them. Those of {@code lint} count as one, and so do those of {@code practice}. */
@@ -85,7 +85,7 @@ final class PackagesTest {
           report: diagnostic json source
           runreport: clock diagnostic evidence journal json report
           notify: diagnostic event
-          rehearse: bind builtin check clock diagnostic effect eval event evidence execute host inventory journal local practice session shell source tree type value view
+          rehearse: bind builtin check clock diagnostic effect eval event evidence execute host inventory journal json local practice report runreport session shell source tree type value view
           lsp: check compile diagnostic format inventory library lint parse source tree type worstcase
           """);
 
@@ -131,7 +131,7 @@ final class PackagesTest {
     only("com.fasterxml..", "dev.upg.run.json..", "dev.upg.run.event..", "dev.upg.run.session..", "dev.upg.show.view..",
         "dev.upg.run.builtin..", "dev.upg.run.journal..", "dev.upg.cli..",
         "dev.upg.show.notify..", "dev.upg.practice.openmldb.http..", "dev.upg.show.report..", "dev.upg.show.evidence..",
-        "dev.upg.show.runreport..");
+        "dev.upg.show.runreport..", "dev.upg.rehearse.report..");
   }
 
   @Test

@@ -5,12 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.journal.Entry;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-
+import dev.upg.tests.check.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +16,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * A run fails, or dies, and before it is resumed something else happens to its nodes. Whatever it was: no run says that it succeeded while a
@@ -58,12 +58,12 @@ final class ChangingWorldTest {
 
   @TestFactory
   Stream<DynamicTest> noSuccessIsToldOfANodeThatIsNotAsWanted() {
-    System.out.println("changing worlds: -Dcrash.seed=" + Matrix.SEED);
+    System.out.println("changing worlds: -Dcrash.seed=" + FolderRun.SEED);
     return IntStream.range(0, WORLDS).mapToObj(world -> DynamicTest.dynamicTest("world " + world, () -> live(world)));
   }
 
   private void live(int world) throws IOException {
-    var random = new Random(Matrix.SEED + world);
+    var random = new Random(FolderRun.SEED + world);
     var place = Files.createDirectories(folder.resolve("world-" + world));
     for (var name : NODES) {
       var node = Files.createDirectories(place.resolve(name));
@@ -71,13 +71,13 @@ final class ChangingWorldTest {
       write(node, "runs", "1");
       write(node, "weight", "100");
     }
-    var story = new StringBuilder("-Dcrash.seed=" + Matrix.SEED + ", world " + world + ":");
+    var story = new StringBuilder("-Dcrash.seed=" + FolderRun.SEED + ", world " + world + ":");
     var cause = place.resolve(any(NODES, random)).resolve(random.nextBoolean() ? "refused" : "dies");
     if (random.nextInt(3) > 0) {
       Files.createFile(cause);
       story.append(' ').append(place.relativize(cause));
     }
-    var run = new FolderRun(place, Subject.resource("changing-world.upg"), NODES);
+    var run = new FolderRun(place, Programs.RESOURCES.resolve("crash/changing-world.upg"), NODES);
     int at = random.nextInt(2, MOST_ENTRIES);
     story.append(", dies at ").append(at);
     var outcome = run.runAndDie(at, random.nextBoolean());

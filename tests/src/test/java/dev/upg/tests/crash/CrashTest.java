@@ -8,13 +8,6 @@ import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.execute.Run;
 import dev.upg.run.journal.History;
 import dev.upg.run.journal.JournalFile;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +17,16 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Three nodes that are folders of this machine, and a playbook of every kind of statement that the journal knows. */
 @Execution(ExecutionMode.CONCURRENT)
 final class CrashTest {
-  private static final Path PLAYBOOK = Subject.resource("every-statement.upg");
-
   @TempDir
   private Path folder;
 
@@ -53,18 +50,18 @@ final class CrashTest {
 
   /** One point in so many is tried; {@code -Dcrash.step=1} tries all. */
   private static final int STEP = Integer.getInteger("crash.step", 12);
-  private static final int FIRST = new Random(Matrix.SEED).nextInt(STEP);
+  private static final int FIRST = new Random(FolderRun.SEED).nextInt(STEP);
 
   @Test
   void cutSomewhereItGoesOnOrCanBeAborted() throws IOException {
-    var random = new Random(Matrix.SEED);
+    var random = new Random(FolderRun.SEED);
     int at = 2 + random.nextInt(entries() - 1);
-    System.out.println("crash test: entry " + at + ", -Dcrash.seed=" + Matrix.SEED);
+    System.out.println("crash test: entry " + at + ", -Dcrash.seed=" + FolderRun.SEED);
     cutAndGoOn(at, random.nextBoolean());
     cutAndAbort(at);
   }
 
-  /** The matrix: dead right before each entry of the journal reaches the disk, and right after. */
+  /** Two disasters in one run, which a rehearsal never combines: a kill, then a resume that loses its connection at every change. */
   @Thorough
   @TestFactory
   Stream<DynamicTest> cutAnywhereItGoesOn() throws IOException {
@@ -73,14 +70,6 @@ final class CrashTest {
         .flatMap(at -> Stream.of(true, false)
             .map(written -> DynamicTest.dynamicTest("entry " + at + (written ? " written" : " not written"),
                 () -> cutAndGoOn(at, written))));
-  }
-
-  @Thorough
-  @TestFactory
-  Stream<DynamicTest> cutAnywhereItCanBeAborted() throws IOException {
-    int entries = entries();
-    return IntStream.rangeClosed(2, entries).filter(at -> at % (2 * STEP) == FIRST).boxed()
-        .map(at -> DynamicTest.dynamicTest("entry " + at, () -> cutAndAbort(at)));
   }
 
   private int entries() throws IOException {
@@ -149,7 +138,7 @@ final class CrashTest {
       for (var name : NodeFolder.NAMES) {
         nodes.add(NodeFolder.create(name, folder.resolve(name)));
       }
-      run = new FolderRun(folder, PLAYBOOK, NodeFolder.NAMES);
+      run = new FolderRun(folder, NodeFolder.PLAYBOOK, NodeFolder.NAMES);
     }
 
     void assertUpgraded() throws IOException {

@@ -1,13 +1,16 @@
 package dev.upg.tests.crash;
 
+import dev.upg.tests.check.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A node of {@code every-statement.upg}: a folder, in which its commands note what they do. */
 record NodeFolder(String name, Path home) {
+  static final Path PLAYBOOK = Programs.RESOURCES.resolve("crash/every-statement.upg");
   static final List<String> NAMES = List.of("n1", "n2", "n3");
   private static final List<String> UPGRADED = List.of("begin", "end", "tried", "rescued", "after");
 
@@ -17,6 +20,15 @@ record NodeFolder(String name, Path home) {
     Files.writeString(home.resolve("level"), "normal\n");
     Files.writeString(home.resolve("version"), "1\n");
     return new NodeFolder(name, home);
+  }
+
+  /** The job directories on a host. */
+  static List<Path> jobs(Path home) throws IOException {
+    try (var jobs = Files.list(home.resolve(".upg/jobs"))) {
+      return jobs.toList();
+    } catch (NoSuchFileException none) {
+      return List.of();
+    }
   }
 
   String read(String file) throws IOException {

@@ -4,53 +4,61 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
-
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-
+import dev.upg.cli.Session;
+import dev.upg.machines.clock.Clock;
+import dev.upg.practice.PracticeCluster;
+import dev.upg.practice.PracticeOptions;
+import dev.upg.practice.PracticeShape;
+import dev.upg.tests.check.Programs;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
-import java.util.stream.Stream;
+import java.util.Optional;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** A plan leaves each practice cluster as it was: a few playbooks that a seed chooses, or {@code -Dplan.playbook=NAME|all}. */
+/** A plan leaves each practice cluster as it was. */
 @Thorough
-@Execution(ExecutionMode.CONCURRENT)
 final class PlanTest {
-  private static final int SOME = 2;
-
   @TempDir
   private Path folder;
 
-  @TestFactory
-  Stream<DynamicTest> changesNothing() throws IOException, InterruptedException {
-    var starts = FastStart.in(Files.createTempDirectory(folder, "starts"));
-    var chosen = System.getProperty("plan.playbook", "");
-    var subjects = new ArrayList<>(Subject.ALL);
-    if (chosen.isEmpty()) {
-      Collections.shuffle(subjects, new Random(Matrix.SEED));
-      subjects.subList(SOME, subjects.size()).clear();
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("dev.upg.tests.crash.RehearsalsTest#models()")
+  void changesNothing(Rehearsal rehearsal) throws IOException {
+    var clock = Clock.leaping();
+    var shape = new PracticeShape(Optional.empty(), Optional.empty(), Optional.empty(),
+        rehearsal.values("--practice-nodes").stream().map(Integer::valueOf).findFirst());
+    try (var cluster = rehearsal.database().plan(new PracticeOptions(clock, rehearsal.values("--fault"), shape))
+        .start()) {
+      var session = new Session(folder).on(clock);
+      for (var first : rehearsal.values("--after")) {
+        upg(session, "run", first, cluster, rehearsal.arguments(List.of("--limit")));
+      }
+      var control = cluster.control();
+      var before = control.state();
+      var plan = upg(session, "plan", rehearsal.playbook(), cluster, rehearsal.arguments(List.of("--set")));
+      assertTrue(plan.contains("Nothing was changed."), plan);
+      assertEquals(before, control.state());
+      for (var home : cluster.homes().values()) {
+        assertEquals(List.of(), NodeFolder.jobs(home));
+      }
     }
-    return subjects.stream().filter(subject -> List.of("", "all", subject.name()).contains(chosen)).map(
-        subject -> DynamicTest.dynamicTest(subject.name(), () -> changesNothing(subject, starts)));
   }
 
-  private void changesNothing(Subject subject, FastStart starts) throws Exception {
-    try (var stage = new Stage(subject, starts, Files.createTempDirectory(folder, "plan"),
-        (host, command, moment) -> false)) {
-      var before = stage.state();
-      int code = stage.begin("plan", List.of());
-      assertEquals(0, code, stage.seen());
-      assertTrue(stage.seen().contains("Nothing was changed."), stage.seen());
-      assertEquals(before, stage.state());
-      assertEquals(List.of(), stage.jobs());
-    }
+  private static String upg(Session session, String command, String playbook, PracticeCluster cluster,
+      List<String> options) {
+    var file = Programs.ROOT.resolve(playbook);
+    var arguments = new ArrayList<>(List.of(command, file.toString(), "-i", cluster.inventory().toString(),
+        "--ssh-config", cluster.sshConfig().toString()));
+    Programs.compile(file).program().orElseThrow().declaredParameters().keySet().stream()
+        .filter(cluster.parameters()::containsKey)
+        .forEach(name -> arguments.addAll(List.of("--set", name + "=" + cluster.parameters().get(name))));
+    arguments.addAll(options);
+    var result = session.run(arguments.toArray(String[]::new));
+    assertEquals(0, result.code(), result::seen);
+    return result.seen();
   }
 }

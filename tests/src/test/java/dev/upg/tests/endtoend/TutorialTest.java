@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * The tutorial as its reader does it: a block behind a line {@code `NAME`:} is written to that file, each {@code $ command} is run,
  * and what it prints is what the page says. Times, processes and names of runs are any. {@code -Dgolden.update=true} writes the page anew.
  */
-@Timeout(300)
+@Timeout(600)
 class TutorialTest {
   private static final Path ROOT = Path.of(System.getProperty("upg.root"));
   private static final Path PAGE = ROOT.resolve("playbooks/TUTORIAL.md");
@@ -124,7 +124,8 @@ class TutorialTest {
       for (var line = printed.readLine(); !line.equals(ManyCommands.END); line = printed.readLine()) {
         said.append(line).append('\n');
       }
-      return said.toString();
+      // A terminal erases the progress lines of a rehearsal. In a pipe, their number depends on the machine's speed.
+      return said.toString().replaceAll("(?m)^\\[[0-9hms ]+] .*\n", "");
     }
     var shell = process("sh", "-c", command);
     shell.getOutputStream().close();
@@ -145,7 +146,8 @@ class TutorialTest {
 
   /** What two runs of the same commands have in common. */
   private static String anyTime(String text) {
-    return text.replaceAll("\\d+ acknowledged", "N acknowledged").replaceAll("\\d\\d:\\d\\d:\\d\\d", "TIME")
+    return text.replaceAll("\\d+ acknowledged", "N acknowledged").replaceAll("of \\d+ disasters", "of N disasters")
+        .replaceAll("\\d\\d:\\d\\d:\\d\\d", "TIME")
         .replaceAll("\\d{8}-\\d{6}-[0-9a-f]{4}", "RUN")
         .replaceAll("\\d{4}-\\d\\d-\\d\\d( \\d\\d:\\d\\d)?", "DAY").replaceAll("\\S+@\\S+, process \\d+", "WHO")
         .replaceAll("\\b(\\d+m )?\\d+(\\.\\d+)?(ms|s|m)\\b", "SPAN").replaceAll(" +", " ").replaceAll("(?m) +$", "");

@@ -1,0 +1,178 @@
+package dev.upg.cli;
+
+import dev.upg.cli.Environment.Colour;
+import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.compile.Compiler;
+import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.library.Library;
+import dev.upg.machines.clock.Clock;
+import dev.upg.machines.host.ShellQuote;
+import dev.upg.machines.vault.AnsibleSettings;
+import dev.upg.rehearse.RehearsalRequest;
+import dev.upg.rehearse.RehearsalRequest.Playbook;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code upg rehearse}: turns its command line into a request. {@link RehearsalSession} runs it. */
+@Command(name = "rehearse", customSynopsis = "upg rehearse PLAYBOOK [--practice DIR] [options]", description = {
+    "Test a playbook against failures on a practice cluster.",
+    ""}, parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n", sortOptions = false, footer = {"",
+        "Examples:", "  upg rehearse playbooks/pegasus/meta-servers.upg --for 1m",
+        "  upg rehearse upgrade.upg --practice ./practice --points all",
+        "  upg rehearse upgrade.upg --only kill,abort",
+        "  upg rehearse upgrade.upg --points 20 --seed 1 --format junit > rehearsal.xml", "",
+        "The playbook runs once undisturbed, then once for each disaster. It never",
+        "uses your inventory: --practice is implied. Progress goes to stderr.", "",
+        "Exit status: 0 no violations, 1 violations, 2 not started, 3 interrupted,", "70 a bug in upg."})
+final class RehearseCommand implements Callable<Integer> {
+  /** The command that repeats one disaster has all given options but these. */
+  private static final Set<String> NOT_REPEATED = Set.of("--for", "--points", "--seed", "--only", "--list", "--jobs",
+      "--format", "--color");
+  private static final int MAX_JOBS = 64;
+
+  private final Environment environment;
+
+  @Spec
+  private CommandSpec spec;
+
+  @Parameters(paramLabel = "PLAYBOOK", description = "The playbook (.upg file).")
+  private Path playbook;
+
+  @Mixin
+  private DisasterArguments disasters;
+
+  @Option(names = "--list", description = "List the disasters and their IDs instead of trying them.")
+  private boolean list;
+
+  @Option(names = {"-j",
+      "--jobs"}, paramLabel = "N", description = "How many clusters run in parallel (default: one per "
+          + "CPU for a model, 1 for real servers).")
+  private Optional<Integer> jobs = Optional.empty();
+
+  @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Set a parameter; may be repeated.")
+  private List<String> settings = List.of();
+
+  @Option(names = "--set-file", paramLabel = "FILE", description = "Read parameters from a YAML or JSON file; --set "
+      + "takes precedence.")
+  private Optional<Path> settingsFile = Optional.empty();
+
+  @Option(names = "--limit", paramLabel = "NODES[,NODES...]", description = "Limit foreach loops to these nodes or "
+      + "groups.")
+  private List<String> limit = List.of();
+
+  @Option(names = "--after", paramLabel = "PLAYBOOK", description = "Run this playbook on each cluster first, such as "
+      + "the upgrade before a rollback. It gets --limit, but not --set.")
+  private List<Path> after = List.of();
+
+  @Mixin
+  private PracticeArguments practice;
+
+  @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default), json or junit.")
+  private RehearsalSession.Format format = RehearsalSession.Format.text;
+
+  @Option(names = "--color", paramLabel = "WHEN", description = "auto (the default), always or never.")
+  private Colour colour = Colour.auto;
+
+  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
+  private boolean help;
+
+  RehearseCommand(Environment environment) {
+    this.environment = environment;
+  }
+
+  @Override
+  public Integer call() {
+    var selection = disasters.selection(this::wrong);
+    var cluster = practice.required(playbook, environment, this::wrong);
+    var given = RunArguments.settings(settings, this::wrong);
+    if (jobs.filter(count -> count < 1 || count > MAX_JOBS).isPresent()) {
+      throw wrong("`--jobs` must be between 1 and " + MAX_JOBS);
+    }
+    if (list && format != RehearsalSession.Format.text) {
+      throw wrong("`--list` prints only text; remove `--format`");
+    }
+    var session = new RehearsalSession(environment, selection, format, colour);
+    try {
+      var main = compile(playbook, parameters(given));
+      var setup = new ArrayList<Playbook>();
+      for (var file : after) {
+        setup.add(compile(file, Map.of()));
+      }
+      var choice = PracticeChoice.of(cluster, main.program(), environment, session::note);
+      if (choice.listsFaults(environment.out())) {
+        return Exit.FINE;
+      }
+      choice.plan(Clock.system(), spec.qualifiedName());
+      Preparation.warnOfShownSecrets(main.program(), given.keySet(), environment);
+      int parallel = jobs
+          .orElse(choice.database().isModel() ? Math.min(Runtime.getRuntime().availableProcessors(), MAX_JOBS) : 1);
+      var request = new RehearsalRequest(main, setup, choice.database(), choice.shape(), choice.faults(), selection,
+          parallel, environment.directory());
+      return session.execute(request, commandToRepeat(main.program()), list);
+    } catch (Refusal refusal) {
+      return refusal.tell(environment);
+    } catch (IOException e) {
+      return session.refuse(e);
+    }
+  }
+
+  private Map<String, Object> parameters(Map<String, String> given) throws Refusal {
+    var diagnostics = new Diagnostics();
+    var values = new LinkedHashMap<String, Object>();
+    settingsFile.ifPresent(file -> values.putAll(SettingsFile.read(file, environment.directory(),
+        new AnsibleSettings(environment.variable(), environment.directory()).keys(List.of(), Optional.empty()),
+        diagnostics)));
+    if (diagnostics.hasErrors()) {
+      throw new Refusal(diagnostics);
+    }
+    values.putAll(given);
+    return values;
+  }
+
+  private Playbook compile(Path file, Map<String, Object> parameters) throws Refusal {
+    var diagnostics = new Diagnostics();
+    var source = SourceFiles.read(file, environment.directory(), diagnostics).filter(read -> !diagnostics.hasErrors())
+        .orElseThrow(() -> new Refusal(diagnostics));
+    var compilation = new Compiler(Library.standard()).compile(source, environment.resolve(file));
+    compilation.diagnostics().forEach(diagnostics::add);
+    var program = compilation.program().orElseThrow(() -> diagnostics.hasErrors()
+        ? new Refusal(diagnostics)
+        : new Refusal("`" + file + "` is a module; rehearse a playbook that uses it"));
+    return new Playbook(program, file, parameters, RunArguments.limit(limit));
+  }
+
+  private String commandToRepeat(CheckedProgram program) {
+    var words = new ArrayList<>(
+        List.of("upg", "rehearse", (playbook.toString().startsWith("-") ? "./" : "") + playbook));
+    for (var option : spec.commandLine().getParseResult().matchedOptionsSet()) {
+      var name = option.longestName();
+      for (var value : NOT_REPEATED.contains(name) ? List.<String>of() : option.originalStringValues()) {
+        var parameter = value.split("=", 2)[0].strip();
+        if (name.equals("--set") && Preparation.isSecret(program, parameter)) {
+          words.addAll(List.of(name, parameter + "=***"));
+        } else if (!name.equals("--practice") || !value.equals(PracticeArguments.ON)) {
+          words.addAll(List.of(name, value));
+        }
+      }
+    }
+    return ShellQuote.words(words);
+  }
+
+  private ParameterException wrong(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+}

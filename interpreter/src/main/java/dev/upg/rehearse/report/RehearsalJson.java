@@ -1,0 +1,69 @@
+package dev.upg.rehearse.report;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.upg.language.source.Span;
+import dev.upg.rehearse.TrialResult;
+import dev.upg.rehearse.TrialResult.Verdict;
+import dev.upg.rehearse.Violation;
+import dev.upg.run.json.JsonOutput;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Optional;
+
+/** The result as one JSON object on one line. */
+public final class RehearsalJson {
+  private RehearsalJson() {}
+
+  public static void write(RehearsalReport report, PrintWriter out) throws IOException {
+    var result = report.result();
+    var json = JsonNodeFactory.instance.objectNode().put("version", JsonOutput.VERSION)
+        .put("playbook", report.playbook().toString()).put("cluster", result.cluster()).put("seed", report.seed())
+        .put("tookMs", report.took().toMillis()).put("stopped", result.stopped()).put("available", result.available());
+    result.unsupported().forEach(json.putArray("unsupported")::add);
+    var kinds = json.putObject("kinds");
+    report.byKind().forEach((kind, trials) -> kinds.putObject(kind.id())
+        .put("passed", RehearsalReport.count(trials, Verdict.PASSED))
+        .put("failed", RehearsalReport.count(trials, Verdict.VIOLATED))
+        .put("notTriggered", RehearsalReport.count(trials, Verdict.NOT_TRIGGERED)));
+    var violations = json.putArray("violations");
+    for (var finding : report.findings()) {
+      var item = violation(finding.violation(), violations.addObject()).put("run", RehearsalReport.id(finding.trial()));
+      finding.others().stream().map(RehearsalReport::id).forEach(item.putArray("otherRuns")::add);
+    }
+    var runs = json.putArray("runs");
+    report.runs().forEach(trial -> run(report, trial, runs.addObject()));
+    var generator = JsonOutput.generator(out);
+    JsonOutput.write(generator, json);
+    generator.flush();
+    out.println();
+  }
+
+  private static void run(RehearsalReport report, TrialResult trial, ObjectNode json) {
+    json.put("id", RehearsalReport.id(trial));
+    trial.disaster().ifPresent(disaster -> place(disaster.at(),
+        json.put("kind", disaster.kind().id()).put("disaster", disaster.description())));
+    json.put("result", switch (trial.verdict()) {
+      case PASSED -> "passed";
+      case VIOLATED -> "failed";
+      case NOT_TRIGGERED -> "not-triggered";
+    });
+    json.put("triggered", trial.strikes()).put("interventions", trial.interventions())
+        .put("tookMs", trial.took().toMillis());
+    trial.story().forEach(json.putArray("steps")::add);
+    var violations = json.putArray("violations");
+    trial.violations().forEach(violation -> violation(violation, violations.addObject()));
+    json.put("repeat", report.repeat(trial));
+    report.page(trial).ifPresent(page -> json.put("report", page.toString()));
+  }
+
+  private static ObjectNode violation(Violation violation, ObjectNode json) {
+    place(violation.at(), json.put("invariant", violation.invariant().id()).put("message", violation.message()));
+    return json;
+  }
+
+  private static void place(Optional<Span> span, ObjectNode json) {
+    span.ifPresent(
+        at -> json.putObject("at").put("file", at.file().name()).put("line", at.line()).put("column", at.column()));
+  }
+}

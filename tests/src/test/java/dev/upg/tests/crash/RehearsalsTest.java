@@ -1,0 +1,98 @@
+package dev.upg.tests.crash;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.upg.Thorough;
+import dev.upg.cli.Session;
+import dev.upg.tests.check.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs {@code upg rehearse} for the lines of {@code rehearsals.txt}. {@code -Dplaybooks=REGEX} selects lines, and
+ * {@code -Drehearse='--points all'} overrides their options.
+ */
+final class RehearsalsTest {
+  /** After these, a shipped playbook needs nothing but {@code upg resume} or {@code upg abort}. */
+  private static final Set<String> UNATTENDED = Set.of("kill", "kills", "abort", "drop", "drops");
+
+  @Test
+  void everyPlaybookIsListed() throws IOException {
+    try (var files = Files.walk(Programs.ROOT.resolve("playbooks"))) {
+      assertEquals(
+          files.map(file -> Programs.ROOT.relativize(file).toString()).filter(name -> name.matches(".*[^/]\\.upg"))
+              .sorted().toList(),
+          Rehearsal.all().stream().map(Rehearsal::playbook).filter(name -> name.startsWith("playbooks/")).distinct()
+              .sorted().toList());
+    }
+  }
+
+  @Tag("rehearsals")
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource
+  void models(Rehearsal rehearsal) throws IOException {
+    rehearse(rehearsal);
+  }
+
+  @Tag("rehearsals")
+  @ExtendWith(Thorough.WhileThereIsTime.class)
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource
+  void realServers(Rehearsal rehearsal) throws IOException {
+    rehearse(rehearsal);
+  }
+
+  static Stream<Rehearsal> models() {
+    return selected().filter(rehearsal -> rehearsal.database().isModel());
+  }
+
+  static Stream<Rehearsal> realServers() {
+    return selected().filter(rehearsal -> !rehearsal.database().isModel());
+  }
+
+  private static Stream<Rehearsal> selected() {
+    var wanted = Pattern.compile(System.getProperty("playbooks", "")).asPredicate();
+    var selected = Rehearsal.all().stream().filter(rehearsal -> wanted.test(rehearsal.playbook())).toList();
+    assertFalse(selected.isEmpty(), "-Dplaybooks matches no line of rehearsals.txt");
+    return selected.stream().map(rehearsal -> rehearsal.with("--seed 1").with(System.getProperty("rehearse", "")));
+  }
+
+  /** It runs in the repository's root, so the reports stay there and the printed commands work as they are. */
+  private static void rehearse(Rehearsal rehearsal) throws IOException {
+    var session = new Session(Programs.ROOT).with("TMPDIR", System.getProperty("java.io.tmpdir"));
+    System.getenv().forEach(session::with);
+    var arguments = new ArrayList<>(List.of("rehearse", rehearsal.playbook(), "--format", "json"));
+    arguments.addAll(rehearsal.arguments(rehearsal.options().keySet()));
+    var result = session.run(arguments.toArray(String[]::new));
+    assertTrue(result.code() <= 1, result::seen);
+    var json = new ObjectMapper().readTree(result.out());
+    var runs = json.get("runs").valueStream().toList();
+    System.out.println("upg rehearse " + rehearsal + ": " + json.get("tookMs").asLong() / 1000 + " s, "
+        + runs.stream().collect(Collectors.groupingBy(run -> run.get("result").asText(), Collectors.counting())));
+    assertEquals("",
+        runs.stream().filter(RehearsalsTest::isBad).map(JsonNode::toPrettyString).collect(Collectors.joining("\n")));
+    assertEquals(0, result.code(), result::seen);
+    assertTrue(runs.stream().anyMatch(run -> run.get("triggered").asInt() > 0),
+        () -> "no disaster was triggered: " + result.seen());
+  }
+
+  private static boolean isBad(JsonNode run) {
+    return !run.get("violations").isEmpty()
+        || UNATTENDED.contains(run.path("kind").asText()) && run.get("interventions").asInt() > 0;
+  }
+}
