@@ -1,10 +1,14 @@
 package dev.upg.practice;
 
+import dev.upg.machines.host.Command;
+import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.shell.CommandRunner;
 import dev.upg.machines.shell.Ending;
 import dev.upg.machines.shell.Machine;
+import dev.upg.machines.shell.ShellProfile;
 import dev.upg.machines.shell.StartedCommand;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +39,9 @@ public final class DirectHost implements AutoCloseable {
   private final SshHost host;
   private final Map<String, String> variables;
   private Connection connection = new Connection();
+  /** For the cluster's own scripts, which no disaster may cut off. */
+  private final Connection console = new Connection();
+  private volatile Optional<Path> probeFiles = Optional.empty();
 
   public DirectHost(SshHost host, Map<String, String> variables) {
     this.host = host;
@@ -61,6 +68,15 @@ public final class DirectHost implements AutoCloseable {
     return connection;
   }
 
+  /** From now on probes share a {@link ProbeShell}, which keeps its files in this directory. */
+  public void shareProbeShell(Path directory) {
+    probeFiles = Optional.of(directory);
+  }
+
+  public Connection console() {
+    return console;
+  }
+
   /** Kills the host's commands and jobs, and the servers that they started. */
   public void powerOff() {
     connection().cut();
@@ -69,6 +85,7 @@ public final class DirectHost implements AutoCloseable {
 
   @Override
   public void close() {
+    console.cut();
     powerOff();
   }
 
@@ -77,6 +94,7 @@ public final class DirectHost implements AutoCloseable {
     private final ReentrantLock connecting = new ReentrantLock();
     private volatile boolean cut;
     private CommandRunner runner;
+    private ProbeShell probes;
 
     public CommandRunner runner() throws HostFailure, InterruptedException {
       connecting.lockInterruptibly();
@@ -90,12 +108,29 @@ public final class DirectHost implements AutoCloseable {
       }
     }
 
+    /** Runs a read-only command in the cheapest way that this host allows. */
+    public CommandResult probe(Command command, OutputListener output) throws HostFailure, InterruptedException {
+      var profile = runner().profile();
+      return probeFiles.isPresent() && profile.failsPipelines() && ProbeShell.canRun(command)
+          ? probes(profile).run(command, output)
+          : runner().execute(command, output);
+    }
+
+    private synchronized ProbeShell probes(ShellProfile profile) throws HostFailure {
+      if (probes == null || probes.isClosed()) {
+        var channel = open("exec " + profile.shell() + " -o pipefail -s 2>/dev/null");
+        probes = new ProbeShell(name(), channel, channel.process.getOutputStream(),
+            probeFiles.orElseThrow().resolve("stderr-" + channel.process.pid()));
+      }
+      return probes;
+    }
+
     /** Nothing more gets through in either direction. Jobs keep running. */
     public synchronized void cut() {
       cut = true;
       var open = List.copyOf(channels);
-      open.forEach(Channel::close);
-      open.forEach(channel -> channel.process.onExit().join());
+      HostProcesses
+          .killSessions(open.stream().filter(Channel::abandon).map(channel -> channel.process.toHandle()).toList());
     }
 
     @Override
@@ -109,7 +144,11 @@ public final class DirectHost implements AutoCloseable {
     }
 
     @Override
-    public synchronized StartedCommand start(String commandLine, Purpose purpose) throws HostFailure {
+    public StartedCommand start(String commandLine, Purpose purpose) throws HostFailure {
+      return open(commandLine);
+    }
+
+    private synchronized Channel open(String commandLine) throws HostFailure {
       if (cut) {
         throw new HostFailure.ConnectionLost(name(), "The connection to `" + name() + "` was lost", null);
       }
@@ -172,9 +211,14 @@ public final class DirectHost implements AutoCloseable {
 
     @Override
     public void close() {
-      if (ended.completeExceptionally(new IOException("connection closed"))) {
-        HostProcesses.killSession(process.toHandle());
+      if (abandon()) {
+        HostProcesses.killSessions(List.of(process.toHandle()));
       }
+    }
+
+    /** Returns whether it was still running. */
+    boolean abandon() {
+      return !ended.isDone() && ended.completeExceptionally(new IOException("connection closed"));
     }
   }
 }

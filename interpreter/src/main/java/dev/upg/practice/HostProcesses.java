@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -30,10 +31,14 @@ public final class HostProcesses {
         .filter(stat -> !stat.hasTerminal && !isOurs(stat)));
   }
 
-  /** Kills a process and the session that it leads. A job has a session of its own, and survives. */
-  static void killSession(ProcessHandle leader) {
-    leader.destroyForcibly();
-    killAll(() -> pids().flatMap(pid -> stat(pid).stream()).filter(stat -> stat.session == leader.pid()));
+  /** Kills processes and the sessions that they lead. A job has a session of its own, and survives. */
+  static void killSessions(List<ProcessHandle> leaders) {
+    if (leaders.isEmpty()) {
+      return;
+    }
+    leaders.forEach(ProcessHandle::destroyForcibly);
+    killAll(() -> pids().flatMap(pid -> stat(pid).stream())
+        .filter(stat -> leaders.stream().anyMatch(leader -> stat.session == leader.pid())));
   }
 
   /** It takes several passes, because a process may fork just before it is killed. */

@@ -10,8 +10,6 @@ import dev.upg.rehearse.plan.Baseline;
 import dev.upg.rehearse.plan.SourceMap;
 import dev.upg.rehearse.plan.Trace;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
-import dev.upg.run.session.RunIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,16 +88,16 @@ public final class Inspection {
     return count == 1 ? "once" : count + " times";
   }
 
-  /** An abort may only restore settings. */
+  /** An abort may only clean up. */
   public void abortStartedNothing(List<Entry> entries) {
     intents(entries.stream().dropWhile(entry -> !(entry instanceof Entry.Began began && began.how().equals("abort")))
         .toList())
-        .filter(intent -> !intent.key().contains("/leave")).findFirst()
+        .filter(intent -> !intent.key().matches(Monitor.CLEANUP)).findFirst()
         .ifPresent(intent -> add(Invariant.CHANGED_ONCE, "the abort ran " + Trace.title(intent),
             sources.statement(intent.key())));
   }
 
-  public void settings(List<Entry> entries) {
+  public void settings() {
     var expected = baseline.before().settings();
     var names = new TreeSet<>(state.settings().keySet());
     // A real server that is down can't report its settings.
@@ -107,35 +105,17 @@ public final class Inspection {
         || state.servers().stream().allMatch(PracticeState.Server::running)) {
       names.addAll(expected.keySet());
     }
-    var skipped = skippedCleanup(entries);
-    var at = skipped.flatMap(intent -> sources.statement(intent.key()));
     for (var name : names) {
       if (!Objects.equals(expected.get(name), state.settings().get(name))) {
         violations.add(new Violation(Invariant.SETTINGS_RESTORED, name.replaceFirst(" on \\S+$", ""),
-            name + " is " + shown(state.settings().get(name)) + ", expected " + shown(expected.get(name)), at));
+            name + " is " + shown(state.settings().get(name)) + ", expected " + shown(expected.get(name)),
+            Optional.empty()));
       }
-    }
-    if (!cluster.features().contains(Feature.SETTINGS)) {
-      skipped.ifPresent(
-          intent -> add(Invariant.SETTINGS_RESTORED, Trace.title(intent) + " in an `always` block never ran", at));
     }
   }
 
   private static String shown(String value) {
     return value == null ? "unset" : "`" + value + "`";
-  }
-
-  /** A change in one of the user's {@code always} blocks that never ran, although its {@code try} changed something. */
-  private Optional<Entry.Intent> skippedCleanup(List<Entry> entries) {
-    var ran = entries.stream().filter(Entry.Result.class::isInstance).map(entry -> ((Entry.Result) entry).key())
-        .toList();
-    return intents(baseline.entries())
-        .filter(intent -> intent.key().contains("/always/") && !RunIdentity.isOfLibrary(intent.where()))
-        .filter(intent -> {
-          var attempt = intent.key().substring(0, intent.key().lastIndexOf("/always/"));
-          return ran.stream().noneMatch(key -> History.isUnder(key, attempt + "/always"))
-              && intents(entries).anyMatch(other -> History.isUnder(other.key(), attempt));
-        }).findFirst();
   }
 
   private static Stream<Entry.Intent> intents(List<Entry> entries) {

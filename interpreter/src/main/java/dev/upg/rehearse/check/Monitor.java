@@ -28,6 +28,9 @@ import java.util.stream.Stream;
 
 /** Follows the journal, and asks the cluster which servers each change took down. Thread-safe. */
 public final class Monitor {
+  /** The keys of changes in {@code leave} and {@code always} blocks. */
+  static final String CLEANUP = ".*/(leave|always)/.*";
+
   private final ClusterControl cluster;
   private final Bound bound;
   private final SourceMap sources;
@@ -81,7 +84,7 @@ public final class Monitor {
     var down = down();
     observe(node -> down.contains(node) && (stale || !node.equals(subject)));
     stale = false;
-    if (down().contains(subject) && !intent.key().matches(".*/(leave|always)/.*")
+    if (down().contains(subject) && !intent.key().matches(CLEANUP)
         && History.item(intent.key()).isPresent()
         && !takedowns.isEmpty() && takedowns.getLast().others().contains(subject)) {
       parked.add(subject);

@@ -4,11 +4,13 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.machines.clock.Clock;
 import dev.upg.rehearse.RehearsalRequest;
+import dev.upg.rehearse.Violation;
 import dev.upg.rehearse.inject.Injector;
 import dev.upg.rehearse.inject.KillSwitch;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.event.EventListener;
+import dev.upg.run.event.Reporter;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFolder;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +64,8 @@ final class ControlMachine {
   private final Clock clock;
   private final KillSwitch cancellation;
   private Optional<RunFolder> run = Optional.empty();
-  private List<Entry> entries = List.of();
+  private Optional<JournalFile.Contents> journal = Optional.empty();
+  private final List<Invocation> invocations = new ArrayList<>();
 
   ControlMachine(Stage stage, RehearsalRequest.Playbook playbook, Injector injector, Clock clock,
       KillSwitch cancellation) throws IOException {
@@ -75,17 +79,17 @@ final class ControlMachine {
 
   /** A run that died before its first entry has done nothing, and is started again. */
   boolean hasStarted() {
-    return entries.stream().anyMatch(Entry.Began.class::isInstance);
+    return entries().stream().anyMatch(Entry.Began.class::isInstance);
   }
 
   List<Entry> entries() {
-    return entries;
+    return journal.map(JournalFile.Contents::entries).orElse(List.of());
   }
 
   Exit invoke(Mode mode, EventListener listener, Consumer<String> asked) throws IOException, InterruptedException {
     var bound = stage.bound(playbook);
     var continuation = hasStarted()
-        ? Optional.of(new Continuation(run.orElseThrow(), JournalFile.read(run.get().journal()), mode == Mode.ABORT,
+        ? Optional.of(new Continuation(run.orElseThrow(), journal.orElseThrow(), mode == Mode.ABORT,
             false, mode == Mode.RERUN))
         : Optional.<Continuation>empty();
     var request = new RunRequest(bound, directory, playbook.file(), List.of(stage.cluster().inventory()),
@@ -100,7 +104,7 @@ final class ControlMachine {
     if (cancellation.register(cancel)) {
       try {
         new RunSession(request, NATIVES, () -> injector.connector(process),
-            journal -> injector.journal(journal, process, false), clock, front).execute();
+            file -> injector.journal(file, process, false), clock, front).execute();
       } catch (RuntimeException e) {
         // What a killed run does while it unwinds doesn't count.
         if (!process.isKilled()) {
@@ -119,8 +123,9 @@ final class ControlMachine {
     // No thread outlives a real process either.
     process.kill();
     run = front.folder().or(() -> run);
-    entries = run.isPresent() ? JournalFile.read(run.get().journal()).entries() : List.of();
-    return new Exit(killed, hasStarted() && entries.getLast() instanceof Entry.Ended end
+    journal = run.isPresent() ? Optional.of(JournalFile.read(run.get().journal())) : Optional.empty();
+    invocations.add(front);
+    return new Exit(killed, hasStarted() && entries().getLast() instanceof Entry.Ended end
         && Set.of("succeeded", "aborted").contains(end.outcome()), front.failure());
   }
 
@@ -135,6 +140,20 @@ final class ControlMachine {
         Files.copy(file, kept.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
     }
+    for (var invocation : invocations) {
+      invocation.writeLogs(new RunFolder(kept));
+    }
     return Optional.of(kept);
+  }
+
+  /** The run hides secrets in its own events. A violation may also quote what the cluster's scripts print. */
+  Violation withoutSecrets(Violation violation) {
+    var bound = stage.bound(playbook);
+    var reporter = new Reporter(event -> {}, clock);
+    bound.parameters().values().forEach(reporter::keepSecrets);
+    bound.groups().values().stream().flatMap(List::stream)
+        .forEach(node -> node.variables().values().forEach(reporter::keepSecrets));
+    return new Violation(violation.invariant(), reporter.hideSecrets(violation.subject()),
+        reporter.hideSecrets(violation.message()), violation.at());
   }
 }

@@ -17,10 +17,13 @@ import dev.upg.show.evidence.EvidenceFile;
 import dev.upg.show.evidence.ProcessFacts;
 import dev.upg.show.view.RunLog;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /** One {@code upg run}, {@code resume} or {@code abort} of a trial. It has no terminal and no webhooks, and its operator answers yes. */
@@ -31,6 +34,10 @@ final class Invocation implements FrontEnd {
   private final Confirmation person;
   private Optional<RunFolder> folder = Optional.empty();
   private volatile Optional<Diagnostic> failure = Optional.empty();
+  private Optional<Start> began = Optional.empty();
+  private final Collection<RunEvent> events = new ConcurrentLinkedQueue<>();
+
+  private record Start(Instant at, String how) {}
 
   Invocation(KillSwitch process, Clock clock, EventListener listener, Consumer<String> asked) {
     this.process = process;
@@ -92,8 +99,7 @@ final class Invocation implements FrontEnd {
   @Override
   public FrontEnd.Observer observe(RunFolder run) throws IOException {
     folder = Optional.of(run);
-    var log = RunLog.open(run.log(), ZoneId.systemDefault());
-    var evidence = EvidenceFile.open(run.evidence());
+
     return new FrontEnd.Observer() {
       @Override
       public Operator operator() {
@@ -102,11 +108,7 @@ final class Invocation implements FrontEnd {
 
       @Override
       public void started(String how) {
-        log.begin(clock.now(), List.of("rehearsal: upg " + how));
-        evidence.began(clock.now(),
-            new ProcessFacts(how, System.getProperty("user.name"), ThisProcess.machine(), ProcessHandle.current().pid(),
-                System.getProperty("user.dir"), ThisProcess.upg(), System.getProperty("java.version"),
-                System.getProperty("os.name"), Map.of(), List.of(), Map.of()));
+        began = Optional.of(new Start(clock.now(), how));
       }
 
       @Override
@@ -117,8 +119,7 @@ final class Invocation implements FrontEnd {
         if (event instanceof RunEvent.Failed failed) {
           failure = Optional.of(failed.cause());
         }
-        log.on(event);
-        evidence.on(event);
+        events.add(event);
         listener.on(event);
       }
 
@@ -132,11 +133,23 @@ final class Invocation implements FrontEnd {
         }
       }
 
-      @Override
-      public void close() {
-        evidence.close();
-        log.close();
-      }
     };
+  }
+
+  /** Most runs pass and are thrown away, so the log and the evidence are written only on demand. */
+  void writeLogs(RunFolder run) throws IOException {
+    if (began.isEmpty()) {
+      return;
+    }
+    var how = began.get().how();
+    try (var log = RunLog.open(run.log(), ZoneId.systemDefault()); var evidence = EvidenceFile.open(run.evidence())) {
+      log.begin(began.get().at(), List.of("rehearsal: upg " + how));
+      evidence.began(began.get().at(),
+          new ProcessFacts(how, System.getProperty("user.name"), ThisProcess.machine(), ProcessHandle.current().pid(),
+              System.getProperty("user.dir"), ThisProcess.upg(), System.getProperty("java.version"),
+              System.getProperty("os.name"), Map.of(), List.of(), Map.of()));
+      events.forEach(log::on);
+      events.forEach(evidence::on);
+    }
   }
 }

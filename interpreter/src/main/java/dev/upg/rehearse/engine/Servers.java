@@ -2,6 +2,7 @@ package dev.upg.rehearse.engine;
 
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.DirectHost;
+import dev.upg.practice.PracticeState;
 import dev.upg.rehearse.check.Monitor;
 import dev.upg.rehearse.inject.Injector;
 import dev.upg.rehearse.plan.Scenario;
@@ -43,8 +44,11 @@ final class Servers implements Injector.Observer {
   }
 
   /** False if the disaster includes something that never happened to its server. */
-  synchronized boolean isTriggered() {
-    return event == null || struck;
+  synchronized boolean isTriggered(PracticeState state) {
+    // A server that came up although nobody fixed it never had the fault.
+    boolean harmless = event instanceof Scenario.Fault fault && fault.name().equals(ClusterControl.NEVER_STARTS)
+        && !healed && state.server(fault.server()).running();
+    return event == null || struck && !harmless;
   }
 
   private void happened(String what) {

@@ -93,8 +93,8 @@ final class Trial {
           monitor.stops().keySet(),
           cluster.maxDown().orElseGet(monitor::intendedDown), Map.copyOf(polls), Inspection.files(cluster)));
     }
-    var violations = inspect(exit, state);
-    return story.result(disaster, servers.isTriggered(), violations,
+    var violations = inspect(exit, state).stream().map(upg::withoutSecrets).toList();
+    return story.result(disaster, servers.isTriggered(state), violations,
         violations.isEmpty() ? Optional.empty() : upg.keep(keepIn), wall.since(start));
   }
 
@@ -196,7 +196,7 @@ final class Trial {
     if (!aborted && (exact || is(Set.of(Kind.FAIL, Kind.HANG)))) {
       inspection.noStrayFiles();
     }
-    inspection.settings(upg.entries());
+    inspection.settings();
     inspection.nothingLeft(!exit.killed());
     // A database with asynchronous replication loses writes in a crash, whatever the playbook does.
     if (!is(TAMPERING)) {

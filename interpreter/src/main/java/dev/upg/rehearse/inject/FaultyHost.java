@@ -8,7 +8,6 @@ import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.Way;
 import dev.upg.machines.local.LocalHost;
-import dev.upg.machines.shell.CommandRunner;
 import dev.upg.practice.DirectHost;
 import dev.upg.rehearse.plan.Point;
 import dev.upg.rehearse.plan.Strike;
@@ -34,7 +33,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
   private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?::1]?");
 
   @FunctionalInterface
-  private interface Call<T> { T on(CommandRunner runner) throws HostFailure, InterruptedException; }
+  private interface Call<T> { T on(DirectHost.Connection link) throws HostFailure, InterruptedException; }
 
   @Override
   public CommandResult execute(Command given, OutputListener output) throws HostFailure, InterruptedException {
@@ -44,23 +43,26 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
         given.stdinFile(),
         generous(given.timeout()), given.job(), given.repl());
     var point = point(command);
+    Call<CommandResult> call = link -> point.type() == Point.Type.PROBE
+        ? link.probe(command, output)
+        : link.runner().execute(command, output);
     var strike = injector.strike(point);
     if (strike.isEmpty()) {
-      return send(runner -> runner.execute(command, output));
+      return send(call);
     }
     return switch (strike.get()) {
       case KILL_DURING, DROP_DURING, REBOOT -> strikeDuring(command, output, strike.get(), point);
       case FAIL -> {
         observer.struck(Strike.FAIL.at(point));
         var failing = Command.of(FAILURE, MIN_TIMEOUT);
-        yield send(runner -> runner.execute(command.job().map(failing::asJob).orElse(failing), output));
+        yield send(link -> link.runner().execute(command.job().map(failing::asJob).orElse(failing), output));
       }
       case HANG -> {
         observer.struck(Strike.HANG.at(point));
         clock.skip(given.timeout());
         throw new HostFailure.TimedOut(name(), given.timeout(), true);
       }
-      default -> throw drop(strike.get(), point, runner -> runner.execute(command, output));
+      default -> throw drop(strike.get(), point, call);
     };
   }
 
@@ -90,7 +92,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
       }
     }, Thread.ofPlatform().daemon().name("rehearsal-strike")::start);
     try {
-      return send(runner -> runner.execute(held.held(command), output));
+      return send(link -> link.runner().execute(held.held(command), output));
     } finally {
       ended.set(true);
       striking.join();
@@ -110,13 +112,13 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
   public JobAnswer attach(String job, Duration timeout, OutputListener output)
       throws HostFailure, InterruptedException {
     return sendInternal("a job status request",
-        runner -> runner.attach(job, generous(timeout), held.releasing(job, output)));
+        link -> link.runner().attach(job, generous(timeout), held.releasing(job, output)));
   }
 
   @Override
   public boolean forget(List<String> jobs) throws InterruptedException {
     try {
-      return sendInternal("the job cleanup", runner -> runner.forget(jobs));
+      return sendInternal("the job cleanup", link -> link.runner().forget(jobs));
     } catch (HostFailure e) {
       return false;
     }
@@ -139,7 +141,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
       throw killed();
     }
     try {
-      return call.on(connection.runner());
+      return call.on(connection);
     } finally {
       process.unregister(cut);
     }

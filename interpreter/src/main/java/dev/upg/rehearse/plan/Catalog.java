@@ -188,7 +188,10 @@ public final class Catalog {
   }
 
   private void add(Disaster disaster, Scenario.ServerEvent event) {
-    scenarios.put(new Scenario(disaster, () -> Scenario.Schedule.NEVER, Optional.of(event)), Priority.TAKEDOWN);
+    // A gate that passes too early does the most harm when another node follows.
+    boolean last = baseline.takedowns().getLast().node().equals(cluster.nodes().get(event.server()));
+    scenarios.put(new Scenario(disaster, () -> Scenario.Schedule.NEVER, Optional.of(event)),
+        last ? Priority.CHANGE : Priority.TAKEDOWN);
   }
 
   private void addRepeated(Kind kind, String what, List<Strike> strikes) {

@@ -1,6 +1,10 @@
 package dev.upg.practice.folder;
 
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.machines.host.Command;
+import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.host.ShellQuote;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.DirectHost;
 import dev.upg.practice.HostProcesses;
@@ -44,6 +48,9 @@ final class FolderControl implements ClusterControl {
     this.direct = direct;
     this.startup = MIN_STARTUP.plus(startup.multipliedBy(2));
     hosts.forEach(host -> this.hosts.put(host.name(), host));
+    if (folder.isModel()) {
+      direct.forEach(host -> host.shareProbeShell(workspace.path()));
+    }
     this.initial = folder.isModel()
         ? Optional.of(new FileSnapshot(List.of(workspace.directory("hosts"), workspace.directory("shared"), scratch())))
         : Optional.empty();
@@ -88,8 +95,28 @@ final class FolderControl implements ClusterControl {
 
   @Override
   public PracticeState.Server server(String name) throws IOException {
-    var result = hosts.get(name).run("check", folder.file().timeout());
+    var result = script(name, "check");
     return new PracticeState.Server(name, result.succeeded() ? result.lastLine() : "", result.succeeded(), 1);
+  }
+
+  private Workspace.Result script(String host, String name) throws IOException {
+    return shell(host, ShellQuote.word(workspace.script(name).toString()));
+  }
+
+  private Workspace.Result shell(String host, String text) throws IOException {
+    if (!folder.isModel()) {
+      return hosts.get(host).shell(text);
+    }
+    try {
+      var result = host(host).console().probe(Command.of(text, folder.file().timeout()), OutputListener.NONE);
+      return new Workspace.Result(
+          result.succeeded() ? Optional.empty() : Optional.of("failed with exit status " + result.code()),
+          result.stdout(), result.stderr());
+    } catch (HostFailure e) {
+      return new Workspace.Result(Optional.of("failed: " + e.getMessage()), "", "");
+    } catch (InterruptedException e) {
+      throw Workspace.interrupted();
+    }
   }
 
   private PracticeState.Server await(String name, Duration limit) throws IOException {
@@ -109,7 +136,7 @@ final class FolderControl implements ClusterControl {
     for (var host : hosts.values()) {
       servers.add(await(host.name(), GRACE));
       if (folder.has("settings")) {
-        var result = host.run("settings", host.timeout());
+        var result = script(host.name(), "settings");
         if (result.succeeded()) {
           result.out().lines().filter(line -> !line.isBlank()).map(line -> line.split("=", 2)).forEach(
               pair -> settings.put(pair[0].strip() + " on " + host.name(), pair.length == 2 ? pair[1].strip() : "set"));
@@ -140,7 +167,7 @@ final class FolderControl implements ClusterControl {
     var broken = new LinkedHashMap<String, String>();
     for (var condition : conditions.entrySet()) {
       for (var host : hosts.values()) {
-        var result = host.shell(condition.getValue());
+        var result = shell(host.name(), "sh -c " + ShellQuote.word(condition.getValue()));
         if (!result.succeeded()) {
           var output = Workspace.tail(result.out() + result.err());
           broken.put(condition.getKey(), "\"" + condition.getKey() + "\" doesn't hold on " + host.name()
@@ -179,7 +206,7 @@ final class FolderControl implements ClusterControl {
       HostProcesses.killDetached(host.home());
     }
     if (folder.has("stop")) {
-      host.run("stop", host.timeout());
+      script(server, "stop");
     }
   }
 
@@ -191,7 +218,7 @@ final class FolderControl implements ClusterControl {
       if (!server(name).running()) {
         // An unhealthy process may still hold the ports.
         crash(name);
-        hosts.get(name).run("start", folder.file().timeout());
+        script(name, "start");
         started.add(name);
       }
     }

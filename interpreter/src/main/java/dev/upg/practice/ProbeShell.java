@@ -1,0 +1,101 @@
+package dev.upg.practice;
+
+import dev.upg.machines.host.Command;
+import dev.upg.machines.host.CommandResult;
+import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.host.ShellQuote;
+import dev.upg.machines.shell.StartedCommand;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Runs short commands one after another, each in a subshell. That costs one fork instead of four programs. It is only for models without processes,
+ * because a command that stayed in the background would write into the output of the next one. Thread-safe.
+ */
+final class ProbeShell {
+  private final String host;
+  private final StartedCommand channel;
+  private final OutputStream requests;
+  private final BufferedReader responses;
+  private final Path errors;
+  private final String end = "\n" + UUID.randomUUID();
+  private final ReentrantLock busy = new ReentrantLock();
+
+  /** @param errors a scratch file, which saves a second reading thread */
+  ProbeShell(String host, StartedCommand channel, OutputStream requests, Path errors) {
+    this.host = host;
+    this.channel = channel;
+    this.requests = requests;
+    this.responses = new BufferedReader(new InputStreamReader(channel.stdout(), StandardCharsets.UTF_8));
+    this.errors = errors;
+  }
+
+  static boolean canRun(Command command) {
+    return command.job().isEmpty() && command.stdin().isEmpty() && command.stdinFile().isEmpty()
+        && command.environment().isEmpty()
+        && command.text().indexOf('\0') < 0 && command.directory()
+            .map(directory -> new File(directory).isAbsolute() && new File(directory).isDirectory()).orElse(true);
+  }
+
+  boolean isClosed() {
+    return channel.ended().isDone();
+  }
+
+  CommandResult run(Command command, OutputListener listener) throws HostFailure, InterruptedException {
+    busy.lockInterruptibly();
+    long start = System.nanoTime();
+    var finished = new CompletableFuture<Void>();
+    finished.orTimeout(command.timeout().toMillis(), TimeUnit.MILLISECONDS).exceptionally(timeout -> {
+      channel.close();
+      return null;
+    });
+    try {
+      // A program with plain arguments can replace the subshell.
+      var text = command.text().matches("\\.?/[\\w./ -]+")
+          ? "exec " + command.text()
+          : "eval " + ShellQuote.word(command.text());
+      requests.write(("(" + command.directory().map(directory -> "cd " + ShellQuote.word(directory) + " && ").orElse("")
+          + text + ") </dev/null 2>"
+          + ShellQuote.word(errors.toString()) + "; echo \"" + end + "$?\"\n").getBytes(StandardCharsets.UTF_8));
+      requests.flush();
+      var stdout = readOutput();
+      var stderr = Files.size(errors) == 0 ? "" : new String(Files.readAllBytes(errors), StandardCharsets.UTF_8);
+      int code = Integer.parseInt(responses.readLine());
+      stdout.lines().forEach(line -> listener.line(OutputListener.Stream.STDOUT, line));
+      stderr.lines().forEach(line -> listener.line(OutputListener.Stream.STDERR, line));
+      return new CommandResult(code, stdout, stderr, false, Duration.ofNanos(System.nanoTime() - start));
+    } catch (IOException | NumberFormatException e) {
+      channel.close();
+      throw finished.isDone()
+          ? new HostFailure.TimedOut(host, command.timeout(), true)
+          : new HostFailure.ConnectionLost(host, "The connection to `" + host + "` was lost: " + e.getMessage(), e);
+    } finally {
+      finished.complete(null);
+      busy.unlock();
+    }
+  }
+
+  private String readOutput() throws IOException {
+    var text = new StringBuilder();
+    while (text.indexOf(end, text.length() - end.length()) < 0) {
+      int next = responses.read();
+      if (next < 0 || text.length() > CommandResult.KEPT_CHARACTERS) {
+        throw new IOException(next < 0 ? "its shell exited" : "too much output");
+      }
+      text.append((char) next);
+    }
+    return text.substring(0, text.length() - end.length());
+  }
+}

@@ -1,0 +1,163 @@
+package dev.upg.tests.rehearse;
+
+import static dev.upg.tests.rehearse.ToyRehearsal.ROLL;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.rehearse.RehearsalResult;
+import dev.upg.rehearse.TrialResult;
+import dev.upg.rehearse.Violation;
+import dev.upg.rehearse.Violation.Invariant;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each invariant catches a wrong playbook, and lets a similar right one pass. */
+final class InvariantsTest {
+  private static final String UNSCOPED = "remote kv[0] \"./kv balancer off\"\n" + ROLL
+      + "\nremote kv[0] \"./kv balancer on\"";
+
+  private ToyRehearsal toy;
+
+  @BeforeEach
+  void copyThePracticeDirectory(@TempDir Path directory) throws IOException {
+    toy = new ToyRehearsal(directory);
+  }
+
+  @Test
+  void theFirstDisasterFindsAnUndoThatAKillSkips() throws IOException {
+    afterDisaster(toy.run(UNSCOPED, 1), Invariant.SETTINGS_RESTORED, "balancer on kv-1 is `off`, expected `on`");
+  }
+
+  @Test
+  void settingsThatCannotBeReadAreReportedAsUnchecked() throws IOException {
+    Files.delete(toy.file("settings"));
+    var result = toy.run(UNSCOPED, 0);
+    assertTrue(result.unsupported().getFirst().startsWith("Settings were not compared"));
+  }
+
+  @Test
+  void theSecondDisasterFindsAGateThatIsTrueTooEarly() throws IOException {
+    var found = afterDisaster(
+        toy.run("foreach node in kv { restart(node); wait until status(node) != \"down\" 3 times timeout 1m }", 2),
+        Invariant.AVAILABILITY, "was not healthy: 2 down at once, 1 allowed");
+    assertEquals("restart(node)", found.at().orElseThrow().text());
+  }
+
+  @Test
+  void aGateForOneNodeMissesAnotherOnesCrash() throws IOException {
+    afterDisaster(toy.run(ROLL.replace("healthy(kv)", "healthy([node])"), 1, "crash:kv-3:kv-1"), Invariant.AVAILABILITY,
+        "kv-2 was taken down while kv-3 was not healthy");
+  }
+
+  @Test
+  void aMissingGateIsFoundWithoutMarksOrDisasters() throws IOException {
+    var result = toy.run("foreach node in kv { remote node \"./kv restart\" }", 5);
+    find(List.of(result.undisturbed()), Invariant.AVAILABILITY, "kv-2 was taken down while kv-1");
+    find(List.of(result.undisturbed()), Invariant.NO_FALSE_SUCCESS, "kv-3 is not healthy");
+    assertEquals(List.of(), result.trials());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"foreach node in kv batch 2 { restart(node); wait until healthy([node]) timeout 1m }", """
+      foreach node in kv { remote node "./kv stop" }
+      foreach node in kv { remote node "./kv start" }
+      wait until healthy(kv) timeout 1m""",
+      """
+          foreach node in kv.where(n -> n != kv[0]) { remote node "./kv stop"; wait until not healthy([node]) timeout 1m }"""})
+  void aPlaybookMayTakeSeveralDownOnPurpose(String statements) throws IOException {
+    assertEquals(List.of(), toy.run(statements, 0).undisturbed().violations());
+  }
+
+  @Test
+  void theClusterCanSetALowerLimit() throws IOException {
+    toy.describe("max_down: 0");
+    find(List.of(toy.run(ROLL, 0).undisturbed()), Invariant.AVAILABILITY, "1 down at once, 0 allowed");
+  }
+
+  @Test
+  void aRestartThatAResumeRepeats() throws IOException {
+    afterDisaster(toy.run("""
+        scope maintenance(node: node { home: path }) {
+          enter { restart(node); wait until healthy([node]) timeout 1m }
+          leave { remote node "true" }
+        }
+        with maintenance(kv[0]) {
+          remote kv[1] "true"
+        }""", 3, "kill:29"), Invariant.CHANGED_ONCE, "kv-1 was restarted 2 times, expected once");
+  }
+
+  @Test
+  void aTemporaryFileThatAFailureLeaves() throws IOException {
+    afterDisaster(toy.run("""
+        try { remote kv[0] "touch package.tmp"; remote kv[0] "rm package.tmp" } rescue e { say e }""", 2, "fail"),
+        Invariant.NOTHING_LEFT, "kv-1 has files that the undisturbed run doesn't leave: package.tmp");
+  }
+
+  @Test
+  void aJobDirectoryThatStays() throws IOException {
+    find(List.of(toy.run("remote kv[1] \"mkdir .upg/jobs/stale\"", 0).undisturbed()), Invariant.NOTHING_LEFT,
+        "~/.upg/jobs on kv-2");
+  }
+
+  @Test
+  void aSwallowedFailure() throws IOException {
+    afterDisaster(toy.run("try { remote kv[0] \"./kv install 2.0\" } rescue e { say e }\n" + ROLL, 1, "fail:24"),
+        Invariant.NO_FALSE_SUCCESS, "kv-1 runs 1.0 instead of 2.0");
+  }
+
+  @Test
+  void aRunThatCannotBeResumed() throws IOException {
+    afterDisaster(toy.run("""
+        remote kv[0] "touch package"
+        try { remote kv[0] "cat package" } always { remote kv[0] "rm -f package" }""", 2, "fail:25"),
+        Invariant.SAME_END, "the run can't be finished");
+  }
+
+  @Test
+  void anAbortMayRunAnAlwaysBlock() throws IOException {
+    assertEquals(TrialResult.Verdict.PASSED,
+        toy.run("try { " + ROLL + " } always { remote kv[0] \"true\" }", 1).trials().getFirst().verdict());
+  }
+
+  @Test
+  void secretsAreHidden() throws IOException {
+    Files.writeString(toy.file("cluster.yml"),
+        Files.readString(toy.file("cluster.yml")).replace("version: 2.0", "token: hunter2222"));
+    Files.writeString(toy.file("settings"), "#!/bin/sh\n[ ! -e leaked ] || echo password=hunter2222\n");
+    find(List.of(toy.run("param token: secret\nremote kv[0] \"touch leaked\"", 0).undisturbed()),
+        Invariant.SETTINGS_RESTORED, "password on kv-1 is `<hidden>`");
+  }
+
+  @Test
+  void lostWrites() throws IOException {
+    Files.writeString(toy.file("cluster.yml"), Files.readString(toy.file("cluster.yml")).replace("model: true", ""));
+    find(List.of(toy.run("remote kv[0] \": > ../data\"", 0).undisturbed()), Invariant.NO_LOST_WRITES, "Lost ");
+  }
+
+  @Test
+  void theUsersOwnConditions() throws IOException {
+    toy.describe("invariant:\n  gets traffic: grep -x 100 weight\npostcondition:\n  upgraded: grep 2.0 running");
+    var trials = List
+        .of(toy.run("remote kv[1] \"echo 0 > weight\"; remote kv[1] \"echo 100 > weight\"", 0).undisturbed());
+    find(trials, Invariant.CUSTOM, "after `echo 0 > weight` on kv-2, \"gets traffic\" doesn't hold on kv-2");
+    find(trials, Invariant.CUSTOM, "after the run, \"upgraded\" doesn't hold on kv-1");
+  }
+
+  private static Violation afterDisaster(RehearsalResult result, Invariant invariant, String message) {
+    assertEquals(List.of(), result.undisturbed().violations());
+    return find(result.trials(), invariant, message);
+  }
+
+  private static Violation find(List<TrialResult> trials, Invariant invariant, String message) {
+    return trials.stream().flatMap(trial -> trial.violations().stream())
+        .filter(violation -> violation.invariant() == invariant && violation.message().contains(message)).findFirst()
+        .orElseThrow(() -> new AssertionError(trials));
+  }
+}

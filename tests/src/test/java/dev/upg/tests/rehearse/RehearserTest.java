@@ -1,0 +1,146 @@
+package dev.upg.tests.rehearse;
+
+import static dev.upg.tests.rehearse.ToyRehearsal.CAREFUL;
+import static dev.upg.tests.rehearse.ToyRehearsal.ROLL;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.practice.PracticeException;
+import dev.upg.practice.script.Processes;
+import dev.upg.practice.script.ScriptFiles;
+import dev.upg.rehearse.Disaster;
+import dev.upg.rehearse.RehearsalListener;
+import dev.upg.rehearse.RehearsalRefused;
+import dev.upg.rehearse.TrialResult;
+import dev.upg.rehearse.engine.Rehearser;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.RunFolder;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RehearserTest {
+  @TempDir
+  private Path directory;
+  private ToyRehearsal toy;
+
+  @BeforeEach
+  void copyThePracticeDirectory() throws IOException {
+    toy = new ToyRehearsal(directory);
+  }
+
+  @Test
+  void aCarefulPlaybookSurvivesEachKind() throws IOException {
+    Files.writeString(toy.file("faults/disk-full"),
+        "#!/bin/sh\nif [ \"$1\" = undo ]; then rm disk-full; else touch disk-full; fi\n");
+    var trials = toy.run(CAREFUL, Disaster.Kind.values().length).trials();
+    assertEquals(List.of(Disaster.Kind.values()),
+        trials.stream().map(trial -> trial.disaster().orElseThrow().kind()).toList());
+    assertEquals(List.of(), trials.stream().filter(trial -> trial.verdict() != TrialResult.Verdict.PASSED).toList());
+    assertFalse(Files.exists(directory.resolve(".upg")));
+  }
+
+  /** The postcondition fails in every trial with a resume, so that its run is kept. */
+  @Test
+  void aKilledRunDoesNothingMoreWhileItsJobGoesOn() throws IOException {
+    var log = directory.resolve("log");
+    var statements = "with balancer_off(kv[0]) { remote kv[1] \"cat ../balancer >> '%s'; grep stopped= ../kv-3/upg-lock/machine >> '%1$s'\" }"
+        .formatted(log);
+    var during = planned(statements, 1).stream()
+        .filter(one -> one.kind() == Disaster.Kind.KILL && one.description().contains("during `cat")).findAny()
+        .orElseThrow();
+    Files.delete(log);
+    toy.describe("postcondition:\n  first run: test $(wc -l < '" + log + "') = 2");
+    var trial = toy.run(statements, 1, during.id()).trials().getFirst();
+    assertEquals(List.of("off", "stopped=false", "off", "stopped=false"), Files.readAllLines(log));
+    var kept = new RunFolder(trial.run().orElseThrow());
+    var entries = JournalFile.read(kept.journal()).entries().stream()
+        .dropWhile(entry -> !(entry instanceof Entry.Intent intent && intent.what().startsWith("cat")))
+        .filter(entry -> !(entry instanceof Entry.Started)).map(entry -> entry.getClass().getSimpleName());
+    assertEquals(List.of("Intent", "Began", "Result"), entries.limit(3).toList());
+    assertTrue(Files.readString(kept.log()).contains("Checking kv-2 for the result"));
+  }
+
+  @Test
+  void theSeedSetsTheOrderButNotTheIds() throws IOException {
+    var first = ids(1);
+    var other = ids(2);
+    assertEquals(first, ids(1));
+    assertNotEquals(first, other);
+    assertEquals(Set.copyOf(first), Set.copyOf(other));
+    assertEquals(first.size(), Set.copyOf(first).size());
+  }
+
+  @Test
+  void aCrashThatDoesNotHappenDoesNotPass() throws IOException {
+    Files.writeString(toy.file("stop"), "#!/bin/sh\n");
+    assertEquals(TrialResult.Verdict.NOT_TRIGGERED, toy.run(ROLL, 1, "crash").trials().getFirst().verdict());
+  }
+
+  @Test
+  void aFaultWithoutEffectDoesNotPass() throws IOException {
+    Files.writeString(toy.file("faults/never-starts"), "#!/bin/sh\n");
+    assertEquals(TrialResult.Verdict.NOT_TRIGGERED, toy.run(ROLL, 1, "never-starts").trials().getFirst().verdict());
+  }
+
+  @Test
+  void anUnknownDisasterIsRefused() {
+    assertEquals("This playbook has no disaster `kil`",
+        assertThrows(RehearsalRefused.class, () -> toy.run("say \"hi\"", 1, "kil")).getMessage());
+  }
+
+  @Test
+  void aNodeOutsideThePracticeClusterIsRefused() throws IOException {
+    toy.describe("variables:\n  ansible_connection: local");
+    assertEquals("`kv-1` doesn't point to a practice host",
+        assertThrows(PracticeException.class, () -> toy.run("say \"hi\"", 1)).diagnostic().title());
+  }
+
+  @Test
+  void aStopLeavesNoProcessAndNoDirectory() throws Exception {
+    var fifo = directory.resolve("fifo");
+    ScriptFiles.run("mkfifo", fifo.toString());
+    var rehearser = new Rehearser(toy.request("remote kv[0] \"echo $$ $PWD > '" + fifo + "'; exec sleep 600\"", 1, 1),
+        new RehearsalListener() {});
+    var job = new FutureTask<>(() -> {
+      var words = Files.readString(fifo).strip().split(" ", 2);
+      rehearser.stop("test");
+      return words;
+    });
+    Thread.ofPlatform().daemon().start(job);
+    assertThrows(InterruptedIOException.class, rehearser::execute);
+    assertFalse(Processes.alive(Long.parseLong(job.get()[0])));
+    assertFalse(Files.exists(Path.of(job.get()[1])));
+  }
+
+  private List<String> ids(long seed) throws IOException {
+    return planned(CAREFUL, seed).stream().map(Disaster::id).toList();
+  }
+
+  private List<Disaster> planned(String statements, long seed) throws IOException {
+    var planned = new ArrayList<Disaster>();
+    var rehearser = new AtomicReference<Rehearser>();
+    rehearser.set(new Rehearser(toy.request(statements, seed, Integer.MAX_VALUE), new RehearsalListener() {
+      @Override
+      public void planned(String cluster, TrialResult undisturbed, List<Disaster> selected, int available) {
+        planned.addAll(selected);
+        rehearser.get().stop("test");
+      }
+    }));
+    assertTrue(rehearser.get().execute().stopped());
+    return planned;
+  }
+}

@@ -1,0 +1,60 @@
+package dev.upg.tests.rehearse;
+
+import dev.upg.language.compile.Compiler;
+import dev.upg.language.library.Library;
+import dev.upg.language.source.SourceFile;
+import dev.upg.practice.PracticeClusters;
+import dev.upg.practice.PracticeFolders;
+import dev.upg.practice.PracticeShape;
+import dev.upg.practice.script.ScriptFiles;
+import dev.upg.rehearse.RehearsalListener;
+import dev.upg.rehearse.RehearsalRequest;
+import dev.upg.rehearse.RehearsalResult;
+import dev.upg.rehearse.engine.Rehearser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Rehearses a few statements on a copy of the tutorial's practice directory. */
+final class ToyRehearsal {
+  static final String ROLL = "foreach node in kv { restart(node); wait until healthy(kv) every 200ms timeout 1m }";
+  static final String CAREFUL = "with balancer_off(kv[0]) { " + ROLL + " }";
+
+  private final Path directory;
+  private final Path practice;
+
+  ToyRehearsal(Path directory) throws IOException {
+    this.directory = directory;
+    this.practice = directory.resolve("practice");
+    ScriptFiles.run("cp", "-R", System.getProperty("upg.root") + "/playbooks/tutorial/practice", practice.toString());
+  }
+
+  Path file(String name) {
+    return practice.resolve(name);
+  }
+
+  void describe(String lines) throws IOException {
+    Files.writeString(file("cluster.yml"), lines + "\n", StandardOpenOption.APPEND);
+  }
+
+  RehearsalResult run(String statements, int points, String... only) throws IOException {
+    return new Rehearser(request(statements, 1, points, only), new RehearsalListener() {}).execute();
+  }
+
+  RehearsalRequest request(String statements, long seed, int points, String... only) throws IOException {
+    var file = directory.resolve("kv.upg");
+    var text = Files.readString(Path.of("src/test/resources/rehearse/engine/preamble.txt")) + statements + "\n";
+    var compilation = new Compiler(Library.standard()).compile(new SourceFile("kv.upg", text), file);
+    var program = compilation.program().orElseThrow(() -> new AssertionError(compilation.diagnostics()));
+    var database = PracticeClusters.in(practice,
+        new PracticeFolders.Context(directory, name -> Optional.ofNullable(System.getenv(name)), line -> {}));
+    return new RehearsalRequest(new RehearsalRequest.Playbook(program, file, Map.of(), List.of()), List.of(), database,
+        PracticeShape.USUAL, List.of(),
+        new RehearsalRequest.Selection(seed, List.of(only), OptionalInt.of(points), Optional.empty()), 1, directory);
+  }
+}
