@@ -2,7 +2,9 @@ package dev.upg.cli;
 
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.bind.Bound;
-import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunFiles;
+import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.LockNode;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.PinnedLibrary;
@@ -10,6 +12,7 @@ import dev.upg.run.session.PlanFile;
 import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunSession;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -20,14 +23,14 @@ final class CommandLineRun {
   private final Optional<Continuation> continuation;
   private final Preparation preparation;
   private final Parts parts;
-  private final Consumer<RunFolder> begun;
+  private final Consumer<RunFiles> begun;
   private final Optional<PlanFile> planned;
   private final Clock clock;
   private final RunDisplay display;
 
   /** @param begun is told when the run begins: it has its folder, and the cluster */
   private CommandLineRun(Environment environment, RunOptions options, Parts parts, Optional<Continuation> continuation,
-      Optional<PlanFile> planned, Consumer<RunFolder> begun) {
+      Optional<PlanFile> planned, Consumer<RunFiles> begun) {
     this.continuation = continuation;
     this.planned = planned;
     this.environment = environment;
@@ -51,15 +54,29 @@ final class CommandLineRun {
     return new CommandLineRun(output.in(environment), options, parts, continuation, planned, output::begun);
   }
 
-  int execute() {
+  /** @param rollout the ID given with {@code --rollout} */
+  int execute(RunStore store, Optional<String> rollout) {
+    var stored = continuation.filter(run -> store.isShared());
+    var playbook = stored.flatMap(run -> rollout.isPresent()
+        ? StoredPlaybook.forRetry(run, options.playbook(), environment)
+        : StoredPlaybook.forResume(run, environment, display::hint));
     return preparation.execute(continuation.flatMap(PinnedLibrary::of).or(() -> planned.flatMap(PinnedLibrary::of)),
-        this::run);
+        playbook,
+        (bound, target, signals) -> {
+          var facts = store.isShared()
+              ? StoredOptions.portableFacts(options, bound, environment)
+              : StoredOptions.facts(options, bound);
+          rollout.ifPresent(id -> facts.put(RunRecord.ROLLOUT, id));
+          stored.filter(run -> !run.aborting()).ifPresent(
+              run -> StoredOptions.missingFiles(run.contents().opened().facts(), facts).forEach(display::hint));
+          return run(bound, target, signals, facts, store);
+        });
   }
 
-  private int run(Bound bound, RunTarget target, StopSignals signals) {
+  private int run(Bound bound, RunTarget target, StopSignals signals, Map<String, String> facts, RunStore store) {
     var request = new RunRequest(bound, environment.directory(), options.playbook(), options.inventories(),
-        StoredOptions.facts(options, bound), target.practice(), environment.variable().apply(LockNode.FOLDER),
-        options.policy().takeOver(), continuation, planned);
+        facts, target.practice(), environment.variable().apply(LockNode.FOLDER),
+        options.policy().takeOver(), continuation, planned, store);
     var session = new RunSession(request, parts.natives(), () -> preparation.connector(target), parts::journal, clock,
         new TerminalFrontEnd(environment, options, display, clock, bound, target, signals, begun));
     return switch (session.execute()) {

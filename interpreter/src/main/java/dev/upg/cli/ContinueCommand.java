@@ -1,21 +1,25 @@
 package dev.upg.cli;
 
-import dev.upg.run.journal.HeldJournal;
-import dev.upg.run.session.Continuation;
+import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.EarlierRuns;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 
 /** What {@code upg resume} and {@code upg abort} have in common: they go on with a run that an earlier process began. */
 abstract class ContinueCommand implements Callable<Integer> {
@@ -38,6 +42,13 @@ abstract class ContinueCommand implements Callable<Integer> {
       + "file. Unlike --set, this keeps them out of the process list.")
   private Optional<Path> settingsFile = Optional.empty();
 
+  @Option(names = {"-i",
+      "--inventory"}, paramLabel = "FILE", description = "For a run in a store: where its inventory is on this machine; may be repeated.")
+  private List<Path> inventories = List.of();
+
+  @Option(names = "--ssh-config", paramLabel = "FILE", description = "Overrides the run's OpenSSH configuration.")
+  private Optional<Path> sshConfig = Optional.empty();
+
   @Option(names = "--accept-changes", description = "Continue even if the playbook, inventory or parameters have "
       + "changed, or another run has changed the nodes.")
   private boolean acceptChanges;
@@ -50,6 +61,9 @@ abstract class ContinueCommand implements Callable<Integer> {
 
   @Mixin
   private PolicyArguments policy;
+
+  @Mixin
+  private StoreOptions stores;
 
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
@@ -71,24 +85,41 @@ abstract class ContinueCommand implements Callable<Integer> {
       return new Detachment(environment).start(spec);
     }
     var given = RunArguments.settings(settings, text -> new ParameterException(spec.commandLine(), text));
-    Continuation continuation;
-    try {
-      continuation = new EarlierRuns(environment.directory()).continuation(run, aborting, acceptChanges, reruns());
-    } catch (HeldJournal e) {
-      environment.refuse(e.advice());
-      return Exit.HELD;
-    } catch (EarlierRuns.Unavailable e) {
-      return environment.refuse(e.getMessage());
+    return stores.use(environment, store -> execute(store, given));
+  }
+
+  private int execute(RunStore store, Map<String, String> given) throws IOException, EarlierRuns.Unavailable {
+    if (!inventories.isEmpty() && !store.isShared()) {
+      return environment.refuse("A run in this directory remembers its inventory; remove `-i`");
     }
-    var like = new RunOptions(Path.of(""), List.of(), Map.of(), settingsFile, List.of(), Optional.empty(),
-        Optional.empty(), transport.given(), vault.ids(), policy.policy(environment));
-    var options = StoredOptions.options(continuation.contents().opened().facts(), given, like);
+    var continuation = new EarlierRuns(store).continuation(run, aborting, acceptChanges, reruns());
+    var like = new RunOptions(Path.of(""), inventories, Map.of(), settingsFile, List.of(), Optional.empty(),
+        sshConfig, transport.given(), vault.ids(), policy.policy(environment));
+    var facts = new LinkedHashMap<>(continuation.contents().opened().facts());
+    if (store.isShared() && !vault.ids().isEmpty()) {
+      facts.keySet().removeIf(name -> name.startsWith("vault-id "));
+    }
+    var options = StoredOptions.options(facts, given, like);
+    var missing = Stream
+        .of(missing("-i", options.inventories().stream()), missing("--set-file", options.settingsFile().stream()),
+            missing("--ssh-config", options.sshConfig().stream()))
+        .collect(Collectors.joining());
+    if (store.isShared() && !missing.isEmpty()) {
+      return environment.refuse("Run " + continuation.folder().name() + " needs files that aren't here:\n" + missing
+          + "upg: They may hold secrets, so the store doesn't keep them. Run upg in a checkout that has them, or pass these options with their paths.");
+    }
     var gone = options.inventories().stream().filter(file -> !Files.exists(environment.resolve(file))).findFirst();
     if (gone.isPresent()) {
       return environment.refuse("The run's inventory `" + gone.get()
           + "` no longer exists. Restore it and try again.");
     }
     return CommandLineRun
-        .of(environment, options, parts, Optional.of(continuation), Optional.empty(), policy.isDetached()).execute();
+        .of(environment, options, parts, Optional.of(continuation), Optional.empty(), policy.isDetached())
+        .execute(store, Optional.empty());
+  }
+
+  private String missing(String option, Stream<Path> files) {
+    return files.filter(file -> !Files.exists(environment.resolve(file))).map(file -> "  " + option + " " + file + "\n")
+        .collect(Collectors.joining());
   }
 }

@@ -1,6 +1,6 @@
 package dev.upg.cli;
 
-import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunFiles;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -10,7 +10,7 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** What a detached process prints: to the process that started it until its run has begun, then into the run's folder. */
@@ -28,20 +28,21 @@ final class DetachedOutput extends Writer {
   }
 
   /** Tells how to follow the run, and goes on in its folder. */
-  synchronized void begun(RunFolder folder) {
+  synchronized void begun(RunFiles folder) {
     var name = folder.name();
     long process = ProcessHandle.current().pid();
     try {
       target.write("""
           Run %1$s continues in the background as process %2$d.
-            Follow it:  upg show %1$s --follow
+            Follow it:  upg show %1$s%3$s --follow
             Stop it:    kill %2$d   (same as Ctrl-C)
-          It can't prompt, so it stops at a question or a failure. Continue with `upg resume %1$s`.
-          """.formatted(name, process) + BEGUN);
+          It can't prompt, so it stops at a question or a failure. Continue with `upg resume %1$s%3$s`.
+          """.formatted(name, process, folder.storeOption()) + BEGUN);
       target.close();
       // On its descriptor, too, nobody reads any more.
       new FileOutputStream(FileDescriptor.err).close();
-      target = Files.newBufferedWriter(folder.output());
+      folder.remove(RunFiles.OUTPUT);
+      target = new OutputStreamWriter(folder.append(RunFiles.OUTPUT), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException("can't write the run's output", e);
     }

@@ -7,7 +7,6 @@ import dev.upg.machines.inventory.Inventory;
 import dev.upg.machines.inventory.InventoryUse;
 import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.journal.Journal;
-import dev.upg.run.journal.JournalFile;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -32,5 +31,5 @@ interface Parts {
   Clock clock(Optional<RunOptions.Practice> practice);
 
   /** What a run writes its entries to; they end up in the file. */
-  Journal journal(JournalFile file);
+  Journal journal(Journal file);
 }

@@ -38,14 +38,20 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
 
   /** @param pinned the library of the stored run or plan; not used if the playbook has been edited to need more than it has */
   int execute(Optional<Library> pinned, Work work) {
+    return execute(pinned, Optional.empty(), work);
+  }
+
+  int execute(Optional<Library> pinned, Optional<StoredPlaybook> stored, Work work) {
     var diagnostics = new Diagnostics();
     options.sshConfig().ifPresent(file -> checkSshConfig(file, diagnostics));
-    var source = SourceFiles.read(options.playbook(), environment.directory(), diagnostics);
+    var source = stored.map(StoredPlaybook::playbook)
+        .or(() -> SourceFiles.read(options.playbook(), environment.directory(), diagnostics));
     if (diagnostics.hasErrors() || source.isEmpty()) {
       return refuse(diagnostics.sorted());
     }
-    Function<Library, Compilation> compile = library -> new Compiler(library).compile(source.get(),
-        environment.resolve(options.playbook()));
+    Function<Library, Compilation> compile = library -> new Compiler(library,
+        stored.map(StoredPlaybook::texts).orElse(Map.of())).compile(source.get(),
+            environment.resolve(options.playbook()));
     var compilation = pinned.map(compile).filter(result -> result.program().isPresent())
         .orElseGet(() -> compile.apply(Library.standard()));
     display.tell(compilation.diagnostics());

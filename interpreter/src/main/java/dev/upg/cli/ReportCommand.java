@@ -1,6 +1,7 @@
 package dev.upg.cli;
 
 import dev.upg.language.source.FileErrors;
+import dev.upg.run.journal.RunFolder;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.ThisProcess;
 import dev.upg.show.evidence.Evidence;
@@ -9,9 +10,6 @@ import dev.upg.show.runreport.HtmlReport;
 import dev.upg.show.runreport.JsonReport;
 import dev.upg.show.runreport.JunitReport;
 import dev.upg.show.runreport.RunReport;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,6 +19,11 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code upg report}: what became of a run, for those who weren't there. */
 @Command(name = "report", customSynopsis = "upg report [RUN] [--format FORMAT] [--out FILE]", description = {
@@ -44,8 +47,11 @@ final class ReportCommand implements Callable<Integer> {
 
   @Option(names = {"-o",
       "--out"}, paramLabel = "FILE", description = "Output file, or - for stdout (default: a file in the run "
-          + "directory that only you can read).")
+          + "directory that only you can read; with a store, in the current directory).")
   private Optional<Path> out = Optional.empty();
+
+  @Mixin
+  private StoreOptions stores;
 
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
@@ -55,16 +61,14 @@ final class ReportCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException {
-    EarlierRuns.Found found;
-    try {
-      found = new EarlierRuns(environment.directory()).find(run);
-    } catch (EarlierRuns.Unavailable e) {
-      return environment.refuse(e.getMessage());
-    }
+  public Integer call() throws IOException, InterruptedException {
+    return stores.use(environment, store -> report(new EarlierRuns(store).find(run)));
+  }
+
+  private int report(EarlierRuns.Found found) throws IOException {
     Evidence evidence;
     try {
-      evidence = EvidenceReader.read(found.folder().evidence());
+      evidence = EvidenceReader.read(found.folder());
     } catch (IOException e) {
       return environment.refuse("Can't read the event log of run " + found.folder().name() + ": "
           + FileErrors.reason(e));
@@ -75,10 +79,12 @@ final class ReportCommand implements Callable<Integer> {
       write(report, environment.out());
       return Exit.FINE;
     }
-    Path file = out.map(environment::resolve).orElse(found.folder().path().resolve(fileName()));
+    Path file = out.map(environment::resolve).orElse(found.folder() instanceof RunFolder local
+        ? local.path().resolve(fileName())
+        : environment.directory().resolve(found.folder().name() + "-" + fileName()));
     try {
       if (out.isEmpty()) {
-        found.folder().report(fileName());
+        RunFolder.newPrivateFile(file);
       }
       write(report, file);
     } catch (IOException e) {

@@ -1,11 +1,14 @@
 package dev.upg.cli;
 
 import dev.upg.language.source.FileErrors;
+import dev.upg.run.session.Continuation;
 import dev.upg.run.session.PlanFile;
+import dev.upg.run.store.PostgresStore;
 
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,6 +43,13 @@ final class RunCommand implements Callable<Integer> {
   @Mixin
   private PolicyArguments policy;
 
+  @Mixin
+  private StoreOptions stores;
+
+  @Option(names = "--rollout", paramLabel = "ID", description = "Make a CI job safe to retry: if --cluster already has a run of this "
+      + "playbook with this ID, resume it, or exit 0 if it succeeded.")
+  private Optional<String> rollout = Optional.empty();
+
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
@@ -55,8 +65,7 @@ final class RunCommand implements Callable<Integer> {
       return new Detachment(environment).start(spec);
     }
     if (!options.playbook().toString().endsWith(PlanFile.SUFFIX)) {
-      return CommandLineRun.of(environment, options, parts, Optional.empty(), Optional.empty(), policy.isDetached())
-          .execute();
+      return run(options, Optional.empty());
     }
     PlanFile plan;
     try {
@@ -64,7 +73,25 @@ final class RunCommand implements Callable<Integer> {
     } catch (IOException e) {
       return environment.refuse("Can't run `" + options.playbook() + "`: " + FileErrors.reason(e));
     }
-    return CommandLineRun.of(environment, arguments.planned(plan, options), parts, Optional.empty(), Optional.of(plan),
-        policy.isDetached()).execute();
+    return run(arguments.planned(plan, options), Optional.of(plan));
+  }
+
+  private int run(RunOptions options, Optional<PlanFile> plan) throws IOException, InterruptedException {
+    boolean practice = options.practice().isPresent();
+    if (practice && rollout.isPresent()) {
+      return environment.refuse("A practice run can't be resumed; remove `--rollout`");
+    }
+    return stores.use(environment, practice, store -> {
+      if (store instanceof PostgresStore shared) {
+        // Checking a saved plan connects to the nodes before the run is created.
+        shared.prepare();
+      }
+      var earlier = rollout.isEmpty()
+          ? Optional.<Continuation>empty()
+          : Rollout.earlierRun(rollout.get(), options.playbook(), store);
+      return CommandLineRun
+          .of(environment, options, parts, earlier, plan.filter(any -> earlier.isEmpty()), policy.isDetached())
+          .execute(store, rollout);
+    });
   }
 }

@@ -1,29 +1,35 @@
 package dev.upg.cli;
 
 import dev.upg.cli.RunOptions.Format;
-import dev.upg.run.journal.NodeRecord;
+import dev.upg.language.diagnostic.Cells;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.RunStore;
+import dev.upg.run.journal.RunSummary;
+import dev.upg.run.journal.StoreException;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.show.view.RunJson;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
 /** {@code upg runs}. */
 @Command(name = "runs", customSynopsis = "upg runs [--prune DAYS | --format FORMAT]", description = {
-    "List the runs started in this directory, newest first.",
+    "List the runs of this directory or of a store, newest first.",
     ""}, optionListHeading = "Options:%n", footer = {"", "Examples:", "  upg runs", "  upg runs --format json",
         "  upg runs --prune 30", "",
         "Resumable runs are never deleted: run `upg abort RUN` first."})
@@ -42,6 +48,12 @@ final class RunsCommand implements Callable<Integer> {
   @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json (one run per line).")
   private Format format = Format.text;
 
+  @Option(names = "--rollout", paramLabel = "ID", description = "Only the runs started with this --rollout.")
+  private Optional<String> rollout = Optional.empty();
+
+  @Mixin
+  private StoreOptions stores;
+
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
@@ -50,60 +62,89 @@ final class RunsCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InterruptedException {
     if (prune.filter(days -> days < 0).isPresent()) {
       throw new ParameterException(spec.commandLine(), "`--prune` expects a number of days, 0 or more");
+    }
+    if (rollout.filter(String::isBlank).isPresent()) {
+      throw new ParameterException(spec.commandLine(), "`--rollout` can't be empty; check for an unset shell variable");
     }
     if (prune.isPresent() && format == Format.json) {
       throw new ParameterException(spec.commandLine(),
           "`--prune` can't be combined with `--format json`");
     }
-    var earlier = new EarlierRuns(environment.directory());
-    List<EarlierRuns.Found> runs;
+    return stores.use(environment, this::execute);
+  }
+
+  private int execute(RunStore store) throws IOException {
+    List<RunFiles> runs;
     try {
-      runs = earlier.all();
+      runs = store.list("");
+    } catch (StoreException e) {
+      throw e;
     } catch (IOException e) {
-      return environment.refuse(earlier.unreadable(e));
+      return environment.refuse(new EarlierRuns(store).unreadable(e));
     }
+    var rows = rows(runs).stream()
+        .filter(row -> rollout.isEmpty() || rollout.equals(row.summary.map(RunSummary::rollout))).toList();
     if (format == Format.json) {
-      runs.forEach(run -> environment.out().println(RunJson.line(run)));
+      for (var row : rows) {
+        EarlierRuns.listed(row.run).map(RunJson::line).ifPresent(environment.out()::println);
+      }
       return Exit.FINE;
     }
-    if (runs.isEmpty()) {
-      environment.out().println("no runs in this directory");
-    }
-    if (prune.isPresent()) {
-      var before = Instant.now().minus(Duration.ofDays(prune.get()));
-      var old = runs.stream().filter(run -> run.record().map(record -> !record.last().isAfter(before)).orElse(true))
-          .toList();
-      for (var run : old) {
-        prune(run);
-      }
-      if (old.isEmpty() && !runs.isEmpty()) {
-        environment.out().println("no runs old enough to delete");
-      }
+    if (rows.isEmpty()) {
+      environment.out()
+          .println("no runs" + rollout.map(id -> " of rollout `" + id + "`").orElse("")
+              + store.cluster().map(name -> " of cluster `" + name + "`").orElse("") + " in "
+              + (store.isShared() ? store.location() : "this directory"));
+    } else if (prune.isPresent()) {
+      prune(rows, Instant.now().minus(Duration.ofDays(prune.get())));
     } else {
-      for (var run : runs) {
-        environment.out().println(run.record().map(RunsCommand::line).orElse("%s  %-9s  %s".formatted(run.folder()
-            .name(), run.word(), run.damage())));
-      }
+      int width = rows.stream().flatMap(row -> row.summary.stream()).mapToInt(run -> Cells.width(run.cluster())).max()
+          .orElse(0);
+      rows.forEach(row -> environment.out()
+          .println(row.run.name() + "  " + row.summary.map(run -> line(run, width)).orElse(row.damage)));
     }
     return Exit.FINE;
   }
 
-  private static String line(RunRecord record) {
-    return "%s  %-9s  %s  %-6s  %s".formatted(record.folder().name(), state(record), STAMP.format(record.last().atZone(
-        ZoneId.systemDefault())), record.nodes().isEmpty()
-            ? ""
-            : record.nodes(NodeRecord.State.DONE).size() + "/" + record.nodes().size(),
-        record.opened().facts().getOrDefault("title", ""));
+  /** @param damage stands in for a missing summary */
+  private record Row(RunFiles run, Optional<RunSummary> summary, String damage) {}
+
+  /** A store has thousands of runs, so only the journals of those without a saved summary are read. */
+  private static List<Row> rows(List<RunFiles> runs) throws IOException {
+    var rows = new ArrayList<Row>();
+    for (var run : runs) {
+      if (run.summary().isPresent()) {
+        rows.add(new Row(run, run.summary(), ""));
+      } else {
+        EarlierRuns.listed(run).ifPresent(found -> rows.add(
+            new Row(run, found.record().map(RunSummary::of), "%-9s  %s".formatted(found.word(), found.damage()))));
+      }
+    }
+    return rows;
+  }
+
+  private static String line(RunSummary run, int clusterWidth) {
+    var cluster = clusterWidth == 0 ? "" : run.cluster() + " ".repeat(clusterWidth - Cells.width(run.cluster()) + 2);
+    return "%-9s  %s  %-6s  %s".formatted(run.state(), STAMP.format(run.last().atZone(ZoneId.systemDefault())),
+        run.progress(),
+        Cells.visible(cluster + run.title()));
   }
 
   private static String state(RunRecord record) {
-    if (record.waits().isPresent()) {
-      return "waiting";
+    return RunSummary.of(record).state();
+  }
+
+  private void prune(List<Row> rows, Instant before) throws IOException {
+    var old = rows.stream().filter(row -> row.summary.filter(run -> run.last().isAfter(before)).isEmpty()).toList();
+    for (var row : old) {
+      prune(EarlierRuns.read(row.run));
     }
-    return record.state().name().toLowerCase(Locale.ROOT);
+    if (old.isEmpty()) {
+      environment.out().println("no runs old enough to delete");
+    }
   }
 
   private void prune(EarlierRuns.Found run) throws IOException {

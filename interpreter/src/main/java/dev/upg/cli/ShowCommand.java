@@ -2,30 +2,35 @@ package dev.upg.cli;
 
 import dev.upg.cli.RunOptions.Format;
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.source.FileErrors;
 import dev.upg.machines.clock.Clock;
-import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.show.view.RunJson;
 import dev.upg.show.view.RunPage;
+
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.time.ZoneId;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-
 /** {@code upg show}: what matters about a run at 2 a.m. */
-@Command(name = "show", customSynopsis = "upg show [RUN] [--follow | --format FORMAT]", description = {
+@Command(name = "show", customSynopsis = "upg show [RUN] [--follow | --log | --format FORMAT]", description = {
     "Show what a run did, what is unfinished, and how to continue.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n", footer = {"", "Examples:",
         "  upg show", "  upg show 20261121-0203", "  upg show 20261121-0203 --follow", "  upg show --format json", "",
@@ -48,8 +53,14 @@ final class ShowCommand implements Callable<Integer> {
   @Option(names = {"-f", "--follow"}, description = "Follow an active run until it finishes.")
   private boolean follow;
 
+  @Option(names = "--log", description = "Print the run's log.")
+  private boolean logOnly;
+
   @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json.")
   private Format format = Format.text;
+
+  @Mixin
+  private StoreOptions stores;
 
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
@@ -63,11 +74,20 @@ final class ShowCommand implements Callable<Integer> {
     if (follow && format == Format.json) {
       throw new ParameterException(spec.commandLine(), "`--follow` can't be combined with `--format json`");
     }
-    EarlierRuns.Found found;
-    try {
-      found = new EarlierRuns(environment.directory()).find(run);
-    } catch (EarlierRuns.Unavailable e) {
-      return environment.refuse(e.getMessage());
+    if (logOnly && (follow || format == Format.json)) {
+      throw new ParameterException(spec.commandLine(), "`--log` can't be combined with `--follow` or `--format json`");
+    }
+    return stores.use(environment, store -> show(new EarlierRuns(store).find(run)));
+  }
+
+  private int show(EarlierRuns.Found found) throws IOException, InterruptedException {
+    if (logOnly) {
+      try (var reader = reader(found.folder(), RunFiles.LOG)) {
+        print(reader);
+        return Exit.FINE;
+      } catch (FileSystemException e) {
+        return environment.refuse("Can't read `" + e.getFile() + "`: " + FileErrors.reason(e));
+      }
     }
     if (format == Format.json) {
       environment.out().println(RunJson.line(found));
@@ -78,7 +98,9 @@ final class ShowCommand implements Callable<Integer> {
       follow(folder);
       found = EarlierRuns.read(folder);
     }
-    var log = environment.directory().relativize(folder.log()).toString();
+    var log = folder instanceof RunFolder local
+        ? environment.directory().relativize(local.log()).toString()
+        : folder.describe(RunFiles.LOG);
     if (found.record().isEmpty()) {
       damaged(folder, found, log);
       return Exit.PROBLEMS;
@@ -90,7 +112,7 @@ final class ShowCommand implements Callable<Integer> {
         : Exit.FINE;
   }
 
-  private void damaged(RunFolder folder, EarlierRuns.Found found, String log) {
+  private void damaged(RunFiles folder, EarlierRuns.Found found, String log) {
     var damage = found.damage();
     found.before().ifPresentOrElse(
         before -> RunPage.before(damage, before, log, ZoneId.systemDefault()).forEach(environment.out()::println),
@@ -98,9 +120,9 @@ final class ShowCommand implements Callable<Integer> {
   }
 
   /** Prints what the run prints; one that has a terminal of its own writes its log only. */
-  private void follow(RunFolder folder) throws IOException, InterruptedException {
-    try (var reader = Files.newBufferedReader(Files.exists(folder.output()) ? folder.output() : folder.log())) {
-      while (JournalFile.isHeld(folder.journal())) {
+  private void follow(RunFiles folder) throws IOException, InterruptedException {
+    try (var reader = reader(folder, folder.exists(RunFiles.OUTPUT) ? RunFiles.OUTPUT : RunFiles.LOG)) {
+      while (folder.isHeld()) {
         print(reader);
         question(folder);
         Clock.system().sleep(BETWEEN_LOOKS);
@@ -111,8 +133,8 @@ final class ShowCommand implements Callable<Integer> {
   }
 
   /** Neither the log nor the output has what the person at its terminal sees. */
-  private void question(RunFolder folder) throws IOException {
-    long size = Files.size(folder.journal());
+  private void question(RunFiles folder) throws IOException {
+    long size = folder.journalSize();
     if (size == looked) {
       return;
     }
@@ -125,11 +147,12 @@ final class ShowCommand implements Callable<Integer> {
     asked = waits;
   }
 
-  private void print(BufferedReader reader) throws IOException {
-    var buffer = new char[8192];
-    while (reader.ready()) {
-      environment.out().write(buffer, 0, Math.max(0, reader.read(buffer)));
-    }
+  private static Reader reader(RunFiles run, String file) throws IOException {
+    return new InputStreamReader(run.open(file), StandardCharsets.UTF_8);
+  }
+
+  private void print(Reader reader) throws IOException {
+    reader.transferTo(environment.out());
     environment.out().flush();
   }
 }

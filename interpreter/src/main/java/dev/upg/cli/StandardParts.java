@@ -13,7 +13,6 @@ import dev.upg.machines.ssh.SshOptions;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.journal.Journal;
-import dev.upg.run.journal.JournalFile;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +43,7 @@ class StandardParts implements Parts {
   }
 
   @Override
-  public Journal journal(JournalFile file) {
+  public Journal journal(Journal file) {
     return file;
   }
 

@@ -4,6 +4,7 @@ import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.RunRecord;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +14,9 @@ import java.util.Optional;
 
 /** The command line as a journal or a plan stores it, and back. */
 final class StoredOptions {
+  /** Before the name of a parameter that names a file on the control machine. */
+  private static final String LOCAL_FILE = "local-file ";
+
   private StoredOptions() {}
 
   /** The command line, with files as they were named from this folder, for the process that goes on. Secrets aren't written: they have to be given again. */
@@ -43,6 +47,31 @@ final class StoredOptions {
     return facts;
   }
 
+  /** The facts of a run that may be resumed from another checkout: inputs in the current directory get relative paths. */
+  static Map<String, String> portableFacts(RunOptions options, Bound bound, Environment environment) {
+    var here = environment.directory().toAbsolutePath().normalize();
+    var facts = facts(options, bound);
+    facts.replaceAll(
+        (name, text) -> name.matches("(inventory|vault-id) \\d+|set-file|ssh-config") && text.startsWith(here + "/")
+            ? text.substring((here + "/").length())
+            : text);
+    RunFacts.parameters(bound).forEach((name, text) -> {
+      if (new File(text.startsWith("/") ? text : here + "/" + text).isFile()) {
+        facts.put(LOCAL_FILE + name, text);
+      }
+    });
+    return facts;
+  }
+
+  /** Warnings, not errors: the run may be done with a file, or the path may be meant for the nodes. */
+  static List<String> missingFiles(Map<String, String> before, Map<String, String> now) {
+    return before.keySet().stream().filter(fact -> fact.startsWith(LOCAL_FILE) && !now.containsKey(fact))
+        .map(fact -> "warning: `" + before.get(fact) + "` (parameter `" + fact.substring(LOCAL_FILE.length())
+            + "`) was on the machine that started the run, but isn't on this one. The store doesn't keep it; "
+            + "copy it here if the run still has to upload it.")
+        .toList();
+  }
+
   private static boolean isSecret(Value value) {
     return value instanceof Value.Secret || value instanceof Value.Items(var items) && items.stream()
         .anyMatch(StoredOptions::isSecret);
@@ -63,11 +92,12 @@ final class StoredOptions {
       }
     });
     given.putAll(settings);
-    return new RunOptions(Path.of(facts.get("playbook")), inventories, given,
+    return new RunOptions(Path.of(facts.get("playbook")),
+        like.inventories().isEmpty() ? inventories : like.inventories(), given,
         like.settingsFile().or(() -> Optional.ofNullable(facts.get("set-file")).map(Path::of)),
         Optional.ofNullable(facts.get("limit")).map(text -> List.of(text.split(",")))
             .orElse(List.of()),
-        Optional.empty(), Optional.ofNullable(facts.get("ssh-config")).map(Path::of),
+        Optional.empty(), like.sshConfig().or(() -> Optional.ofNullable(facts.get("ssh-config")).map(Path::of)),
         like.transport().or(() -> Optional.ofNullable(facts.get("transport")).map(Transport::valueOf)), vaultIds,
         like.policy());
   }

@@ -10,6 +10,7 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.session.FrontEnd;
 import dev.upg.run.session.RunIdentity;
@@ -37,7 +38,7 @@ import java.util.function.Consumer;
  * @param begun is told when the run has its folder and the cluster
  */
 record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay display, Clock clock, Bound bound,
-    RunTarget target, StopSignals signals, Consumer<RunFolder> begun) implements FrontEnd {
+    RunTarget target, StopSignals signals, Consumer<RunFiles> begun) implements FrontEnd {
   @Override
   public void show(List<Diagnostic> diagnostics) {
     display.tell(diagnostics);
@@ -74,21 +75,21 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
   }
 
   @Override
-  public Observer observe(RunFolder folder) throws IOException {
+  public Observer observe(RunFiles folder) throws IOException {
     return new Outputs(folder);
   }
 
   private final class Outputs implements Observer {
-    private final RunFolder folder;
+    private final RunFiles folder;
     private final RunLog log;
     private final EvidenceFile evidence;
     private final Notices notices;
     private final EventListener shown;
 
-    Outputs(RunFolder folder) throws IOException {
+    Outputs(RunFiles folder) throws IOException {
       this.folder = folder;
-      this.log = RunLog.open(folder.log(), ZoneId.systemDefault());
-      this.evidence = EvidenceFile.open(folder.evidence());
+      this.log = RunLog.open(folder, ZoneId.systemDefault());
+      this.evidence = EvidenceFile.open(folder);
       this.notices = new Notices(options.policy().targets(), folder.name());
       this.shown = display.listener(log);
     }
@@ -96,9 +97,18 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
     @Override
     public void started(String how) throws IOException {
       evidence.began(clock.now(), ProcessOfRun.facts(how, options, bound, environment));
+      // `upg show --follow` would take the output of an earlier, detached process for this one's.
+      if (!(folder instanceof RunFolder)) {
+        folder.remove(RunFiles.OUTPUT);
+      }
       begun.accept(folder);
       log.begin(clock.now(), RunFacts.lines(options, bound));
-      display.logIsIn(environment.directory().relativize(log.file()));
+      if (folder instanceof RunFolder local) {
+        display.logIsIn(environment.directory().relativize(local.log()));
+      } else {
+        // The output of a job that is killed must already name the run.
+        display.hint("Run " + folder.name() + " is kept in " + folder.location());
+      }
     }
 
     @Override
@@ -145,6 +155,9 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
     @Override
     public void ended() {
       display.finish(log);
+      if (!(folder instanceof RunFolder)) {
+        display.progress("Log: " + folder.describe(RunFiles.LOG));
+      }
       evidence.failure().ifPresent(e -> error("The event log is incomplete: " + FileErrors.reason(e)
           + ". `upg report` will have gaps; the run wasn't affected."));
       notices.close();

@@ -75,9 +75,9 @@ public final class WarmUp {
               node: { ansible_host: 127.0.0.1, ansible_port: %s, home: "%s" }
           """.formatted(port, work));
       var there = environment.in(work);
-      Main.execute(there, "run", "warm-up.upg", "-i", "hosts.yml", "--ssh-config", config);
+      Main.execute(there, "run", "warm-up.upg", "-i", "hosts.yml", "--ssh-config", config, "--store", "local");
       Files.createFile(work.resolve("goes-on"));
-      return Main.execute(there, "resume");
+      return Main.execute(there, "resume", "--store", "local");
     } finally {
       host.getOutputStream().close();
       host.waitFor();

@@ -3,7 +3,6 @@ package dev.upg.cli;
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Journal;
-import dev.upg.run.journal.JournalFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +28,7 @@ public final class MortalUpg {
     }
 
     @Override
-    public Journal journal(JournalFile file) {
+    public Journal journal(Journal file) {
       return new MortalJournal(file);
     }
   }

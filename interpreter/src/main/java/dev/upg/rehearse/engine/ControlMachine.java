@@ -13,10 +13,12 @@ import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunSession;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +65,7 @@ final class ControlMachine {
   private final Injector injector;
   private final Clock clock;
   private final KillSwitch cancellation;
-  private Optional<RunFolder> run = Optional.empty();
+  private Optional<RunFiles> run = Optional.empty();
   private Optional<JournalFile.Contents> journal = Optional.empty();
   private final List<Invocation> invocations = new ArrayList<>();
 
@@ -89,7 +91,7 @@ final class ControlMachine {
   Exit invoke(Mode mode, EventListener listener, Consumer<String> asked) throws IOException, InterruptedException {
     var bound = stage.bound(playbook);
     var continuation = hasStarted()
-        ? Optional.of(new Continuation(run.orElseThrow(), journal.orElseThrow(), mode == Mode.ABORT,
+        ? Optional.of(Continuation.of(run.orElseThrow(), mode == Mode.ABORT,
             false, mode == Mode.RERUN))
         : Optional.<Continuation>empty();
     var request = new RunRequest(bound, directory, playbook.file(), List.of(stage.cluster().inventory()),
@@ -123,7 +125,7 @@ final class ControlMachine {
     // No thread outlives a real process either.
     process.kill();
     run = front.folder().or(() -> run);
-    journal = run.isPresent() ? Optional.of(JournalFile.read(run.get().journal())) : Optional.empty();
+    journal = run.isPresent() ? Optional.of(run.get().contents()) : Optional.empty();
     invocations.add(front);
     return new Exit(killed, hasStarted() && entries().getLast() instanceof Entry.Ended end
         && Set.of("succeeded", "aborted").contains(end.outcome()), front.failure());
@@ -135,7 +137,7 @@ final class ControlMachine {
       return Optional.empty();
     }
     var kept = RunFolder.create(in, Clock.system().now(), ZoneId.systemDefault()).path();
-    try (var files = Files.list(run.get().path())) {
+    try (var files = Files.list(Path.of(run.get().location()))) {
       for (var file : files.toList()) {
         Files.copy(file, kept.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }

@@ -10,7 +10,7 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
-import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.session.FrontEnd;
 import dev.upg.run.session.ThisProcess;
 import dev.upg.show.evidence.EvidenceFile;
@@ -32,7 +32,7 @@ final class Invocation implements FrontEnd {
   private final Clock clock;
   private final EventListener listener;
   private final Confirmation person;
-  private Optional<RunFolder> folder = Optional.empty();
+  private Optional<RunFiles> folder = Optional.empty();
   private volatile Optional<Diagnostic> failure = Optional.empty();
   private Optional<Start> began = Optional.empty();
   private final Collection<RunEvent> events = new ConcurrentLinkedQueue<>();
@@ -53,7 +53,7 @@ final class Invocation implements FrontEnd {
   }
 
   /** Empty unless it got the cluster lock. */
-  Optional<RunFolder> folder() {
+  Optional<RunFiles> folder() {
     return folder;
   }
 
@@ -97,7 +97,7 @@ final class Invocation implements FrontEnd {
   }
 
   @Override
-  public FrontEnd.Observer observe(RunFolder run) throws IOException {
+  public FrontEnd.Observer observe(RunFiles run) throws IOException {
     folder = Optional.of(run);
 
     return new FrontEnd.Observer() {
@@ -137,12 +137,12 @@ final class Invocation implements FrontEnd {
   }
 
   /** Most runs pass and are thrown away, so the log and the evidence are written only on demand. */
-  void writeLogs(RunFolder run) throws IOException {
+  void writeLogs(RunFiles run) throws IOException {
     if (began.isEmpty()) {
       return;
     }
     var how = began.get().how();
-    try (var log = RunLog.open(run.log(), ZoneId.systemDefault()); var evidence = EvidenceFile.open(run.evidence())) {
+    try (var log = RunLog.open(run, ZoneId.systemDefault()); var evidence = EvidenceFile.open(run)) {
       log.begin(began.get().at(), List.of("rehearsal: upg " + how));
       evidence.began(began.get().at(),
           new ProcessFacts(how, System.getProperty("user.name"), ThisProcess.machine(), ProcessHandle.current().pid(),

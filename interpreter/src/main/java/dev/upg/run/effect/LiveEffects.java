@@ -89,7 +89,7 @@ public final class LiveEffects implements Effects {
       beforeChange.accept(node, at);
       writeIntent(now -> new Entry.Intent(now, key, Optional.of(node.name()), what, at.file().name() + ":" + at.line(),
           job, accept, effect.timeout().toMillis(), onResume.name().toLowerCase(Locale.ROOT), site.place().within()),
-          site, at);
+          key, node, site, at);
     });
     var answer = send(effect, Optional.of(attempt), site, at);
     attempt.succeeded(answer);
@@ -101,19 +101,29 @@ public final class LiveEffects implements Effects {
    *
    * @throws Failure when it can't be written; the change must not be made then, unless it restores a setting
    */
-  private void writeIntent(Function<Instant, Entry.Intent> intent, Site site, Span at) {
-    if (site.shielded() || ledger.isWhole()) {
-      ledger.keep(now -> {
-        var entry = intent.apply(now);
-        if (ledger.verdicts().takeRepeat(entry.key())) {
-          reporter.report(then -> new RunEvent.Said(then, site.node(), "Repeating: " + entry.title()));
-        }
-        return entry;
-      });
+  private void writeIntent(Function<Instant, Entry.Intent> intent, String key, Value.NodeRef node, Site site, Span at) {
+    requireJournal(site, at);
+    ledger.keep(now -> {
+      var entry = intent.apply(now);
+      if (ledger.verdicts().takeRepeat(entry.key())) {
+        reporter.report(then -> new RunEvent.Said(then, site.node(), "Repeating: " + entry.title()));
+      }
+      return entry;
+    });
+    try {
+      // The write may have waited for a store, and another process may have taken over in the meantime.
+      beforeChange.accept(node, at);
+      requireJournal(site, at);
+    } catch (Failure | Stopped refused) {
+      ledger.neverTold(key);
+      throw refused;
     }
+  }
+
+  private void requireJournal(Site site, Span at) {
     if (!site.shielded() && !ledger.isWhole()) {
       throw Failure.of(Diagnostic.failed(Code.JOURNAL, ledger.writeError(), at, "this change was not made")
-          .help("Free some space on this machine's disk, then run `upg resume`."));
+          .help(ledger.writeHelp()));
     }
   }
 

@@ -110,7 +110,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
       return "Don't restore settings manually: the run holding the lock may rely on them. After it finishes, run "
           + upg("resume") + " to continue or " + upg("abort") + " to restore settings only.";
     }
-    var secrets = recording.resumeOptions().isEmpty()
+    var secrets = recording.secretOptions().isEmpty()
         ? ""
         : " FILE must contain the secret parameters, which aren't stored.";
     if (recording.aborting()) {

@@ -42,6 +42,7 @@ final class InterruptedChanges {
   private final boolean aborting;
   private final Set<String> neverStarted = new HashSet<>();
   private final List<Entry.Intent> unreached = new ArrayList<>();
+  private boolean keepsCancelledJobs;
 
   InterruptedChanges(RunServices run, Bound bound, Questions questions, boolean aborting) {
     this.run = run;
@@ -53,8 +54,12 @@ final class InterruptedChanges {
     this.aborting = aborting;
   }
 
-  /** @throws Failure when nobody knows whether a change was made, and nobody says */
-  void settle() {
+  /**
+   * @param senderMayBeAlive if so, a job that never started keeps its directory for good, which stops it from starting later
+   * @throws Failure when nobody knows whether a change was made, and nobody says
+   */
+  void settle(boolean senderMayBeAlive) {
+    keepsCancelledJobs = senderMayBeAlive;
     var history = ledger.history();
     settle(history.open());
     history.jobs().stream().filter(intent -> !neverStarted.contains(intent.key()))
@@ -82,7 +87,11 @@ final class InterruptedChanges {
           drop(intent.key(), "never started");
           // What forbids it to start is in its folder, and a shell that was to start it may still be slow.
           neverStarted.add(intent.key());
-          ledger.jobs().forgetAtEnd(machine.get(), intent.job().get());
+          if (keepsCancelledJobs) {
+            ledger.write(now -> new Entry.Forgotten(now, intent.job().get()));
+          } else {
+            ledger.jobs().forgetAtEnd(machine.get(), intent.job().get());
+          }
         }
         case JobAnswer.Unknown(var known) -> decide(intent, known);
       }

@@ -19,4 +19,9 @@ public interface Permission {
   default Optional<Diagnostic> refusal(Value.NodeRef node) throws InterruptedException {
     return Optional.empty();
   }
+
+  /** Whether an earlier process of the run may only be paused, and may still send the command that it was about to. */
+  default boolean predecessorMayBeAlive() {
+    return false;
+  }
 }

@@ -2,6 +2,8 @@ package dev.upg.run.execute;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Note;
+import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Hosts;
@@ -171,7 +173,7 @@ public final class Run implements Stoppable {
       ledger.progress().notPutBack(place,
           scope + where
               + ": set earlier in this run and can't be restored automatically; restore it manually, then run `upg "
-              + "abort` in a terminal to confirm");
+              + "abort" + recording.selector() + "` in a terminal to confirm");
     }
   }
 
@@ -203,7 +205,7 @@ public final class Run implements Stoppable {
     // First, so that who is stopped while this settles doesn't say that all was put back.
     ledger.mustLeave();
     interruptedChanges = Optional.of(new InterruptedChanges(run, program.bound(), questions, recording.aborting()));
-    interruptedChanges.get().settle();
+    interruptedChanges.get().settle(cluster.permission().predecessorMayBeAlive());
     if (recording.aborting()) {
       ledger.abort();
     }
@@ -217,6 +219,16 @@ public final class Run implements Stoppable {
         : history.isInOpenItem(gate) || ledger.status().isAllDoneBut("");
   }
 
+  /** Reports something that happened outside the playbook. From any thread. */
+  public void say(String text) {
+    reporter.report(now -> new RunEvent.Said(now, Optional.empty(), text));
+  }
+
+  /** Masks a secret that isn't among the playbook's inputs. */
+  public void mask(String secret) {
+    reporter.keepSecrets(new Value.Secret(secret));
+  }
+
   /** The title of what ended the run; empty when it succeeded. */
   public String why() {
     return why;
@@ -226,15 +238,17 @@ public final class Run implements Stoppable {
     why = reporter.hideSecrets(diagnostic.title());
     cause = Optional.of(diagnostic.code());
     var facts = report().facts(diagnostic.code());
-    var told = facts.stream().reduce(withoutNotPutBack(diagnostic), Diagnostic::with, (one, other) -> other);
+    var told = facts.stream().reduce(forReport(diagnostic), Diagnostic::with, (one, other) -> other);
     reporter.report(now -> new RunEvent.Failed(now, Optional.empty(), told, facts));
   }
 
-  /** They are among the facts, each with its reason. */
-  private static Diagnostic withoutNotPutBack(Diagnostic diagnostic) {
+  /** Drops the unrestored settings, which are among the facts, and completes the commands in the help. */
+  private Diagnostic forReport(Diagnostic diagnostic) {
     return new Diagnostic(diagnostic.severity(), diagnostic.code(), diagnostic.title(), diagnostic.at(),
         diagnostic.related(),
-        diagnostic.notes().stream().filter(note -> !note.name().equals(Scopes.NOT_PUT_BACK)).toList());
+        diagnostic.notes().stream().filter(note -> !note.name().equals(Scopes.NOT_PUT_BACK))
+            .map(note -> note.name().equals("help") ? new Note(note.name(), recording.naming(note.text())) : note)
+            .toList());
   }
 
   private FinalReport report() {

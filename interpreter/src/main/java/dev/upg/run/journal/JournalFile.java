@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.CRC32C;
 
 /** A journal in one file; the package says what is in it. */
-public final class JournalFile implements Journal, AutoCloseable {
+public final class JournalFile implements OpenJournal {
   /** Journals of format 1 have no gates; they are gone on with all the same. */
   public static final int FORMAT = 2;
   private static final int OLDEST_FORMAT = 1;
@@ -189,6 +189,16 @@ public final class JournalFile implements Journal, AutoCloseable {
   }
 
   private static Contents read(byte[] bytes, Path file) throws IOException {
+    if (next(bytes, 0) < 0) {
+      throw DamagedJournal.after(List.of(), file + " is empty: " + (isEmpty(file.resolveSibling(RunFiles.LOG))
+          ? "the run died before its first change"
+          : "see run.log in the same directory for what the run did"));
+    }
+    return parse(bytes, file.toString(), "run.log in the same directory");
+  }
+
+  /** Parses a journal from any source. {@code file} and {@code log} name it and the run's log in messages. */
+  public static Contents parse(byte[] bytes, String file, String log) throws DamagedJournal {
     var entries = new ArrayList<Entry>();
     var last = "";
     int start = 0;
@@ -204,7 +214,7 @@ public final class JournalFile implements Journal, AutoCloseable {
           break;
         }
         throw DamagedJournal.after(entries, "line " + (entries.size() + 1) + " of " + file
-            + " is corrupt. Check run.log in the same directory, restore any temporary settings manually, then "
+            + " is corrupt. Check " + log + ", restore any temporary settings manually, then "
             + "start a new run");
       }
       entries.add(entry(line.substring(DIGITS + 1), file, entries));
@@ -212,9 +222,7 @@ public final class JournalFile implements Journal, AutoCloseable {
       start = end + 1;
     }
     if (entries.isEmpty()) {
-      throw DamagedJournal.after(entries, file + " is empty: " + (isEmpty(file.resolveSibling("run.log"))
-          ? "the run died before its first change"
-          : "see run.log in the same directory for what the run did"));
+      throw DamagedJournal.after(entries, file + " is empty");
     }
     return new Contents(Renumbering.current(entries), start, last);
   }
@@ -224,7 +232,7 @@ public final class JournalFile implements Journal, AutoCloseable {
   }
 
   /** Before the checksum, which another format may compute in another way. */
-  private static void mustBeKnown(String line, Path file) throws DamagedJournal {
+  private static void mustBeKnown(String line, String file) throws DamagedJournal {
     var format = EntryCodec.formatOf(line.substring(Math.max(0, line.indexOf('{'))));
     if (format.filter(number -> number < OLDEST_FORMAT || number > FORMAT).isPresent()) {
       throw DamagedJournal.foreign(
@@ -233,7 +241,7 @@ public final class JournalFile implements Journal, AutoCloseable {
     }
   }
 
-  private static Entry entry(String json, Path file, List<Entry> before) throws DamagedJournal {
+  private static Entry entry(String json, String file, List<Entry> before) throws DamagedJournal {
     try {
       return EntryCodec.read(json);
     } catch (IllegalArgumentException e) {
@@ -247,20 +255,25 @@ public final class JournalFile implements Journal, AutoCloseable {
     if (broken) {
       throw new IOException("an earlier write to the journal failed");
     }
-    var json = EntryCodec.write(entry);
-    var digits = digits(last, json);
+    var line = line(last, entry);
     long before = file.getFilePointer();
     // Should it stay half written, what followed would be taken for damage.
     broken = true;
     try {
-      file.write((digits + " " + json + "\n").getBytes(StandardCharsets.UTF_8));
+      file.write(line.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       cut(before);
       broken = !Files.deleteIfExists(reserve);
       throw e;
     }
     broken = false;
-    last = digits;
+    last = line;
+  }
+
+  /** Encodes an entry as an ASCII line. {@code previous} is the line before it or that line's checksum, or empty. */
+  public static String line(String previous, Entry entry) {
+    var json = EntryCodec.write(entry);
+    return digits(previous.isEmpty() ? "" : previous.substring(0, DIGITS), json) + " " + json + "\n";
   }
 
   private void cut(long length) throws IOException {

@@ -1,6 +1,9 @@
 package dev.upg.run.journal;
 
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -22,7 +25,7 @@ import java.util.regex.Pattern;
  * The folder of one run, {@code .upg/runs/YYYYMMDD-HHMMSS-xxxx}: its journal, its log and the playbook. Only its owner can read it, since
  * output of commands may be anything.
  */
-public record RunFolder(Path path) {
+public record RunFolder(Path path) implements RunFiles {
   private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
   private static final Pattern STAMPED = Pattern.compile("\\d{8}-\\d{6}-.*");
   private static final int STAMP_LENGTH = "yyyyMMdd-HHmmss".length();
@@ -76,27 +79,22 @@ public record RunFolder(Path path) {
     }
   }
 
-  /** How people call the run. */
+  @Override
   public String name() {
     return path.getFileName().toString();
   }
 
   public Path log() {
-    return path.resolve("run.log");
-  }
-
-  /** What a run without a terminal prints; there only for such a one. */
-  public Path output() {
-    return path.resolve("output");
+    return path.resolve(LOG);
   }
 
   public Path journal() {
-    return path.resolve("journal");
+    return path.resolve(JOURNAL);
   }
 
   /** What its processes did, each command and wait; missing in runs of a upg that didn't keep it. */
   public Path evidence() {
-    return path.resolve("evidence.jsonl");
+    return path.resolve(EVIDENCE);
   }
 
   /**
@@ -105,31 +103,92 @@ public record RunFolder(Path path) {
    * @param name without a folder
    */
   public Path report(String name) throws IOException {
-    var file = path.resolve(name);
+    return newPrivateFile(path.resolve(name));
+  }
+
+  /** Creates or replaces a file that only its owner can read. */
+  public static Path newPrivateFile(Path file) throws IOException {
     Files.deleteIfExists(file);
     return Files.createFile(file, ownerOnly("rw-------"));
   }
 
   /** The files it began with; see {@link Sources}. */
   public Path sources() {
-    return path.resolve("sources.json");
+    return path.resolve(Sources.file(0));
   }
 
-  /**
-   * The files that it went on with after a person accepted changes.
-   *
-   * @param revision the first such change is 1; 0 for the files that it began with
-   */
-  public Path sources(int revision) {
-    return revision == 0 ? sources() : path.resolve("sources-" + revision + ".json");
+  @Override
+  public String location() {
+    return path.toAbsolutePath().normalize().toString();
   }
 
-  /** The same, made anew. */
-  public Path newSources(int revision) throws IOException {
-    return report(sources(revision).getFileName().toString());
+  @Override
+  public String storeOption() {
+    return "";
   }
 
-  /** Removes it with all that is in it. */
+  @Override
+  public String describe(String file) {
+    return path.resolve(file).toString();
+  }
+
+  @Override
+  public boolean exists(String file) {
+    return Files.exists(path.resolve(file));
+  }
+
+  @Override
+  public InputStream open(String file) throws IOException {
+    return Files.newInputStream(path.resolve(file));
+  }
+
+  /** Not an NIO channel, which is closed for good when a stop interrupts the writing thread. */
+  @Override
+  public OutputStream append(String file) throws IOException {
+    return new FileOutputStream(path.resolve(file).toFile(), true);
+  }
+
+  @Override
+  public void write(String file, byte[] bytes) throws IOException {
+    Files.write(exists(file) ? path.resolve(file) : report(file), bytes);
+  }
+
+  @Override
+  public void remove(String file) throws IOException {
+    Files.deleteIfExists(path.resolve(file));
+  }
+
+  @Override
+  public boolean isHeld() throws IOException {
+    return JournalFile.isHeld(journal());
+  }
+
+  @Override
+  public JournalFile.Contents contents() throws IOException {
+    return JournalFile.read(journal());
+  }
+
+  @Override
+  public long journalSize() throws IOException {
+    return Files.size(journal());
+  }
+
+  @Override
+  public OpenJournal begin(Entry.Opened opened) throws IOException {
+    return JournalFile.create(journal(), opened);
+  }
+
+  @Override
+  public OpenJournal resume(JournalFile.Contents contents) throws IOException {
+    return JournalFile.append(journal(), contents);
+  }
+
+  @Override
+  public HeldJournal held() {
+    return new HeldJournal(journal());
+  }
+
+  @Override
   public void delete() throws IOException {
     try (var files = Files.list(path)) {
       for (var file : files.toList()) {
@@ -139,7 +198,7 @@ public record RunFolder(Path path) {
     Files.delete(path);
   }
 
-  private static Path runs(Path directory) {
+  static Path runs(Path directory) {
     return directory.resolve(".upg").resolve("runs");
   }
 

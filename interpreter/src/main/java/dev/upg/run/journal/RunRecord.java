@@ -28,12 +28,15 @@ import java.util.Optional;
  * @param isIncomplete whether it ended well, and the journal doesn't know all that led there
  * @param status how the cluster is, as far as the journal knows
  */
-public record RunRecord(RunFolder folder, Entry.Opened opened, List<Entry.Began> processes, State state, Instant last,
+public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> processes, State state, Instant last,
     String why, List<NodeRecord> nodes, List<OpenScope> scopes, List<Entry.Intent> cut, List<Entry.Skipped> skipped,
     List<GivenAnswer> answers, Optional<String> waits, boolean stopping, boolean isIncomplete, ClusterStatus status) {
 
   /** Before the name of a secret parameter among the facts of a run. */
   public static final String SECRET = "secret ";
+  /** The fact that names the cluster of a run in a shared store. */
+  public static final String CLUSTER = "cluster";
+  public static final String ROLLOUT = "rollout";
 
   public enum State {
     RUNNING, SUCCEEDED, FAILED, STOPPED, ABORTED, DIED;
@@ -45,11 +48,11 @@ public record RunRecord(RunFolder folder, Entry.Opened opened, List<Entry.Began>
   }
 
   /** @throws DamagedJournal when the journal can't be relied upon */
-  public static RunRecord of(RunFolder folder) throws IOException {
-    boolean held = JournalFile.isHeld(folder.journal());
+  public static RunRecord of(RunFiles folder) throws IOException {
+    boolean held = folder.isHeld();
     while (true) {
-      var entries = JournalFile.read(folder.journal()).entries();
-      boolean isStillHeld = JournalFile.isHeld(folder.journal());
+      var entries = folder.contents().entries();
+      boolean isStillHeld = folder.isHeld();
       if (isStillHeld == held) {
         return of(folder, entries, held);
       }
@@ -59,7 +62,7 @@ public record RunRecord(RunFolder folder, Entry.Opened opened, List<Entry.Began>
   }
 
   /** @param held whether a process works on the run */
-  public static RunRecord of(RunFolder folder, List<Entry> entries, boolean held) {
+  public static RunRecord of(RunFiles folder, List<Entry> entries, boolean held) {
     var history = History.of(entries);
     var nodes = new LinkedHashMap<String, NodeRecord>();
     var processes = new ArrayList<Entry.Began>();
@@ -159,12 +162,12 @@ public record RunRecord(RunFolder folder, Entry.Opened opened, List<Entry.Began>
 
   /** What is typed to go on with it, or to end it. */
   public String resume() {
-    return "upg resume " + folder.name() + secretOptions();
+    return "upg resume " + folder.name() + folder.storeOption() + secretOptions();
   }
 
   /** The same to put back what is still set, and no more. */
   public String abort() {
-    return "upg abort " + folder.name() + secretOptions();
+    return "upg abort " + folder.name() + folder.storeOption() + secretOptions();
   }
 
   /** Behind {@code resume} and {@code abort}, with a blank before; may be empty. */
@@ -176,5 +179,13 @@ public record RunRecord(RunFolder folder, Entry.Opened opened, List<Entry.Began>
   public boolean isHalfDone() {
     return state.canGoOn()
         && !(nodes(NodeRecord.State.HALF_DONE).isEmpty() && scopes.isEmpty() && cut.isEmpty());
+  }
+
+  public Optional<String> cluster() {
+    return Optional.ofNullable(opened.facts().get(CLUSTER));
+  }
+
+  public Optional<String> rollout() {
+    return Optional.ofNullable(opened.facts().get(ROLLOUT));
   }
 }

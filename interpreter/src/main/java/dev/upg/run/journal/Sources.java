@@ -4,8 +4,6 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,14 +16,21 @@ public record Sources(Map<String, String> texts) {
     texts = Map.copyOf(texts);
   }
 
-  public void write(Path file) throws IOException {
-    MAPPER.writeValue(file.toFile(), texts);
+  /** @param revision how many changes had been accepted; 0 for the files that the run started with */
+  static String file(int revision) {
+    return revision == 0 ? "sources.json" : "sources-" + revision + ".json";
   }
 
-  /** Nothing that the run needs: what isn't there, or can't be read, isn't known. */
-  public static Sources read(Path file) {
-    try {
-      return new Sources(Files.exists(file) ? MAPPER.readValue(file.toFile(), new TypeReference<>() {}) : Map.of());
+  public void write(RunFiles run, int revision) throws IOException {
+    run.write(file(revision), MAPPER.writeValueAsBytes(texts));
+  }
+
+  /** A missing or damaged file counts as empty. An unavailable store doesn't: it still has the right sources. */
+  public static Sources read(RunFiles run, int revision) throws StoreException {
+    try (var in = run.open(file(revision))) {
+      return new Sources(MAPPER.readValue(in.readAllBytes(), new TypeReference<>() {}));
+    } catch (StoreException e) {
+      throw e;
     } catch (IOException unreadable) {
       return new Sources(Map.of());
     }

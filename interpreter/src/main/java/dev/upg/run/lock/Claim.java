@@ -25,9 +25,10 @@ public record Claim(Set<String> from, Set<String> idle, Predicate<LockFailure.He
     idle = Set.copyOf(idle);
   }
 
-  boolean isOn(LockFailure.Held held) {
+  /** A lock is never taken from a later process of the same run. */
+  boolean isOn(LockFailure.Held held, Holder me) {
     var run = held.holder().run();
-    return from.contains(run) || idle.contains(run) && !works.test(held) || over.test(held);
+    return !run.equals(me.run()) && (from.contains(run) || idle.contains(run) && !works.test(held) || over.test(held));
   }
 
   boolean isUnknownToo() {

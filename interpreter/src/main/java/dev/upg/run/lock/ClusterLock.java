@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -28,6 +30,7 @@ public final class ClusterLock implements AutoCloseable {
 
   private final List<LockFile> files;
   private final Supplier<Holder> me;
+  private final BooleanSupplier isLeased;
   private final Claim claim;
   private final Clock clock;
   /** Of the nodes that this run changes. */
@@ -35,12 +38,15 @@ public final class ClusterLock implements AutoCloseable {
   /** When a renewal began that most nodes took. */
   private Instant renewed;
   private Optional<String> loss = Optional.empty();
+  /** Whether a later process has taken over the run, and with it all of its locks. */
+  private boolean superseded;
   private boolean closed;
   private Optional<Thread> renewal = Optional.empty();
 
-  private ClusterLock(List<LockFile> files, Supplier<Holder> me, Claim claim, Clock clock) {
+  private ClusterLock(List<LockFile> files, Supplier<Holder> me, BooleanSupplier isLeased, Claim claim, Clock clock) {
     this.files = files;
     this.me = me;
+    this.isLeased = isLeased;
     this.claim = claim;
     this.clock = clock;
     this.renewed = clock.now();
@@ -56,8 +62,16 @@ public final class ClusterLock implements AutoCloseable {
    */
   public static ClusterLock take(List<LockNode> nodes, Supplier<Holder> me, Claim claim, Clock clock,
       Consumer<String> lost) throws LockFailure, InterruptedException {
+    return take(nodes, me, () -> true, claim, clock, lost);
+  }
+
+  /** @param isLeased whether the run's lease in its store is valid; while it isn't, a lock that has disappeared is not created again */
+  public static ClusterLock take(List<LockNode> nodes, Supplier<Holder> me, BooleanSupplier isLeased, Claim claim,
+      Clock clock,
+      Consumer<String> lost) throws LockFailure, InterruptedException {
     nodes.forEach(node -> node.host().approach());
-    var lock = new ClusterLock(nodes.stream().map(LockFile::new).toList(), me, claim, clock);
+    var lock = new ClusterLock(nodes.stream().map(node -> new LockFile(node, isLeased)).toList(), me, isLeased, claim,
+        clock);
     var former = new LinkedHashMap<LockFile, LockFailure.Held>();
     try {
       lock.takeAll(former);
@@ -73,7 +87,7 @@ public final class ClusterLock implements AutoCloseable {
       // Who doesn't get all of it took nothing from anybody.
       lock.end(file -> {
         if (former.containsKey(file)) {
-          file.takeFrom(me.get().run(), former.get(file).holder());
+          file.takeFrom(me.get().owner(), former.get(file).holder());
         } else {
           file.release(me.get());
         }
@@ -92,9 +106,9 @@ public final class ClusterLock implements AutoCloseable {
     for (var file : files) {
       try {
         var found = file.hold(me.get());
-        if (found.isPresent() && found.get() instanceof LockFailure.Held held && claim.isOn(held)) {
+        if (found.isPresent() && found.get() instanceof LockFailure.Held held && claim.isOn(held, me.get())) {
           former.put(file, held);
-          found = file.takeFrom(held.holder().run(), me.get());
+          found = file.takeFrom(held.holder().owner(), me.get());
           found.ifPresent(other -> former.remove(file));
         } else if (found.isPresent() && found.get() instanceof LockFailure.Unreadable && claim.isUnknownToo()) {
           found = file.takeFromNobody(me.get());
@@ -155,7 +169,8 @@ public final class ClusterLock implements AutoCloseable {
 
   private NodeLock nodeLock(LockNode node) {
     var kept = files.stream().filter(file -> file.isOf(node)).findFirst();
-    return new NodeLock(kept.orElseGet(() -> new LockFile(node)), kept.isPresent(), me, claim, clock, this::lost);
+    return new NodeLock(kept.orElseGet(() -> new LockFile(node, isLeased)), kept.isPresent(), me, claim, clock,
+        this::lost);
   }
 
   /** Which run changed each node last, where that is known; all are asked at the same time. */
@@ -165,7 +180,43 @@ public final class ClusterLock implements AutoCloseable {
     return changes;
   }
 
+  /** Who has the lock on each node that responds. Changes nothing. */
+  public static List<Optional<LockFailure.Held>> holders(Collection<LockNode> nodes) {
+    return peek(nodes.stream().map(LockFile::new).toList());
+  }
+
+  private static List<Optional<LockFailure.Held>> peek(List<LockFile> files) {
+    var found = new CopyOnWriteArrayList<Optional<LockFailure.Held>>();
+    everywhere(files, file -> found.add(file.peek()));
+    return found;
+  }
+
+  /** Asks the nodes whether this very process still has the lock. If another one has it, {@link #refusal()} says so from now on. */
+  public boolean confirm() {
+    var mine = me.get();
+    int held = 0;
+    for (var found : peek(files).stream().flatMap(Optional::stream).toList()) {
+      if (found.holder().owner().equals(mine.owner())) {
+        held++;
+      } else if (!mine.succeeds(found.holder())) {
+        lost(found);
+        return false;
+      }
+    }
+    return isMost(held);
+  }
+
+  /** A later process has the run: this one makes no more changes and leaves every lock as it is. */
+  public synchronized void supersede(String why) {
+    superseded = true;
+    loss = loss.or(() -> Optional.of(why));
+  }
+
   private synchronized void lost(LockFailure.Held taken) {
+    var other = taken.holder();
+    if (other.succeeds(me.get())) {
+      supersede("it was taken over by " + other.user() + "@" + other.host() + ", process " + other.pid());
+    }
     loss = loss.or(() -> Optional.of("the cluster lock was taken over by run " + taken.holder().run() + " ("
         + taken.holder().user() + "@" + taken.holder().host() + "), according to `" + taken.node() + "`"));
   }
@@ -232,12 +283,13 @@ public final class ClusterLock implements AutoCloseable {
   /** @param more nodes that an earlier process of the run changed */
   public void close(Collection<LockNode> more) {
     end(file -> file.release(me.get()));
-    everywhere(more.stream().filter(node -> !changed.containsKey(node)).toList(), node -> new LockFile(node).release(me
-        .get()));
+    everywhere(more.stream().filter(node -> !changed.containsKey(node)).toList(),
+        node -> new LockFile(node).releaseEarlier(me
+            .get()));
   }
 
   @FunctionalInterface
-  private interface Last<T> { void on(T file) throws HostFailure, InterruptedException; }
+  interface Last<T> { void on(T file) throws HostFailure, InterruptedException; }
 
   private void end(Last<LockFile> last) {
     renewal.ifPresent(Thread::interrupt);
@@ -245,7 +297,7 @@ public final class ClusterLock implements AutoCloseable {
     // Who closes may have been interrupted to end a run; the last is done all the same.
     boolean interrupted = Thread.interrupted();
     synchronized (this) {
-      if (!closed) {
+      if (!closed && !superseded) {
         if (loss.isEmpty()) {
           files.forEach(file -> end(file, last));
         }
@@ -261,7 +313,7 @@ public final class ClusterLock implements AutoCloseable {
   }
 
   /** One node that is down doesn't hold up the others. */
-  private static <T> void everywhere(Collection<T> items, Last<T> last) {
+  static <T> void everywhere(Collection<T> items, Last<T> last) {
     boolean interrupted = Thread.interrupted();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       items.forEach(item -> threads.execute(() -> end(item, last)));

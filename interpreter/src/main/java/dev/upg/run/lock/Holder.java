@@ -2,6 +2,7 @@ package dev.upg.run.lock;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Who works on a cluster.
@@ -12,24 +13,50 @@ import java.util.Map;
  * @param folder of the run, on {@code host}
  * @param stopped true for a run that ended half-way: it has no process that could renew the lease
  * @param now what it is at, or what it left half done; may be empty
+ * @param fence the fencing number of a run in a shared store, which grows with each process; 0 for a run in a directory
+ * @param entries how many journal entries such a run has made durable
  */
 public record Holder(String run, String user, String host, long pid, String since, String doing, String folder,
-    boolean stopped, String now) {
+    boolean stopped, String now, long fence, long entries) {
+  private static final Pattern FENCED = Pattern.compile("(.+)@(\\d{1,18})");
+
+  public Holder(String run, String user, String host, long pid, String since, String doing, String folder,
+      boolean stopped, String now) {
+    this(run, user, host, pid, since, doing, folder, stopped, now, 0, 0);
+  }
+
+  public Holder fenced(long number, long durableEntries) {
+    return new Holder(run, user, host, pid, since, doing, folder, stopped, now, number, durableEntries);
+  }
+
+  /** If so, {@code folder} is the store's URL. */
+  public boolean isInStore() {
+    return fence > 0;
+  }
+
+  /** What the lock file names as its run. With the fencing number in it, a process can't renew or release its successor's lock. */
+  String owner() {
+    return isInStore() ? run + "@" + fence : run;
+  }
+
+  boolean succeeds(Holder other) {
+    return run.equals(other.run) && fence > other.fence;
+  }
 
   /** The same, at something else. */
   public Holder at(String something) {
-    return new Holder(run, user, host, pid, since, doing, folder, stopped, something);
+    return new Holder(run, user, host, pid, since, doing, folder, stopped, something, fence, entries);
   }
 
   /** The same run, ended half-way. */
   public Holder stoppedWith(String leftBehind) {
-    return new Holder(run, user, host, pid, since, doing, folder, true, leftBehind);
+    return new Holder(run, user, host, pid, since, doing, folder, true, leftBehind, fence, entries);
   }
 
   /** One {@code name=value} a line. */
   String text() {
     var fields = new LinkedHashMap<String, String>();
-    fields.put("run", run);
+    fields.put("run", owner());
     fields.put("user", user);
     fields.put("host", host);
     fields.put("pid", Long.toString(pid));
@@ -38,16 +65,22 @@ public record Holder(String run, String user, String host, long pid, String sinc
     fields.put("folder", folder);
     fields.put("stopped", Boolean.toString(stopped));
     fields.put("now", now);
+    if (isInStore()) {
+      fields.put("entries", Long.toString(entries));
+    }
     var text = new StringBuilder();
     fields.forEach((name, value) -> text.append(name).append('=').append(value.replaceAll("\\R", " ")).append('\n'));
     return text.toString();
   }
 
   static Holder of(Map<String, String> fields) {
-    return new Holder(fields.getOrDefault("run", "?"), fields.getOrDefault("user", "?"),
+    var owner = fields.getOrDefault("run", "?");
+    var fenced = FENCED.matcher(owner);
+    return new Holder(fenced.matches() ? fenced.group(1) : owner, fields.getOrDefault("user", "?"),
         fields.getOrDefault("host", "?"), number(fields.getOrDefault("pid", "")), fields.getOrDefault("since", "?"),
         fields.getOrDefault("doing", "?"), fields.getOrDefault("folder", "?"),
-        Boolean.parseBoolean(fields.getOrDefault("stopped", "")), fields.getOrDefault("now", ""));
+        Boolean.parseBoolean(fields.getOrDefault("stopped", "")), fields.getOrDefault("now", ""),
+        fenced.matches() ? number(fenced.group(2)) : 0, number(fields.getOrDefault("entries", "")));
   }
 
   /** 0 for a file that somebody wrote by hand. */

@@ -11,16 +11,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** The lock's file on one node. Each answer is judged by what {@code lock.sh} printed. */
 final class LockFile {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final LockNode node;
+  private final BooleanSupplier isLeased;
   private volatile boolean changed;
+  private volatile boolean wasOurs;
 
   LockFile(LockNode node) {
+    this(node, () -> true);
+  }
+
+  /** @param isLeased whether no other process can have taken over the run */
+  LockFile(LockNode node, BooleanSupplier isLeased) {
     this.node = node;
+    this.isLeased = isLeased;
   }
 
   String node() {
@@ -38,13 +47,29 @@ final class LockFile {
 
   /** Which run changed the node last, and how long ago; empty when nobody knows. */
   Optional<LockFailure.Held> lastChange() throws HostFailure, InterruptedException {
-    var text = execute(script("last", node.key(), node.record()));
+    return read(node.record());
+  }
+
+  /** Who has the lock. Changes nothing. */
+  Optional<LockFailure.Held> peek() throws HostFailure, InterruptedException {
+    return read(node.key());
+  }
+
+  private Optional<LockFailure.Held> read(String file) throws HostFailure, InterruptedException {
+    var text = execute(script("last", node.key(), file));
     return found(text.lines().toList()) instanceof LockFailure.Held held ? Optional.of(held) : Optional.empty();
   }
 
   /** Takes the lock, or renews it where the run has it. @return why not: who has it, or that nobody knows who */
   Optional<LockFailure> hold(Holder me) throws HostFailure, InterruptedException {
-    return ask("hold", "", me);
+    if (wasOurs && !isLeased.getAsBoolean() && peek().isEmpty()) {
+      // A successor may have finished the run and released the lock.
+      throw new HostFailure.CannotWrite(node.name(), "the lock file is gone", "Resume the run.");
+    }
+    var found = ask("hold", "", me);
+    return found.isPresent() && found.get() instanceof LockFailure.Held held && me.succeeds(held.holder())
+        ? takeFrom(held.holder().owner(), me)
+        : found;
   }
 
   /** Takes it from a run, and from nobody else: one of two who try that at the same time has it then. */
@@ -59,7 +84,12 @@ final class LockFile {
 
   /** Removes a lock of this run. */
   void release(Holder me) throws HostFailure, InterruptedException {
-    execute(script("release", node.key(), record(), me.run()));
+    execute(script("release", node.key(), record(), me.owner()));
+  }
+
+  /** Removes a lock of this process or of an earlier one of the run. */
+  void releaseEarlier(Holder me) throws HostFailure, InterruptedException {
+    release(me.fence() > 1 ? peek().map(LockFailure.Held::holder).filter(me::succeeds).orElse(me) : me);
   }
 
   private String record() {
@@ -71,9 +101,11 @@ final class LockFile {
   }
 
   private Optional<LockFailure> ask(String action, String former, Holder me) throws HostFailure, InterruptedException {
-    var lines = execute(script(action, node.key(), record(), me.run(), former, me.text().replace('\0', ' '))).lines()
+    var lines = execute(script(action, node.key(), record(), me.owner(), former, me.text().replace('\0', ' '))).lines()
         .toList();
-    return lines.equals(List.of("ours")) ? Optional.empty() : Optional.of(found(lines));
+    boolean isOurs = lines.equals(List.of("ours"));
+    wasOurs |= isOurs;
+    return isOurs ? Optional.empty() : Optional.of(found(lines));
   }
 
   /** @param lines a word, the node's time, and the file */
@@ -104,7 +136,7 @@ final class LockFile {
   }
 
   /** All of the scripts may be repeated, so one broken connection doesn't keep a run from its lock. */
-  private CommandResult result(Command command) throws HostFailure, InterruptedException {
+  CommandResult result(Command command) throws HostFailure, InterruptedException {
     try {
       return node.host().execute(command, OutputListener.NONE);
     } catch (HostFailure.ConnectionLost e) {

@@ -68,11 +68,11 @@ final class NodeLock {
     try {
       var found = file.hold(me.get());
       if (found.isPresent() && found.get() instanceof LockFailure.Held held) {
-        if (isOurs) {
+        if (isOurs || held.holder().succeeds(me.get())) {
           lost.accept(held);
           return Optional.of(held);
         }
-        if (claim.isOn(held)) {
+        if (claim.isOn(held, me.get())) {
           found = takeFrom(held);
         }
       } else if (found.isPresent()) {
@@ -96,7 +96,7 @@ final class NodeLock {
 
   private Optional<LockFailure> takeFrom(LockFailure.Held held) throws HostFailure, InterruptedException {
     boolean works = claim.works().test(held);
-    var found = file.takeFrom(held.holder().run(), me.get());
+    var found = file.takeFrom(held.holder().owner(), me.get());
     if (found.isEmpty()) {
       claim.taken().accept(held);
       if (works) {

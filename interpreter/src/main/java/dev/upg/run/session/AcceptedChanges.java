@@ -9,7 +9,7 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.History;
 import dev.upg.run.journal.OpenScope;
 import dev.upg.run.journal.Renumbering;
-import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.Sources;
 import dev.upg.run.revision.Revision;
 
@@ -88,7 +88,7 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
     return shown;
   }
 
-  void write(RunFolder folder) throws IOException {
-    sources.write(folder.newSources(number));
+  void write(RunFiles folder) throws IOException {
+    sources.write(folder, number);
   }
 }

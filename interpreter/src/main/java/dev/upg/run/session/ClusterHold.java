@@ -5,6 +5,7 @@ import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.execute.Permission;
 import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Claim;
 import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.Holder;
@@ -16,15 +17,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The cluster's lock, from the beginning to the end of a run; a playbook without nodes needs none. */
 final class ClusterHold implements Permission {
   private final Optional<ClusterLock> lock;
   private final LockNodes nodes;
+  private final RunStore store;
+  private final Optional<StoreFencing> fencing;
 
-  private ClusterHold(Optional<ClusterLock> lock, LockNodes nodes) {
+  private ClusterHold(Optional<ClusterLock> lock, LockNodes nodes, RunStore store, Optional<StoreFencing> fencing) {
     this.lock = lock;
     this.nodes = nodes;
+    this.store = store;
+    this.fencing = fencing;
   }
 
   /**
@@ -33,30 +39,44 @@ final class ClusterHold implements Permission {
    * @param doing what the run is at, asked again and again
    * @param lost is told once when somebody took the lock away
    */
-  static ClusterHold take(LockNodes nodes, Holder me, RunStatus doing, Claim claim, Consumer<String> lost)
+  static ClusterHold take(LockNodes nodes, Holder me, RunStatus doing, Claim claim, Consumer<String> lost,
+      RunStore store, Optional<StoreFencing> fencing)
       throws LockFailure, InterruptedException {
     var keepers = nodes.ofCluster();
-    return new ClusterHold(keepers.isEmpty()
-        ? Optional.empty()
-        : Optional.of(ClusterLock.take(keepers, () -> me.at(doing.text()), claim, Clock.system(), lost)), nodes);
+    if (keepers.isEmpty()) {
+      return new ClusterHold(Optional.empty(), nodes, store, fencing);
+    }
+    Supplier<Holder> holder = () -> me.at(doing.text());
+    return new ClusterHold(Optional.of(fencing.isPresent()
+        ? fencing.get().lock(holder, claim, lost)
+        : ClusterLock.take(keepers, holder, claim, Clock.system(), lost)), nodes, store, fencing);
   }
 
   static Holder holder(String title, RunJournal journal, Instant now) {
     return new Holder(journal.folder().name(), System.getProperty("user.name"), ThisProcess.machine(), ProcessHandle
-        .current().pid(), now.toString(), title, journal.folder().path().toAbsolutePath().normalize().toString(), false,
+        .current().pid(), now.toString(), title, journal.folder().location(), false,
         "");
   }
 
   @Override
   public Optional<String> refusal() throws InterruptedException {
-    return lock.isEmpty() ? Optional.empty() : lock.get().refusal();
+    if (lock.isEmpty()) {
+      return Optional.empty();
+    }
+    return fencing.isPresent() ? fencing.get().refusal(lock.get()) : lock.get().refusal();
+  }
+
+  @Override
+  public boolean predecessorMayBeAlive() {
+    return fencing.filter(StoreFencing::predecessorMayBeAlive).isPresent();
   }
 
   @Override
   public Optional<Diagnostic> refusal(Value.NodeRef node) throws InterruptedException {
     return lock.isEmpty()
         ? Optional.empty()
-        : lock.get().take(nodes.of(node)).map(held -> HeldCluster.told(node.name(), held, ZoneId.systemDefault()));
+        : lock.get().take(nodes.of(node))
+            .map(held -> HeldCluster.told(node.name(), held, store, ZoneId.systemDefault()));
   }
 
   /** By the name of each node, which run changed it last; without those of which nobody knows. */
@@ -67,7 +87,8 @@ final class ClusterHold implements Permission {
   /** Ends before anything was changed. Where another run has changed the nodes that keep the lock, this one had lost it before. */
   void endUnused(RunRecord record, Set<String> changedByOthers) {
     lock.ifPresent(held -> {
-      if (record.isHalfDone() && !nodes.keepsOneOf(changedByOthers)) {
+      if ((record.isHalfDone() || fencing.flatMap(StoreFencing::missingEntries).isPresent())
+          && !nodes.keepsOneOf(changedByOthers)) {
         held.leave(RunStatus.leftOnNodes(record));
       } else {
         held.close();
@@ -80,9 +101,12 @@ final class ClusterHold implements Permission {
    * @param changed the nodes that any of its processes changed
    */
   void end(RunRecord record, Set<String> changed) {
+    boolean isStored = fencing.map(StoreFencing::finish).orElse(true);
     lock.ifPresent(held -> {
       if (record.isHalfDone()) {
         held.leave(RunStatus.leftOnNodes(record));
+      } else if (!isStored) {
+        held.leave("the end of its journal is not in the store yet");
       } else {
         held.close(nodes.of(changed, record.opened().identity()));
       }

@@ -2,6 +2,7 @@ package dev.upg.run.session;
 
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Claim;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
@@ -10,8 +11,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Asks for the cluster, and tells whoever doesn't get it. */
 final class ClusterLockRequest {
@@ -19,15 +20,17 @@ final class ClusterLockRequest {
   private final LockNodes nodes;
   private final Holder me;
   private final RunStatus doing;
-  private final Consumer<String> lost;
+  private final RunStore store;
+  private final Optional<StoreFencing> fencing;
 
-  /** @param lost is told once when somebody took the lock away */
-  ClusterLockRequest(FrontEnd front, LockNodes nodes, Holder me, RunStatus doing, Consumer<String> lost) {
+  ClusterLockRequest(FrontEnd front, LockNodes nodes, Holder me, RunStatus doing, RunStore store,
+      Optional<StoreFencing> fencing) {
     this.front = front;
     this.nodes = nodes;
     this.me = me;
     this.doing = doing;
-    this.lost = lost;
+    this.store = store;
+    this.fencing = fencing;
   }
 
   /** The cluster isn't to be had, which was told. */
@@ -84,13 +87,18 @@ final class ClusterLockRequest {
       throws Refused, InterruptedException {
     try {
       return ClusterHold.take(nodes, me, doing,
-          new Claim(named, idle, LockHolderState::isOver, held -> LockHolderState.of(held) == LockHolderState.WORKING,
+          new Claim(named, idle, held -> LockHolderState.isOver(held, store),
+              held -> LockHolderState.of(held, store) == LockHolderState.WORKING,
               held -> {
                 told.add(held.holder().run());
-                LeftoverSettings.told(held).ifPresent(front::hint);
+                LeftoverSettings.told(held, store).ifPresent(front::hint);
+                if (held.holder().isInStore() && !LockHolderState.isOver(held, store)) {
+                  LockHolderState.here(held.holder(), store)
+                      .ifPresent(run -> TakenOver.say(run, me, Instant.parse(me.since())));
+                }
               }, living -> front.hint("Waiting 30s for run " + living.run() + " (" + living.user() + "@"
                   + living.host() + ") to notice the takeover…")),
-          lost);
+          front::stop, store, fencing);
     } catch (LockFailure failure) {
       return switch (failure) {
         case LockFailure.Held held -> {
@@ -111,8 +119,8 @@ final class ClusterLockRequest {
 
   /** @return the run that the lock may be taken from now */
   private String permitted(LockFailure.Held held) throws Refused, InterruptedException {
-    front.show(List.of(HeldCluster.told(held, ZoneId.systemDefault())));
-    if (LockHolderState.of(held) == LockHolderState.WORKING || !agrees(held.holder().run())) {
+    front.show(List.of(HeldCluster.told(held, store, ZoneId.systemDefault())));
+    if (LockHolderState.of(held, store) == LockHolderState.WORKING || !agrees(held.holder().run())) {
       throw new Refused(RunResult.HELD);
     }
     return held.holder().run();

@@ -2,10 +2,11 @@ package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.JournalFile;
-import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.Sources;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,25 @@ import java.util.Map;
  * @param aborting only to put back what was entered
  * @param acceptChanges go on although the playbook, inventory or parameters differ
  * @param rerun where a gate still fails, repeat all that was done on its node, without asking
+ * @param revisions the sources that it started with, then those of each accepted change
  */
-public record Continuation(RunFolder folder, JournalFile.Contents contents, boolean aborting, boolean acceptChanges,
-    boolean rerun) {
+public record Continuation(RunFiles folder, JournalFile.Contents contents, boolean aborting, boolean acceptChanges,
+    boolean rerun, List<Sources> revisions) {
+  /** Reads the run as it is now. */
+  public static Continuation of(RunFiles run, boolean aborting, boolean acceptChanges, boolean rerun)
+      throws IOException {
+    var contents = run.contents();
+    var revisions = new ArrayList<Sources>();
+    for (int i = 0; i <= contents.revisions().size(); i++) {
+      revisions.add(Sources.read(run, i));
+    }
+    return new Continuation(run, contents, aborting, acceptChanges, rerun, revisions);
+  }
+
+  RunRecord record() {
+    return RunRecord.of(folder, contents.entries(), false);
+  }
+
   String how() {
     return aborting ? "abort" : "resume";
   }
@@ -29,13 +46,13 @@ public record Continuation(RunFolder folder, JournalFile.Contents contents, bool
     return revisions.isEmpty() ? contents.opened().identity() : revisions.getLast().identity();
   }
 
-  Sources sources() {
-    return sources(contents.revisions().size());
+  public Sources sources() {
+    return revisions.getLast();
   }
 
   /** @param revision how many changes had been accepted */
   Sources sources(int revision) {
-    return Sources.read(folder.sources(revision));
+    return revisions.get(revision);
   }
 
   /** One sentence for each thing that isn't as the run has it. */
@@ -43,7 +60,7 @@ public record Continuation(RunFolder folder, JournalFile.Contents contents, bool
     var revisions = contents.revisions();
     var secrets = revisions.isEmpty() ? contents.opened().secrets() : revisions.getLast().secrets();
     var differences = new ArrayList<>(RunIdentity.differences(identity(), sources(), bound));
-    var record = RunRecord.of(folder, contents.entries(), false);
+    var record = record();
     differences.addAll(new NodeChanges(identity(), RunIdentity.of(bound), record.nodes(), record.scopes()).told());
     secrets.flatMap(SecretMark::parse).flatMap(mark -> mark.difference(bound)).ifPresent(differences::add);
     return differences;

@@ -2,22 +2,29 @@ package dev.upg.run.session;
 
 import dev.upg.language.source.FileErrors;
 import dev.upg.run.journal.DamagedJournal;
+import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.HeldJournal;
-import dev.upg.run.journal.JournalFile;
-import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.RunStore;
+import dev.upg.run.journal.StoreException;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The runs that were begun in this folder. */
+/** Finds and reads the runs of a store. */
 public final class EarlierRuns {
-  private final Path directory;
+  private final RunStore store;
 
   public EarlierRuns(Path directory) {
-    this.directory = directory;
+    this(new FolderStore(directory));
+  }
+
+  public EarlierRuns(RunStore store) {
+    this.store = store;
   }
 
   /** There is no such run, or it can't be used; the message is for the user. */
@@ -33,19 +40,30 @@ public final class EarlierRuns {
    * @param word what is the matter in one word: {@code damaged}, {@code unknown} for another upg's, {@code unreadable}
    * @param before what the journal says up to its damage
    */
-  public record Found(RunFolder folder, Optional<RunRecord> record, String word, String damage,
+  public record Found(RunFiles folder, Optional<RunRecord> record, String word, String damage,
       Optional<RunRecord> before) {}
 
   /** Without those that never got the cluster. */
   public List<Found> all() throws IOException {
-    return RunFolder.all(directory).stream().map(EarlierRuns::read).filter(EarlierRuns::gotTheCluster)
-        .toList();
+    return first(Integer.MAX_VALUE, store.list(""));
   }
 
-  /** The same without those that have come to a good end. */
+  /** The runs that got the cluster, and have neither succeeded nor been aborted. */
   List<Found> unfinished() throws IOException {
-    return RunFolder.all(directory).stream().filter(folder -> !JournalFile.isOver(folder.journal()))
-        .map(EarlierRuns::read).filter(EarlierRuns::gotTheCluster).toList();
+    return first(Integer.MAX_VALUE, store.unfinished());
+  }
+
+  private static List<Found> first(int count, List<RunFiles> runs) throws StoreException {
+    var found = new ArrayList<Found>();
+    for (var rest = runs.iterator(); rest.hasNext() && found.size() < count;) {
+      listed(rest.next()).ifPresent(found::add);
+    }
+    return found;
+  }
+
+  /** Empty for a run that never got the cluster. */
+  public static Optional<Found> listed(RunFiles run) throws StoreException {
+    return Optional.of(read(run)).filter(EarlierRuns::gotTheCluster);
   }
 
   private static boolean gotTheCluster(Found run) {
@@ -53,22 +71,24 @@ public final class EarlierRuns {
   }
 
   /** The run of this name, or with a name that begins so; without a name the latest one. */
-  public Found find(Optional<String> name) throws Unavailable {
+  public Found find(Optional<String> name) throws Unavailable, StoreException {
     if (name.filter(String::isBlank).isPresent()) {
       throw new Unavailable("The run name is empty: pass a name, or omit it to use the latest run");
     }
     List<Found> runs;
     try {
-      runs = RunFolder.all(directory).stream().filter(folder -> folder.name().startsWith(name.orElse("")))
-          .map(EarlierRuns::read).filter(EarlierRuns::gotTheCluster).limit(name.isPresent() ? Long.MAX_VALUE : 1)
-          .toList();
+      runs = first(name.isPresent() ? 2 : 1, store.list(name.orElse("")));
+    } catch (StoreException e) {
+      throw e;
     } catch (IOException e) {
       throw new Unavailable(unreadable(e));
     }
     if (runs.isEmpty() || name.isPresent() && runs.size() > 1) {
       throw new Unavailable(runs.isEmpty()
           ? (name.isPresent() ? "Run `" + name.get() + "` not found" : "No runs found")
-              + "; `upg runs` lists the runs started in the current directory"
+              + store.cluster().map(cluster -> " for cluster `" + cluster + "`").orElse("") + "; `upg runs"
+              + store.option()
+              + "` lists the runs " + (store.isShared() ? "in the store" : "started in the current directory")
           : "More than one run starts with `" + name.get() + "`: use a longer prefix");
     }
     return runs.getFirst();
@@ -76,19 +96,23 @@ public final class EarlierRuns {
 
   /** Says that nobody knows which runs there are. */
   public String unreadable(IOException e) {
-    return "Can't read the runs in `" + directory.resolve(".upg/runs") + "`: " + FileErrors.reason(e);
+    return "Can't read the runs in `" + store.location() + "`: " + FileErrors.reason(e);
   }
 
-  public static Found read(RunFolder folder) {
+  public static Found read(RunFiles folder) throws StoreException {
     try {
       return new Found(folder, Optional.of(RunRecord.of(folder)), "", "", Optional.empty());
+    } catch (StoreException e) {
+      throw e;
     } catch (DamagedJournal e) {
       return new Found(folder, Optional.empty(), e.isForeign() ? "unknown" : "damaged", e.getMessage(),
           Optional.of(e.before()).filter(entries -> !entries.isEmpty()).map(entries -> RunRecord.of(folder, entries,
               false)));
     } catch (IOException e) {
-      return new Found(folder, Optional.empty(), "unreadable", "can't read its journal " + folder.journal() + ": "
-          + FileErrors.reason(e), Optional.empty());
+      return new Found(folder, Optional.empty(), "unreadable",
+          "can't read its journal " + folder.describe(RunFiles.JOURNAL) + ": "
+              + FileErrors.reason(e),
+          Optional.empty());
     }
   }
 
@@ -100,6 +124,11 @@ public final class EarlierRuns {
    */
   public Continuation continuation(Optional<String> name, boolean aborting, boolean acceptChanges, boolean rerun)
       throws IOException, Unavailable {
+    if (name.isEmpty() && store.isShared() && store.cluster().isEmpty()) {
+      throw new Unavailable(
+          "A store can hold the runs of many clusters: name the run, or pass `--cluster NAME`.\nupg: `upg runs"
+              + store.option() + "` lists them.");
+    }
     var found = find(name);
     var run = found.folder().name();
     if (found.record().isEmpty()) {
@@ -109,7 +138,7 @@ public final class EarlierRuns {
     var reason = switch (record.state()) {
       case SUCCEEDED -> "it already succeeded";
       case ABORTED -> "it was aborted";
-      case RUNNING -> throw new HeldJournal(found.folder().journal());
+      case RUNNING -> throw found.folder().held();
       case FAILED, STOPPED, DIED -> record.opened().facts().containsKey("practice")
           ? "its practice cluster no longer exists; start a new run"
           : "";
@@ -117,7 +146,7 @@ public final class EarlierRuns {
     if (!reason.isEmpty()) {
       throw new Unavailable("Run " + run + " can't be " + (aborting ? "aborted" : "resumed") + ": " + reason);
     }
-    return new Continuation(found.folder(), JournalFile.read(found.folder().journal()),
+    return Continuation.of(found.folder(),
         aborting, acceptChanges, rerun);
   }
 }

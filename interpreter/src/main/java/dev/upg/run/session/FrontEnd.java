@@ -7,7 +7,7 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
-import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunFiles;
 
 import java.io.IOException;
 import java.util.List;
@@ -36,7 +36,7 @@ public interface FrontEnd {
   void stop(String why);
 
   /** The run has its folder and the cluster's lock. */
-  Observer observe(RunFolder folder) throws IOException;
+  Observer observe(RunFiles folder) throws IOException;
 
   /** Follows one run. */
   interface Observer extends EventListener, AutoCloseable {

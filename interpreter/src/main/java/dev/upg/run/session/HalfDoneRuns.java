@@ -1,18 +1,22 @@
 package dev.upg.run.session;
 
 import dev.upg.machines.host.HostAddress;
+import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.RunStore;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** The runs of this folder that left nodes half done: the lock that they left on those may be gone, what they left isn't. */
+/** The runs that left nodes half done: the lock that they left on those may be gone, what they left isn't. */
 final class HalfDoneRuns {
   private static final String NODE = "node ";
 
@@ -41,12 +45,20 @@ final class HalfDoneRuns {
 
   /** Those that can be gone on with and have nodes in common with this one, the latest first. */
   List<RunRecord> find() throws IOException {
-    return new EarlierRuns(request.directory()).unfinished().stream().map(EarlierRuns.Found::record)
+    var found = new ArrayList<>(in(new FolderStore(request.directory()))
+        .filter(record -> hasCommonNodes(record.opened().identity(), record.opened().facts())).toList());
+    // Clusters that share a store may have the same paths, node names and private addresses, so only their names tell them apart.
+    if (request.store().cluster().isPresent()) {
+      in(request.store()).forEach(found::add);
+    }
+    return found;
+  }
+
+  private static Stream<RunRecord> in(RunStore store) throws IOException {
+    return new EarlierRuns(store).unfinished().stream().map(EarlierRuns.Found::record)
         .flatMap(Optional::stream)
         .filter(record -> record.isHalfDone() && !record.opened().facts().containsKey("practice")
-            && !TakenOver.isSaid(record.folder()) && hasCommonNodes(record.opened().identity(),
-                record.opened().facts()))
-        .toList();
+            && !TakenOver.isSaid(record.folder()));
   }
 
   /** The same address, or the same name in the same inventory: there an address may have been changed since. */

@@ -7,6 +7,7 @@ import dev.upg.machines.clock.TimeText;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.run.effect.HostError;
 import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Claim;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
@@ -30,25 +31,27 @@ final class HeldCluster {
 
   private HeldCluster() {}
 
-  static Diagnostic told(LockFailure.Held held, ZoneId zone) {
-    return told(held.holder(), LockHolderState.of(held), LeftoverSettings.of(held), "on `" + held.node() + "`",
+  static Diagnostic told(LockFailure.Held held, RunStore store, ZoneId zone) {
+    return told(held.holder(), LockHolderState.of(held, store), LeftoverSettings.of(held, store),
+        "on `" + held.node() + "`",
         held.idle(), zone);
   }
 
   /** A node that this run was about to change. */
-  static Diagnostic told(String node, LockFailure.Held held, ZoneId zone) {
-    var cluster = told(held, zone);
+  static Diagnostic told(String node, LockFailure.Held held, RunStore store, ZoneId zone) {
+    var cluster = told(held, store, zone);
     var holder = held.holder();
-    var told = Diagnostic.error(Code.CLUSTER_HELD, switch (LockHolderState.of(held)) {
+    var told = Diagnostic.error(Code.CLUSTER_HELD, switch (LockHolderState.of(held, store)) {
       case WORKING -> "Another run is working on `" + node + "`";
       case STOPPED, DIED, SILENT -> "An unfinished run holds the lock on `" + node + "`";
     });
     for (var note : cluster.notes()) {
       told = note.name().equals("help") ? told : told.with(note);
     }
-    return told.help((LockHolderState.of(held) == LockHolderState.WORKING
+    return told.help((LockHolderState.of(held, store) == LockHolderState.WORKING
         ? "Wait for it to finish, or contact " + holder.user() + ". Then retry."
-        : "Finish it first: run `upg resume " + holder.run() + "` or `upg abort " + holder.run() + "` in\n"
+        : "Finish it first: run `upg resume " + LeftoverSettings.selector(holder) + "` or `upg abort "
+            + LeftoverSettings.selector(holder) + "` in\n"
             + LeftoverSettings.place(holder)
             + ". Then retry.")
         + "\nTo take over the node instead, stop this run and resume it with `--take-over " + holder.run() + "`.");
@@ -59,7 +62,7 @@ final class HeldCluster {
     var holder = LeftoverSettings.holder(record);
     return told(holder, record.state() == RunRecord.State.DIED ? LockHolderState.DIED : LockHolderState.STOPPED,
         holder.now(),
-        "in this directory's runs", Duration.between(record.last(), now), zone);
+        holder.isInStore() ? "in the store" : "in this directory's runs", Duration.between(record.last(), now), zone);
   }
 
   private static Diagnostic told(Holder holder, LockHolderState state, String now, String seen, Duration idle,
@@ -81,8 +84,8 @@ final class HeldCluster {
       case STOPPED, DIED,
           SILENT ->
         (state == LockHolderState.SILENT ? "Ask " + holder.user() + " whether it is still running.\n" : "") + "In "
-            + LeftoverSettings.place(holder) + ", run `upg resume " + holder.run()
-            + "` to continue it\nor `upg abort " + holder.run()
+            + LeftoverSettings.place(holder) + ", run `upg resume " + LeftoverSettings.selector(holder)
+            + "` to continue it\nor `upg abort " + LeftoverSettings.selector(holder)
             + "` to restore its settings.\nTo start over anyway, use `--take-over " + holder.run() + "`.";
     });
   }

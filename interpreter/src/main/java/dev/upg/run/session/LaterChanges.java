@@ -2,8 +2,9 @@ package dev.upg.run.session;
 
 import dev.upg.language.diagnostic.Names;
 import dev.upg.machines.clock.TimeText;
-import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
 
@@ -35,14 +36,14 @@ final class LaterChanges {
   }
 
   /** One sentence for each of those runs. */
-  static List<String> told(Map<String, LockFailure.Held> later) {
+  static List<String> told(Map<String, LockFailure.Held> later, RunStore store) {
     var nodes = new LinkedHashMap<String, List<String>>();
     var runs = new LinkedHashMap<String, LockFailure.Held>();
     later.forEach((node, change) -> {
       nodes.computeIfAbsent(change.holder().run(), name -> new ArrayList<>()).add(node);
       runs.merge(change.holder().run(), change, (one, other) -> one.idle().compareTo(other.idle()) < 0 ? one : other);
     });
-    return runs.entrySet().stream().map(run -> told(run.getValue(), nodes.get(run.getKey()))).toList();
+    return runs.entrySet().stream().map(run -> told(run.getValue(), nodes.get(run.getKey()), store)).toList();
   }
 
   /** By the clock of whoever began that run; by the node's, too, as those may differ, and a run may be at work for long. */
@@ -56,15 +57,15 @@ final class LaterChanges {
     }
   }
 
-  private static String told(LockFailure.Held change, List<String> nodes) {
+  private static String told(LockFailure.Held change, List<String> nodes, RunStore store) {
     var holder = change.holder();
     return "run " + holder.run() + " by " + holder.user() + "@" + holder.host() + " (" + holder.doing()
-        + settings(holder) + ") changed " + Names.of(nodes) + ", " + TimeText.whole(change.idle()) + " ago";
+        + settings(holder, store) + ") changed " + Names.of(nodes) + ", " + TimeText.whole(change.idle()) + " ago";
   }
 
   /** Everybody on a node may read what is kept there, so the values are only known where the run began. */
-  private static String settings(Holder holder) {
-    var folder = LockHolderState.here(holder);
+  private static String settings(Holder holder, RunStore store) {
+    var folder = LockHolderState.here(holder, store);
     try {
       return folder.isEmpty() ? "" : settings(folder.get());
     } catch (IOException e) {
@@ -72,7 +73,7 @@ final class LaterChanges {
     }
   }
 
-  private static String settings(RunFolder folder) throws IOException {
+  private static String settings(RunFiles folder) throws IOException {
     var settings = RunRecord.of(folder).opened().facts().entrySet().stream().filter(fact -> fact.getKey().startsWith(
         SETTING)).map(fact -> fact.getKey().substring(SETTING.length()) + "=" + fact.getValue()).collect(Collectors
             .joining(", "));

@@ -1,7 +1,9 @@
 package dev.upg.run.session;
 
+import dev.upg.machines.host.ShellQuote;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
 
@@ -14,9 +16,10 @@ final class LeftoverSettings {
   private LeftoverSettings() {}
 
   /** What is told to whoever takes the cluster from a run; empty: nothing stays. */
-  static Optional<String> told(LockFailure.Held held) {
-    return told(held.holder(), LockHolderState.of(held) == LockHolderState.WORKING ? "is currently at" : "left behind",
-        of(held));
+  static Optional<String> told(LockFailure.Held held, RunStore store) {
+    return told(held.holder(),
+        LockHolderState.of(held, store) == LockHolderState.WORKING ? "is currently at" : "left behind",
+        of(held, store));
   }
 
   /** The same with a run of this folder, whose lock may be gone. */
@@ -28,12 +31,13 @@ final class LeftoverSettings {
   private static Optional<String> told(Holder holder, String verb, String what) {
     return Optional.of("Taking over from run " + holder.run() + ", which " + verb + ": " + what
         + "\nIts temporary settings will not be restored automatically. Restore them manually, or run `upg abort "
-        + holder.run() + "`\nin " + place(holder) + " after this run finishes.").filter(text -> !what.isEmpty());
+        + selector(holder) + "`\nin " + place(holder) + " after this run finishes.").filter(text -> !what.isEmpty());
   }
 
   /** What the lock says is up to one renewal old; the journal, where it is at hand, says it as it is. */
-  static String of(LockFailure.Held held) {
-    var folder = LockHolderState.here(held.holder()).filter(run -> LockHolderState.of(held) != LockHolderState.WORKING);
+  static String of(LockFailure.Held held, RunStore store) {
+    var folder = LockHolderState.here(held.holder(), store)
+        .filter(run -> LockHolderState.of(held, store) != LockHolderState.WORKING);
     try {
       return folder.isPresent() ? RunStatus.leftBehind(RunRecord.of(folder.get())) : held.holder().now();
     } catch (IOException e) {
@@ -44,15 +48,24 @@ final class LeftoverSettings {
   /** A run of this folder as its lock on a node would tell it. */
   static Holder holder(RunRecord record) {
     var process = record.processes().getLast();
-    var folder = record.folder().path().toAbsolutePath().normalize().toString();
+    var folder = record.folder().location();
     return new Holder(record.folder().name(), process.user(), process.host(), process.pid(), process.at().toString(),
-        record.opened().facts().getOrDefault("title", "?"), folder, true, RunStatus.leftBehind(record));
+        record.opened().facts().getOrDefault("title", "?"), folder, true, RunStatus.leftBehind(record))
+        .fenced(record.folder().storeOption().isEmpty() ? 0 : record.processes().size(), 0);
   }
 
   /** Where its operator is to type. */
   static String place(Holder holder) {
+    if (holder.isInStore()) {
+      return "a directory with its inventory";
+    }
     var folder = LockHolderState.folder(holder).map(RunFolder::path).map(Path::getParent).map(Path::getParent).map(
         Path::getParent);
     return folder.map(Path::toString).orElse(holder.folder()) + " on " + holder.host();
+  }
+
+  /** What follows {@code upg resume} to name the run. */
+  static String selector(Holder holder) {
+    return holder.run() + (holder.isInStore() ? " --store " + ShellQuote.word(holder.folder().replace("\0", "")) : "");
   }
 }

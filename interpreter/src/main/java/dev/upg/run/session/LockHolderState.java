@@ -1,13 +1,14 @@
 package dev.upg.run.session;
 
-import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
+import dev.upg.run.store.PostgresStore;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,17 +18,17 @@ enum LockHolderState {
   WORKING, STOPPED, DIED, SILENT;
 
   /** A run of this machine is looked at itself: its journal is locked by its process as long as that lives. */
-  static LockHolderState of(LockFailure.Held held) {
+  static LockHolderState of(LockFailure.Held held, RunStore store) {
     if (held.holder().stopped()) {
       return STOPPED;
     }
     try {
-      var journal = here(held.holder()).map(RunFolder::journal).filter(Files::isRegularFile);
-      if (journal.isPresent()) {
-        return JournalFile.isHeld(journal.get()) ? WORKING : DIED;
+      var run = here(held.holder(), store);
+      if (run.isPresent()) {
+        return run.get().isHeld() ? WORKING : DIED;
       }
     } catch (IOException e) {
-      // Another user's run: the lease tells.
+      // Another user's run, or one that is gone: the lease tells.
       return held.isStale() ? SILENT : WORKING;
     }
     return held.isStale() ? SILENT : WORKING;
@@ -38,9 +39,9 @@ enum LockHolderState {
    * done all, and so has one whose node was down when it gave its lock back. Nobody can go on with such a run, or has to.
    * A run that a person took the cluster from only has nodes left that the other run didn't change.
    */
-  static boolean isOver(LockFailure.Held held) {
-    var state = of(held);
-    var folder = here(held.holder()).filter(run -> state == DIED || state == STOPPED);
+  static boolean isOver(LockFailure.Held held, RunStore store) {
+    var state = of(held, store);
+    var folder = here(held.holder(), store).filter(run -> state == DIED || state == STOPPED);
     try {
       if (folder.isEmpty()) {
         return false;
@@ -56,9 +57,12 @@ enum LockHolderState {
     }
   }
 
-  /** The folder of a run of this machine. */
-  static Optional<RunFolder> here(Holder holder) {
-    return folder(holder).filter(folder -> holder.host().equals(ThisProcess.machine()));
+  /** The holder's run, if it may be on this machine or in this store. */
+  static Optional<RunFiles> here(Holder holder, RunStore store) {
+    if (holder.isInStore()) {
+      return store instanceof PostgresStore shared ? Optional.of(shared.run(holder.run())) : Optional.empty();
+    }
+    return folder(holder).filter(folder -> holder.host().equals(ThisProcess.machine())).map(RunFiles.class::cast);
   }
 
   /** Empty for a file in which somebody wrote what can't be a path. */

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -28,6 +29,8 @@ final class LockNodes {
 
   /** The file's name on nodes that are reached by SSH. */
   private static final String MACHINE = "machine";
+  /** The fact with the file's name on this machine. */
+  static final String LOCAL_LOCK = "local-lock";
 
   private final Bound bound;
   private final Connector connector;
@@ -38,15 +41,18 @@ final class LockNodes {
   LockNodes(RunRequest request, Connector connector) {
     this.bound = request.bound();
     this.connector = connector;
-    this.inventory = "inventory-" + digest(request);
+    this.inventory = localLock(request);
     this.folder = request.lockFolder();
   }
 
-  private static String digest(RunRequest request) {
+  /** A run in a store records the name, because the process that resumes it may have the inventory at another path. */
+  static String localLock(RunRequest request) {
     var sum = new CRC32C();
-    request.inventories().forEach(file -> sum.update(request.absolute(file).toString().getBytes(
-        StandardCharsets.UTF_8)));
-    return "%08x".formatted(sum.getValue());
+    request.store().cluster().map(Stream::of)
+        .orElseGet(() -> request.inventories().stream().map(file -> request.absolute(file).toString()))
+        .forEach(name -> sum.update(name.getBytes(StandardCharsets.UTF_8)));
+    return request.continuation().map(run -> run.contents().opened().facts().get(LOCAL_LOCK))
+        .orElse("inventory-%08x".formatted(sum.getValue()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.upg.run.session;
 
+import dev.upg.run.bind.Bound;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.GroupLoops;
 import dev.upg.run.journal.Entry;
@@ -7,14 +8,15 @@ import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.LoopsLeft;
-import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.OpenJournal;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.Sources;
 import dev.upg.run.state.Recording;
+import dev.upg.run.store.StoreJournal;
 
 import java.io.IOException;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -29,43 +31,63 @@ import java.util.stream.Collectors;
  * @param how {@code run}, {@code resume} or {@code abort}
  * @param accepted what a person accepted for this process
  */
-record RunJournal(RunFolder folder, JournalFile file, Recording recording, String how,
+record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String how,
     Optional<AcceptedChanges> accepted) implements AutoCloseable {
 
-  static RunJournal begin(RunRequest request, Function<JournalFile, Journal> writer, Instant now) throws IOException {
+  static RunJournal begin(RunRequest request, Function<Journal, Journal> writer, Instant now) throws IOException {
     var bound = request.bound();
-    var folder = RunFolder.create(request.directory(), now, ZoneId.systemDefault());
-    new Sources(RunIdentity.files(bound)).write(folder.sources());
+    var folder = request.store().create(now);
+    new Sources(RunIdentity.files(bound)).write(folder, 0);
     var facts = new LinkedHashMap<>(request.facts());
     GroupLoops.of(bound.program()).forEach((place, group) -> facts.put(LoopsLeft.FACT + place, group));
+    if (request.store().isShared()) {
+      facts.put(RunRecord.CLUSTER, request.store().cluster().orElseGet(() -> describeCluster(bound)));
+      facts.put(LockNodes.LOCAL_LOCK, LockNodes.localLock(request));
+    }
     // The mark takes a tenth of a second, and nobody can resume a practice run.
     var secrets = request.practice().isPresent()
         ? Optional.<String>empty()
         : SecretMark.of(bound).map(SecretMark::text);
-    var file = JournalFile.create(folder.journal(), new Entry.Opened(now, JournalFile.FORMAT, ThisProcess.upg(),
+    var file = folder.begin(new Entry.Opened(now, JournalFile.FORMAT, ThisProcess.upg(),
         RunIdentity.of(bound), facts, secrets));
     return new RunJournal(folder, file,
         new Recording(writer.apply(file), History.none(), folder.name() + "-1", false, false, List.of(),
-            resumeOptions(folder, file)),
+            selector(folder), secretOptions(folder, file)),
         "run", Optional.empty());
   }
 
-  static RunJournal resume(Continuation continuation, Optional<AcceptedChanges> accepted,
-      Function<JournalFile, Journal> writer)
+  /** Stands in for the name of a cluster that has none. */
+  private static String describeCluster(Bound bound) {
+    var hosts = bound.groups().values().stream().flatMap(List::stream)
+        .map(node -> bound.address(node).local() ? node.name() : RunIdentity.address(bound.address(node))).distinct()
+        .toList();
+    return "(" + (hosts.isEmpty() ? "no nodes" : hosts.getFirst()) + (hosts.size() > 1 ? " +" + (hosts.size() - 1) : "")
+        + ")";
+  }
+
+  static RunJournal resume(Continuation continuation, OpenJournal file, Optional<AcceptedChanges> accepted,
+      Function<Journal, Journal> writer)
       throws IOException {
     var folder = continuation.folder();
-    var file = JournalFile.append(folder.journal(), continuation.contents());
+
     var entries = accepted.map(changes -> continuation.contents().revised(changes.entry())).orElse(continuation
         .contents().entries());
-    long process = 1 + entries.stream().filter(Entry.Began.class::isInstance).count();
+    // A store may lose entries, and a job name must never be used twice.
+    long process = file instanceof StoreJournal stored
+        ? stored.fence()
+        : 1 + entries.stream().filter(Entry.Began.class::isInstance).count();
     return new RunJournal(folder, file,
         new Recording(writer.apply(file), continuation.aborting() ? History.forAbort(entries) : History.of(entries),
             folder.name() + "-" + process, continuation.aborting(), continuation.rerun(),
-            accepted.map(AcceptedChanges::lines).orElse(List.of()), resumeOptions(folder, file)),
+            accepted.map(AcceptedChanges::lines).orElse(List.of()), selector(folder), secretOptions(folder, file)),
         continuation.how(), accepted);
   }
 
-  private static String resumeOptions(RunFolder folder, JournalFile file) throws IOException {
+  private static String selector(RunFiles run) {
+    return run.storeOption().isEmpty() ? "" : " " + run.name() + run.storeOption();
+  }
+
+  private static String secretOptions(RunFiles folder, Journal file) throws IOException {
     return RunRecord.of(folder, file.entries(), false).secretOptions();
   }
 

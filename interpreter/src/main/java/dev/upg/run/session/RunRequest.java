@@ -1,6 +1,8 @@
 package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
+import dev.upg.run.journal.FolderStore;
+import dev.upg.run.journal.RunStore;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -17,10 +19,20 @@ import java.util.Optional;
  * @param takeOver the runs that the cluster may be taken from
  * @param continuation the run that is resumed or aborted; empty for a new one
  * @param plan the saved plan that the run must match
+ * @param store where the run is kept; the caller closes it
  */
 public record RunRequest(Bound bound, Path directory, Path playbook, List<Path> inventories, Map<String, String> facts,
     Optional<String> practice, Optional<String> lockFolder, List<String> takeOver, Optional<Continuation> continuation,
-    Optional<PlanFile> plan) {
+    Optional<PlanFile> plan, RunStore store) {
+  /** For a run that is kept in {@code directory}. */
+  public RunRequest(Bound bound, Path directory, Path playbook, List<Path> inventories, Map<String, String> facts,
+      Optional<String> practice, Optional<String> lockFolder, List<String> takeOver,
+      Optional<Continuation> continuation,
+      Optional<PlanFile> plan) {
+    this(bound, directory, playbook, inventories, facts, practice, lockFolder, takeOver, continuation, plan,
+        new FolderStore(directory));
+  }
+
   Path absolute(Path file) {
     return directory.resolve(file).toAbsolutePath().normalize();
   }

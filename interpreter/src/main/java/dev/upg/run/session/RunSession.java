@@ -1,32 +1,30 @@
 package dev.upg.run.session;
 
 import dev.upg.language.source.FileErrors;
-import dev.upg.language.tree.Expression;
-import dev.upg.language.tree.Statement;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.host.Connector;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.eval.Program;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Run;
-import dev.upg.run.journal.GivenAnswer;
 import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.Journal;
-import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.StoreException;
 import dev.upg.run.plan.Planning;
-import dev.upg.run.worstcase.WorstCase;
+import dev.upg.run.store.StoreJournal;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** A run, a resume or an abort, from the bound program to its end: checks what has changed, opens the journal, takes the lock, executes. */
 public final class RunSession {
@@ -38,7 +36,7 @@ public final class RunSession {
   private final Optional<Continuation> continuation;
   private final Map<String, NativeFunction> natives;
   private final Supplier<Connector> connect;
-  private final Function<JournalFile, Journal> writer;
+  private final Function<Journal, Journal> writer;
   private final Clock clock;
   private final FrontEnd front;
 
@@ -47,7 +45,7 @@ public final class RunSession {
    * @param writer what entries go through on their way to the journal's file
    */
   public RunSession(RunRequest request, Map<String, NativeFunction> natives, Supplier<Connector> connect,
-      Function<JournalFile, Journal> writer, Clock clock, FrontEnd front) {
+      Function<Journal, Journal> writer, Clock clock, FrontEnd front) {
     this.request = request;
     this.bound = request.bound();
     this.continuation = request.continuation();
@@ -64,6 +62,9 @@ public final class RunSession {
       front.error(mismatch.get());
       return RunResult.REFUSED;
     }
+    if (continuation.filter(run -> run.record().state() == RunRecord.State.SUCCEEDED).isPresent()) {
+      return alreadySucceeded(continuation.get());
+    }
     try {
       if (!isApproved("The playbook or its inputs changed since the run started", differences(),
           "Undo the changes, or continue anyway with `--accept-changes`.")) {
@@ -79,11 +80,26 @@ public final class RunSession {
     } catch (HeldJournal e) {
       front.error(e.advice());
       return RunResult.HELD;
+    } catch (StoreException e) {
+      front.show(List.of(e.diagnostic()));
+      return RunResult.REFUSED;
     } catch (IOException e) {
       front.error("Can't write the run's journal and log in `" + request.directory().resolve(".upg").toAbsolutePath()
           + "`: " + FileErrors.reason(e) + "\nupg: Run upg from a writable directory.");
       return RunResult.REFUSED;
     }
+  }
+
+  /** A job that is retried after its run succeeded has nothing to do, unless it asks for something else. */
+  private RunResult alreadySucceeded(Continuation run) {
+    var differences = run.differences(bound);
+    if (differences.isEmpty()) {
+      front.hint("Run " + run.folder().name() + " already succeeded. Nothing to do.");
+      return RunResult.SUCCEEDED;
+    }
+    front.error("Run " + run.folder().name() + " of this rollout already succeeded, but with other inputs:\n  "
+        + String.join("\n  ", differences) + "\nupg: To start a new run, pass another `--rollout`.");
+    return RunResult.REFUSED;
   }
 
   private RunResult lockAndRun(RunJournal journal, Connector connector, List<RunRecord> halfDone) throws IOException {
@@ -93,10 +109,28 @@ public final class RunSession {
     }
     var status = new RunStatus();
     var me = ClusterHold.holder(bound.program().title(), journal, clock.now());
+    var nodes = new LockNodes(request, connector);
+    var fencing = journal.file() instanceof StoreJournal stored
+        ? Optional.of(new StoreFencing(stored, journal.folder(), nodes.ofCluster(), front))
+        : Optional.<StoreFencing>empty();
+    boolean resumesStored = fencing.isPresent() && continuation.isPresent();
     ClusterHold hold;
     try {
-      hold = new ClusterLockRequest(front, new LockNodes(request, connector), me, status, front::stop)
-          .enter(request.takeOver(), halfDone, clock.now());
+      if (resumesStored && !isSameCluster(fencing.get(), journal.record())) {
+        return RunResult.REFUSED;
+      }
+      hold = new ClusterLockRequest(front, nodes, me, status, request.store(), fencing).enter(request.takeOver(),
+          halfDone, clock.now());
+      if (resumesStored) {
+        var recovered = recover(journal, fencing.get(), hold);
+        if (recovered.isEmpty()) {
+          return RunResult.REFUSED;
+        }
+        journal = recovered.get();
+        if (!journal.record().state().canGoOn()) {
+          return endedDuringOutage(journal, hold);
+        }
+      }
       if (!isStillWanted(hold, journal)) {
         journal.refused();
         return RunResult.REFUSED;
@@ -109,30 +143,77 @@ public final class RunSession {
       return RunResult.STOPPED;
     }
     try (var observer = front.observe(journal.folder())) {
-      return run(journal, new Cluster(connector, hold, request.practice(), Optional.of(LAST_LOOK)), status, observer);
+      return run(journal, new Cluster(connector, hold, request.practice(), Optional.of(LAST_LOOK)), status, observer,
+          fencing);
     } finally {
       hold.end(journal.record(), journal.changedNodes());
     }
   }
 
-  private RunResult run(RunJournal journal, Cluster cluster, RunStatus status, FrontEnd.Observer observer)
+  /** On another machine, the same host names may lead to another cluster. An unfinished run has left its lock on the right one. */
+  private boolean isSameCluster(StoreFencing fencing, RunRecord record) throws InterruptedException {
+    return fencing.inspectLocks() || !record.isHalfDone() || TakenOver.isSaid(record.folder())
+        || isApproved("These nodes don't have the lock of run " + record.folder().name(),
+            List.of(
+                "they may belong to another cluster, the lock was removed, or the store has lost the end of the run"),
+            "Check the inventory, the SSH configuration and the nodes, then continue anyway with `--accept-changes`.");
+  }
+
+  /** Completes a stored journal from the nodes. Empty if it still lacks entries, and the operator doesn't accept that. */
+  private Optional<RunJournal> recover(RunJournal journal, StoreFencing fencing, ClusterHold hold)
+      throws IOException, InterruptedException {
+    var recovered = Optional.<RunJournal>empty();
+    try {
+      var before = continuation.orElseThrow();
+      var now = fencing.recover()
+          ? Continuation.of(before.folder(), before.aborting(), before.acceptChanges(), before.rerun())
+          : before;
+      if (isApproved("The journal in the store may be incomplete", fencing.missingEntries().stream().toList(),
+          "A failover or a restored backup can cause this, and completed commands may run again.\n"
+              + "upg: Check the nodes, then continue anyway with `--accept-changes`.")) {
+        recovered = Optional.of(RunJournal.resume(now, journal.file(), accepted(now), writer));
+      }
+      return recovered;
+    } finally {
+      if (recovered.isEmpty()) {
+        hold.endUnused(journal.record(), Set.of());
+      }
+    }
+  }
+
+  private RunResult endedDuringOutage(RunJournal journal, ClusterHold hold) throws IOException {
+    hold.end(journal.record(), journal.changedNodes());
+    boolean succeeded = journal.record().state() == RunRecord.State.SUCCEEDED;
+    front.hint("Run " + journal.folder().name() + (succeeded ? " succeeded" : " was aborted")
+        + " while the store was unavailable. The store is now up to date.");
+    return succeeded ? RunResult.SUCCEEDED : journal.recording().aborting() ? RunResult.ABORTED : RunResult.REFUSED;
+  }
+
+  private RunResult run(RunJournal journal, Cluster cluster, RunStatus status, FrontEnd.Observer observer,
+      Optional<StoreFencing> fencing)
       throws IOException {
     TakenOver.end(journal.folder());
     journal.began(clock.now());
     observer.started(journal.how());
     var run = new Run(new Program(bound, natives), cluster, clock, event -> {
+      if (event instanceof RunEvent.RunEnded) {
+        fencing.ifPresent(StoreFencing::detach);
+      }
       status.on(event);
       observer.on(event);
     }, observer.operator(), journal.recording());
     if (!front.attach(run)) {
       return RunResult.STOPPED;
     }
+    fencing.ifPresent(stored -> stored.attach(run));
     var outcome = observer.execute(run);
     try {
       journal.end(outcome, run.why(), clock.now());
     } catch (IOException e) {
       front.error("Can't write the run's result to its journal: " + FileErrors.reason(e)
-          + "\nupg: The summary above is correct, but `upg show` will be out of date.");
+          + (e instanceof StoreException
+              ? ""
+              : "\nupg: The summary above is correct, but `upg show` will be out of date."));
     }
     observer.ended();
     return switch (outcome) {
@@ -172,9 +253,13 @@ public final class RunSession {
     if (continuation.isEmpty()) {
       return RunJournal.begin(request, writer, clock.now());
     }
-    var accepted = AcceptedChanges.of(continuation.get(), bound, request.directory().resolve(request.playbook()),
-        clock.now());
-    return RunJournal.resume(continuation.get(), accepted, writer);
+    var run = continuation.get();
+    var accepted = accepted(run);
+    return RunJournal.resume(run, run.folder().resume(run.contents()), accepted, writer);
+  }
+
+  private Optional<AcceptedChanges> accepted(Continuation run) {
+    return AcceptedChanges.of(run, bound, request.directory().resolve(request.playbook()), clock.now());
   }
 
   /** Of files whose changes are accepted, the run itself tells each changed statement. */
@@ -194,9 +279,10 @@ public final class RunSession {
     boolean isWanted = false;
     try {
       isWanted = isApproved("Other runs changed this cluster after run " + record.folder().name()
-          + " started", LaterChanges.told(later),
+          + " started", LaterChanges.told(later, request.store()),
           "Continuing may undo their changes. "
-              + "Review them with `upg show`, then continue anyway with `--accept-changes`.");
+              + "Review them with `upg show" + (request.store().isShared() ? " RUN" + request.store().option() : "")
+              + "`, then continue anyway with `--accept-changes`.");
     } finally {
       if (!isWanted) {
         hold.endUnused(record, later.keySet());
@@ -225,38 +311,6 @@ public final class RunSession {
     } catch (Confirmation.CannotAsk e) {
       front.error(told + "\nupg: " + remedy);
       return false;
-    }
-  }
-
-  /** The questions at which a run stops when nobody is there to answer them. */
-  private static final class OpenQuestions {
-    private OpenQuestions() {}
-
-    /**
-     * @param answers that earlier processes of the run were given: these questions aren't asked again
-     * @return what to say before anything is touched; empty when there are none
-     */
-    static Optional<String> warning(Bound bound, Map<String, NativeFunction> natives, List<GivenAnswer> answers) {
-      if (RunIdentity.files(bound).values().stream().noneMatch(text -> text.contains("confirm"))) {
-        return Optional.empty();
-      }
-      var answered = answers.stream().filter(GivenAnswer::yes).map(GivenAnswer::question).collect(Collectors.toSet());
-      var open = WorstCase.of(bound, natives).questions().stream()
-          .filter(question -> !answered.contains(text(question)))
-          .map(question -> "  " + question.span().file().name() + ":" + question.span().line() + ": " + text(question))
-          .toList();
-      return open.isEmpty()
-          ? Optional.empty()
-          : Optional.of("There is no terminal for confirmation prompts. The run will stop if it reaches "
-              + (open.size() == 1 ? "this one" : "one of these") + ":\n" + String.join("\n", open)
-              + "\nRun upg in a terminal, or pass `--yes` to confirm in advance.");
-    }
-
-    private static String text(Statement.Confirm question) {
-      var message = question.message();
-      return message instanceof Expression.Template template && template.constant().isPresent()
-          ? template.constant().get()
-          : message.span().text().replaceAll("^\"+|\"+$", "").strip();
     }
   }
 }

@@ -1,14 +1,12 @@
 package dev.upg.run.session;
 
-import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.lock.Holder;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,19 +17,20 @@ import java.util.Optional;
  */
 public record TakenOver(String run, String user, String host, Instant at) {
   private static final int LINES = 4;
+  private static final String FILE = "taken-over";
 
-  private static Path file(RunFolder from) {
-    return from.path().resolve("taken-over");
-  }
-
-  public static boolean isSaid(RunFolder from) {
-    return Files.exists(file(from));
+  public static boolean isSaid(RunFiles from) {
+    try {
+      return from.exists(FILE);
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** Empty when nobody took it, or nobody knows who. */
-  public static Optional<TakenOver> of(RunFolder from) {
-    try {
-      var lines = Files.readAllLines(file(from));
+  public static Optional<TakenOver> of(RunFiles from) {
+    try (var in = from.open(FILE)) {
+      var lines = new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
       return lines.size() < LINES
           ? Optional.empty()
           : Optional.of(new TakenOver(lines.get(0), lines.get(1), lines.get(2), Instant.parse(lines.get(3))));
@@ -40,9 +39,10 @@ public record TakenOver(String run, String user, String host, Instant at) {
     }
   }
 
-  static void say(RunFolder from, Holder by, Instant at) {
+  static void say(RunFiles from, Holder by, Instant at) {
     try {
-      Files.write(file(from), List.of(by.run(), by.user(), by.host(), at.toString()));
+      from.write(FILE,
+          String.join("\n", by.run(), by.user(), by.host(), at.toString(), "").getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       // Then the next run has to be told it, too.
       return;
@@ -50,7 +50,7 @@ public record TakenOver(String run, String user, String host, Instant at) {
   }
 
   /** The run goes on: from now on it may leave something again. */
-  static void end(RunFolder from) throws IOException {
-    Files.deleteIfExists(file(from));
+  static void end(RunFiles from) throws IOException {
+    from.remove(FILE);
   }
 }

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 
@@ -26,6 +28,15 @@ public final class ThisProcess {
   }
 
   public static String machine() {
+    try {
+      // This needs no DNS, which often doesn't know a container's name.
+      return String.join("", Files.readAllLines(Path.of("/proc/sys/kernel/hostname")));
+    } catch (IOException notLinux) {
+      return resolvedName();
+    }
+  }
+
+  private static String resolvedName() {
     try {
       return InetAddress.getLocalHost().getHostName();
     } catch (UnknownHostException e) {

@@ -9,6 +9,7 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.StatusReader;
+import dev.upg.run.journal.StoreException;
 
 import java.io.IOException;
 import java.time.Instant;
@@ -394,6 +395,13 @@ public final class Ledger {
   public String writeError() {
     var e = failure.get();
     return "Can't write the journal: " + Optional.ofNullable(e.getMessage()).orElse(e.getClass().getSimpleName());
+  }
+
+  /** What to do about that. */
+  public String writeHelp() {
+    return failure.get() instanceof StoreException store
+        ? store.help()
+        : "Free some space on this machine's disk, then run `upg resume`.";
   }
 
   public Answer hidden(Answer answer) {

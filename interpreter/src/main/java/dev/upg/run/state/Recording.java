@@ -4,6 +4,7 @@ import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
 
 import java.util.List;
+import java.util.regex.Matcher;
 
 /**
  * The journal of a run.
@@ -13,16 +14,27 @@ import java.util.List;
  * @param aborting true when nothing new is to be done, and only what was entered is to be left
  * @param rerun where a gate still fails, repeat all that was done on its node, without asking
  * @param edits changes of the playbook that the operator accepted; they are reported before anything is done
- * @param resumeOptions what {@code upg resume} and {@code upg abort} need beside the journal, with a leading space; may be empty
+ * @param selector the run's name and store, with a leading space; empty if a plain {@code upg resume} finds it
+ * @param secretOptions how to pass its secrets again, with a leading space; may be empty
  */
 public record Recording(Journal journal, History history, String name, boolean aborting, boolean rerun,
-    List<String> edits, String resumeOptions) {
+    List<String> edits, String selector, String secretOptions) {
   public Recording(Journal journal, History history, String name, boolean aborting) {
-    this(journal, history, name, aborting, false, List.of(), "");
+    this(journal, history, name, aborting, false, List.of(), "", "");
   }
 
   /** Of a run that nobody will go on with. */
   public static Recording none() {
     return new Recording(Journal.none(), History.none(), "", false);
+  }
+
+  /** What follows {@code upg resume} and {@code upg abort}. */
+  public String resumeOptions() {
+    return selector + secretOptions;
+  }
+
+  /** Adds the selector to the commands in a hint that name no run. */
+  public String naming(String hint) {
+    return hint.replaceAll("`upg (resume|abort)(?=`| --)", "$0" + Matcher.quoteReplacement(selector));
   }
 }

@@ -4,13 +4,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.RunFiles;
+import dev.upg.run.journal.RunFolder;
 
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -34,17 +36,33 @@ public final class EvidenceFile implements EventListener, AutoCloseable {
   }
 
   /** Goes on with a file, or begins one. Where it can't be opened, nothing is kept, and {@link #failure} says why. */
+  public static EvidenceFile open(RunFiles run) {
+    return open(run, RunFiles.EVIDENCE);
+  }
+
   public static EvidenceFile open(Path path) {
+    return open(new RunFolder(path.resolveSibling("")), path.getFileName().toString());
+  }
+
+  private static EvidenceFile open(RunFiles run, String file) {
     try {
-      // Not a channel of nio: that is closed for good when a thread that writes is interrupted, as a stop does.
-      var opened = new EvidenceFile(new FileOutputStream(path.toFile(), true));
       // A process that died may have left half a line.
-      opened.torn = path.toFile().length() > 0;
+      boolean torn = hasContent(run, file);
+      var opened = new EvidenceFile(run.append(file));
+      opened.torn = torn;
       return opened;
     } catch (IOException e) {
       var none = new EvidenceFile(OutputStream.nullOutputStream());
       none.failure = Optional.of(e);
       return none;
+    }
+  }
+
+  private static boolean hasContent(RunFiles run, String file) throws IOException {
+    try (var in = run.open(file)) {
+      return in.read() >= 0;
+    } catch (NoSuchFileException e) {
+      return false;
     }
   }
 

@@ -3,12 +3,13 @@ package dev.upg.show.evidence;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.upg.run.journal.RunFiles;
+import dev.upg.run.journal.RunFolder;
 
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Reads a run's evidence, as far as it can be read. */
@@ -22,21 +23,29 @@ public final class EvidenceReader {
    *
    * @throws IOException when it can't be read at all, or has a format that this upg doesn't know
    */
+  public static Evidence read(RunFiles run) throws IOException {
+    return read(run, RunFiles.EVIDENCE);
+  }
+
   public static Evidence read(Path file) throws IOException {
+    return read(new RunFolder(file.resolveSibling("")), file.getFileName().toString());
+  }
+
+  private static Evidence read(RunFiles run, String file) throws IOException {
     var builder = new EvidenceBuilder();
-    if (Files.exists(file)) {
+    if (run.exists(file)) {
       // Bytes that are no UTF-8 are damage like any other: they become signs, and their line isn't read.
       try (var reader = new BufferedReader(
-          new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+          new InputStreamReader(run.open(file), StandardCharsets.UTF_8))) {
         for (var line = reader.readLine(); line != null; line = reader.readLine()) {
-          tell(line, builder, file);
+          tell(line, builder, run.describe(file));
         }
       }
     }
     return builder.evidence();
   }
 
-  private static void tell(String line, EvidenceBuilder builder, Path file) throws IOException {
+  private static void tell(String line, EvidenceBuilder builder, String file) throws IOException {
     if (line.isBlank()) {
       return;
     }

@@ -16,6 +16,8 @@ import java.util.Locale;
  * version    1
  * run        its name
  * title      the playbook's
+ * cluster    only for a run in a store: its {@code --cluster}, or else its first host in parentheses
+ * rollout    its {@code --rollout}, if any
  * state      running, succeeded, failed, stopped, aborted or died; damaged, unreadable or unknown (of another upg): then only version, run, state and why are there
  * why        the title of what ended it; empty when nothing failed
  * takenOver  {run user host at} who took the cluster from it, for which run; only until it goes on
@@ -47,6 +49,8 @@ public final class RunJson {
     var record = run.record().get();
     json.put("title", record.opened().facts().getOrDefault("title", "")).put("state", word(record.state())).put("why",
         record.why());
+    record.cluster().ifPresent(cluster -> json.put("cluster", cluster));
+    record.rollout().ifPresent(id -> json.put("rollout", id));
     TakenOver.of(record.folder()).ifPresent(taken -> json.putObject("takenOver").put("run", taken.run()).put("user",
         taken.user()).put("host", taken.host()).put("at", taken.at().toString()));
     record.waits().ifPresent(question -> json.put("waits", question));

@@ -7,14 +7,14 @@ import dev.upg.machines.clock.TimeText;
 import dev.upg.machines.host.OutputListener.Stream;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.RunFiles;
 
 import java.io.BufferedWriter;
-import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -32,7 +32,6 @@ import java.util.stream.Collectors;
 public final class RunLog implements EventListener, AutoCloseable {
   private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
 
-  private final Path file;
   private final Writer writer;
   private final ZoneId zone;
   private final LogDetails details;
@@ -40,30 +39,19 @@ public final class RunLog implements EventListener, AutoCloseable {
   private final Set<Long> looking = new HashSet<>();
   private Optional<IOException> failure = Optional.empty();
 
-  private RunLog(Path file, Writer writer, ZoneId zone, LogDetails.Limits limits) {
+  private RunLog(OutputStream out, ZoneId zone, LogDetails.Limits limits) {
     this.details = new LogDetails(limits, this::write);
-    this.file = file;
-    this.writer = writer;
+    this.writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
     this.zone = zone;
   }
 
-  /**
-   * Goes on with a file, or begins one.
-   *
-   * @throws IOException when it can't be written
-   */
-  public static RunLog open(Path file, ZoneId zone) throws IOException {
-    return open(file, zone, LogDetails.Limits.USUAL);
+  /** Appends to the run's log. */
+  public static RunLog open(RunFiles run, ZoneId zone) throws IOException {
+    return open(run, zone, LogDetails.Limits.USUAL);
   }
 
-  static RunLog open(Path file, ZoneId zone, LogDetails.Limits limits) throws IOException {
-    // Not a channel of nio: that is closed for good when a thread that writes is interrupted, as a stop does.
-    return new RunLog(file, new BufferedWriter(new OutputStreamWriter(new FileOutputStream(file.toFile(), true),
-        StandardCharsets.UTF_8)), zone, limits);
-  }
-
-  public Path file() {
-    return file;
+  static RunLog open(RunFiles run, ZoneId zone, LogDetails.Limits limits) throws IOException {
+    return new RunLog(run.append(RunFiles.LOG), zone, limits);
   }
 
   /** Why the log isn't complete; empty when it is. A full disk doesn't end a run half-way. */

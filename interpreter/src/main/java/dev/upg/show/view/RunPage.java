@@ -59,6 +59,7 @@ public final class RunPage {
   private void head() {
     lines.add(record.opened().facts().getOrDefault("title", ""));
     row("run", record.folder().name());
+    record.cluster().ifPresent(cluster -> row("cluster", cluster));
     record.processes().forEach(process -> row("", process.how() + " by " + process.user() + "@" + process.host()
         + ", process " + process.pid() + ", " + STAMP.format(process.at().atZone(zone))));
     row("state", damage.map(why -> "damaged: " + why).orElseGet(() -> state() + ", last update " + STAMP.format(record
@@ -68,7 +69,8 @@ public final class RunPage {
     TakenOver.of(record.folder()).ifPresent(taken -> {
       row("taken over", "by " + taken.user() + "@" + taken.host() + ", " + STAMP.format(taken.at().atZone(zone))
           + ", for run " + taken.run());
-      row("", "before you continue, check what that run changed: `upg show " + taken.run() + "`");
+      row("", "before you continue, check what that run changed: `upg show " + taken.run()
+          + record.folder().storeOption() + "`");
     });
     if (record.isIncomplete()) {
       row("", "the journal's last records are missing; the run restored its settings before it exited");
@@ -137,16 +139,19 @@ public final class RunPage {
       row("", "FILE must set " + String.join(", ", record.secrets()) + ": secrets aren't stored");
     }
     row("log", log);
-    row("report", "upg report " + record.folder().name() + "   generates an HTML report");
+    row("report",
+        "upg report " + record.folder().name() + record.folder().storeOption() + "   generates an HTML report");
   }
 
   private List<Command> commands() {
     if (isRunning()) {
       var process = record.processes().getLast();
-      return List.of(new Command("follow", "upg show " + record.folder().name() + " --follow", ""), new Command("stop",
-          "kill " + process.pid(), "on " + process.host() + (record.stopping()
-              ? ": also kills running commands, like a second Ctrl-C"
-              : ", like Ctrl-C")));
+      return List.of(
+          new Command("follow", "upg show " + record.folder().name() + record.folder().storeOption() + " --follow", ""),
+          new Command("stop",
+              "kill " + process.pid(), "on " + process.host() + (record.stopping()
+                  ? ": also kills running commands, like a second Ctrl-C"
+                  : ", like Ctrl-C")));
     }
     if (record.state().canGoOn() && isOfPractice()) {
       return List.of(Command.AGAIN);

@@ -17,9 +17,8 @@ final class SourcesTest {
 
   @Test
   void theFirstLineThatDiffersIsTold() throws IOException {
-    var file = folder.resolve("sources.json");
-    new Sources(Map.of("a.upg", "one\n  two\nthree\n")).write(file);
-    var sources = Sources.read(file);
+    new Sources(Map.of("a.upg", "one\n  two\nthree\n")).write(new RunFolder(folder), 0);
+    var sources = Sources.read(new RunFolder(folder), 0);
     assertEquals(Optional.of("line 2 was `two`, is now `2`"), sources.difference("a.upg", "one\n2\nthree\n"));
     assertEquals(Optional.of("line 3 was `three`, is now the end of the file"),
         sources.difference("a.upg", "one\n  two\n"));
@@ -31,8 +30,8 @@ final class SourcesTest {
   @Test
   void whatIsNotThereOrNotWholeIsNotKnown() throws IOException {
     var file = folder.resolve("sources.json");
-    assertEquals(Map.of(), Sources.read(file).texts());
+    assertEquals(Map.of(), Sources.read(new RunFolder(folder), 0).texts());
     Files.writeString(file, "{\"a.upg\":");
-    assertEquals(Map.of(), Sources.read(file).texts());
+    assertEquals(Map.of(), Sources.read(new RunFolder(folder), 0).texts());
   }
 }

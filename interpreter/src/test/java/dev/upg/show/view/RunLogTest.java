@@ -6,8 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Golden;
 import dev.upg.machines.host.OutputListener.Stream;
 import dev.upg.run.event.RunEvent;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import dev.upg.run.journal.RunFolder;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 class RunLogTest {
   private static final Path EXPECTED = Path.of("src/test/resources/view");
 
@@ -28,10 +30,10 @@ class RunLogTest {
 
   @Test
   void everyCommandAllItsOutputAndEveryPollIsWritten() throws IOException {
-    var log = RunLog.open(folder.resolve("run.log"), ZoneOffset.UTC);
+    var log = RunLog.open(new RunFolder(folder), ZoneOffset.UTC);
     Recorded.failing().forEach(log::on);
     log.close();
-    var lines = Files.readAllLines(log.file());
+    var lines = Files.readAllLines(folder.resolve("run.log"));
     assertEquals(40, lines.stream().filter(line -> line.contains("wait 1 polled")).count());
     assertEquals(41, lines.stream().filter(line -> line.matches(".*  \\d+\\| .*")).count());
     Golden.compare(EXPECTED.resolve("run.log.txt"), String.join("\n", lines.subList(0, 14)) + "\n…\n"
@@ -44,7 +46,7 @@ class RunLogTest {
   void noLineListsThousandsOfNodes() throws IOException {
     var nodes = IntStream.rangeClosed(1, 2_000).mapToObj(i -> "node-" + i).toList();
     var file = folder.resolve("run.log");
-    try (var log = RunLog.open(file, ZoneOffset.UTC)) {
+    try (var log = RunLog.open(new RunFolder(folder), ZoneOffset.UTC)) {
       log.on(new RunEvent.RunResumed(Instant.EPOCH, false, nodes, List.of("node-1")));
       log.on(new RunEvent.LoopStarted(Instant.EPOCH, "foreach node in db", nodes, nodes.subList(0, 10)));
     }
@@ -59,7 +61,7 @@ class RunLogTest {
   void aLongLogKeepsTheStartAndEndOfEachThingAndSaysWhatIsMissing() throws IOException {
     var file = folder.resolve("run.log");
     var at = Instant.parse("2026-11-21T14:02:11Z");
-    try (var log = RunLog.open(file, ZoneOffset.UTC, new LogDetails.Limits(2000, 200, 200))) {
+    try (var log = RunLog.open(new RunFolder(folder), ZoneOffset.UTC, new LogDetails.Limits(2000, 200, 200))) {
       command(log, at, 1, true, 5_000);
       log.on(new RunEvent.WaitStarted(at, 2, Optional.of("kv-1"), "healthy(node)", Duration.ofDays(7)));
       for (int poll = 0; poll < 3_000; poll++) {
@@ -96,7 +98,7 @@ class RunLogTest {
   @Test
   void aLineOfGigabytesIsCut() throws IOException {
     var file = folder.resolve("run.log");
-    try (var log = RunLog.open(file, ZoneOffset.UTC, new LogDetails.Limits(2000, 200, 200))) {
+    try (var log = RunLog.open(new RunFolder(folder), ZoneOffset.UTC, new LogDetails.Limits(2000, 200, 200))) {
       log.on(new RunEvent.CommandOutput(Instant.EPOCH, 1, "kv-1", Stream.STDOUT, "x".repeat(100_000)));
     }
     assertTrue(Files.readString(file).endsWith("xx… (99834 more characters)\n"), Files.readString(file));
@@ -104,9 +106,9 @@ class RunLogTest {
 
   @Test
   void aLineIsOnTheDiskBeforeTheNextThingHappens() throws IOException {
-    try (var log = RunLog.open(folder.resolve("run.log"), ZoneOffset.UTC)) {
+    try (var log = RunLog.open(new RunFolder(folder), ZoneOffset.UTC)) {
       log.on(Recorded.failing().getFirst());
-      assertTrue(Files.readString(log.file()).contains("run started"));
+      assertTrue(Files.readString(folder.resolve("run.log")).contains("run started"));
     }
   }
 }

@@ -68,7 +68,8 @@ final class PackagesTest {
           bind: check diagnostic host inventory source tree type value vault
           json: diagnostic source
           event: clock diagnostic host json value
-          journal: clock event json value
+          journal: clock diagnostic event json value
+          store: clock host journal postgres
           lock: clock host
           revision: check journal source tree type
           state: clock event host journal
@@ -78,10 +79,10 @@ final class PackagesTest {
           execute: bind check clock diagnostic effect eval event host journal source state tree type value
           plan: bind check clock diagnostic effect eval event host source state tree value
           worstcase: bind check effect eval source tree type value
-          session: bind check clock compile diagnostic effect eval event execute host journal library lock plan revision source state tree value worstcase
+          session: bind check clock compile diagnostic effect eval event execute host journal library lock plan revision source state store tree value worstcase
           practice: clock diagnostic dolphindb host parse shell source
           view: clock diagnostic event host journal plan session
-          evidence: event host json
+          evidence: event host journal json
           report: diagnostic json source
           runreport: clock diagnostic evidence journal json report
           notify: diagnostic event

@@ -93,6 +93,7 @@ final class FolderRun {
     var contents = JournalFile.read(journal);
     try (var appended = JournalFile.append(journal, contents); var machines = machines()) {
       var recording = new Recording(appended, History.of(contents.entries()), jobs() + process, false, rerun, List.of(),
+          "",
           "");
       return prepared(machines, recording).execute();
     }

@@ -14,7 +14,7 @@ import dev.upg.run.effect.Stoppable;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Operator;
-import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.FrontEnd;
@@ -124,7 +124,7 @@ final class RunSessionTest {
     }
 
     @Override
-    public Observer observe(RunFolder run) {
+    public Observer observe(RunFiles run) {
       return this;
     }
 

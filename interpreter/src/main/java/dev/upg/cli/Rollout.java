@@ -1,0 +1,51 @@
+package dev.upg.cli;
+
+import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.RunStore;
+import dev.upg.run.session.Continuation;
+import dev.upg.run.session.EarlierRuns;
+import dev.upg.run.store.PostgresStore;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/** {@code upg run --rollout ID}: a playbook runs once per cluster and ID, however often its job is retried. */
+final class Rollout {
+  private Rollout() {}
+
+  /** The run of an earlier attempt, which may have succeeded. Empty for the first attempt. */
+  static Optional<Continuation> earlierRun(String id, Path playbook, RunStore store)
+      throws IOException, InterruptedException, Refusal {
+    if (id.isBlank()) {
+      throw new Refusal("`--rollout` can't be empty; check for an unset shell variable");
+    }
+    if (!(store instanceof PostgresStore shared) || store.cluster().isEmpty()) {
+      throw new Refusal("`--rollout` needs `--store URL` and `--cluster NAME`");
+    }
+    shared.awaitLeases();
+    for (var run : store.list("")) {
+      if (run.summary().filter(summary -> !summary.rollout().equals(id)).isPresent()) {
+        continue;
+      }
+      var found = EarlierRuns.listed(run);
+      var record = found.flatMap(its -> its.record().or(its::before));
+      if (record.filter(its -> matches(its.opened().facts(), id, playbook)).isEmpty()) {
+        continue;
+      }
+      if (found.get().record().isEmpty() || record.get().state() == RunRecord.State.ABORTED) {
+        throw new Refusal("Run " + run.name() + " of this rollout "
+            + (found.get().record().isEmpty() ? "can't be continued: " + found.get().damage() : "was aborted")
+            + ".\nupg: To start a new run, pass another `--rollout`.");
+      }
+      return Optional.of(Continuation.of(run, false, false, false));
+    }
+    return Optional.empty();
+  }
+
+  private static boolean matches(Map<String, String> facts, String id, Path playbook) {
+    return id.equals(facts.get(RunRecord.ROLLOUT))
+        && Path.of(facts.get("playbook")).getFileName().equals(playbook.getFileName());
+  }
+}

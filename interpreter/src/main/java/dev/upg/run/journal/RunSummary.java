@@ -1,0 +1,19 @@
+package dev.upg.run.journal;
+
+import java.time.Instant;
+import java.util.Locale;
+
+/**
+ * A run's line in {@code upg runs}.
+ *
+ * @param progress finished and total nodes, such as {@code 2/5}; may be empty
+ * @param cluster empty for a run in a directory
+ * @param rollout may be empty
+ */
+public record RunSummary(String state, Instant last, String progress, String cluster, String rollout, String title) {
+  public static RunSummary of(RunRecord run) {
+    return new RunSummary(run.waits().isPresent() ? "waiting" : run.state().name().toLowerCase(Locale.ROOT), run.last(),
+        run.nodes().isEmpty() ? "" : run.nodes(NodeRecord.State.DONE).size() + "/" + run.nodes().size(),
+        run.cluster().orElse(""), run.rollout().orElse(""), run.opened().facts().getOrDefault("title", ""));
+  }
+}

@@ -1,0 +1,26 @@
+package dev.upg.run.journal;
+
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+
+import java.io.IOException;
+
+/** A shared store can't be used. */
+public final class StoreException extends IOException {
+  private static final long serialVersionUID = 1;
+
+  private final String help;
+
+  public StoreException(String message, String help) {
+    super(message);
+    this.help = help;
+  }
+
+  public String help() {
+    return help;
+  }
+
+  public Diagnostic diagnostic() {
+    return Diagnostic.error(Code.STORE, getMessage()).help(help);
+  }
+}

@@ -1,0 +1,45 @@
+package dev.upg.run.session;
+
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Statement;
+import dev.upg.run.bind.Bound;
+import dev.upg.run.eval.NativeFunction;
+import dev.upg.run.journal.GivenAnswer;
+import dev.upg.run.worstcase.WorstCase;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The questions at which a run stops when nobody is there to answer them. */
+final class OpenQuestions {
+  private OpenQuestions() {}
+
+  /**
+   * @param answers that earlier processes of the run were given: these questions aren't asked again
+   * @return what to say before anything is touched; empty when there are none
+   */
+  static Optional<String> warning(Bound bound, Map<String, NativeFunction> natives, List<GivenAnswer> answers) {
+    if (RunIdentity.files(bound).values().stream().noneMatch(text -> text.contains("confirm"))) {
+      return Optional.empty();
+    }
+    var answered = answers.stream().filter(GivenAnswer::yes).map(GivenAnswer::question).collect(Collectors.toSet());
+    var open = WorstCase.of(bound, natives).questions().stream()
+        .filter(question -> !answered.contains(text(question)))
+        .map(question -> "  " + question.span().file().name() + ":" + question.span().line() + ": " + text(question))
+        .toList();
+    return open.isEmpty()
+        ? Optional.empty()
+        : Optional.of("There is no terminal for confirmation prompts. The run will stop if it reaches "
+            + (open.size() == 1 ? "this one" : "one of these") + ":\n" + String.join("\n", open)
+            + "\nRun upg in a terminal, or pass `--yes` to confirm in advance.");
+  }
+
+  private static String text(Statement.Confirm question) {
+    var message = question.message();
+    return message instanceof Expression.Template template && template.constant().isPresent()
+        ? template.constant().get()
+        : message.span().text().replaceAll("^\"+|\"+$", "").strip();
+  }
+}
