@@ -6,7 +6,6 @@ import dev.upg.run.session.EarlierRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,11 +94,9 @@ abstract class ContinueCommand implements Callable<Integer> {
     var continuation = new EarlierRuns(store).continuation(run, aborting, acceptChanges, reruns());
     var like = new RunOptions(Path.of(""), inventories, Map.of(), settingsFile, List.of(), Optional.empty(),
         sshConfig, transport.given(), vault.ids(), policy.policy(environment));
-    var facts = new LinkedHashMap<>(continuation.contents().opened().facts());
-    if (store.isShared() && !vault.ids().isEmpty()) {
-      facts.keySet().removeIf(name -> name.startsWith("vault-id "));
-    }
-    var options = StoredOptions.options(facts, given, like);
+    var facts = continuation.contents().opened().facts();
+    var options = StoredOptions.options(store.isShared() ? StoredOptions.localFacts(facts, like, environment) : facts,
+        given, like);
     var missing = Stream
         .of(missing("-i", options.inventories().stream()), missing("--set-file", options.settingsFile().stream()),
             missing("--ssh-config", options.sshConfig().stream()))

@@ -70,7 +70,7 @@ final class StoreOptions {
   }
 
   private RunStore open(Environment environment) throws Refusal, StoreException {
-    var file = nearestFile(environment);
+    var file = url.equals(Optional.of(LOCAL)) ? Map.<String, String>of() : nearestFile(environment);
     Function<String, Optional<String>> setting = name -> environment.variable().apply(variable(name))
         .or(() -> Optional.ofNullable(file.get(name)));
     if (Stream.concat(url.stream(), cluster.stream()).anyMatch(String::isBlank)) {

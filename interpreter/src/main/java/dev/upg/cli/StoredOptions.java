@@ -5,6 +5,7 @@ import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.RunRecord;
 
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,6 +17,8 @@ import java.util.Optional;
 final class StoredOptions {
   /** Before the name of a parameter that names a file on the control machine. */
   private static final String LOCAL_FILE = "local-file ";
+  /** The fact `playbook` must stay as it was typed, because it is the name of a stored source. */
+  private static final String PLAYBOOK_PATH = "playbook-path";
 
   private StoredOptions() {}
 
@@ -51,15 +54,27 @@ final class StoredOptions {
   static Map<String, String> portableFacts(RunOptions options, Bound bound, Environment environment) {
     var here = environment.directory().toAbsolutePath().normalize();
     var facts = facts(options, bound);
+    facts.put(PLAYBOOK_PATH, options.playbook().toString());
     facts.replaceAll(
-        (name, text) -> name.matches("(inventory|vault-id) \\d+|set-file|ssh-config") && text.startsWith(here + "/")
-            ? text.substring((here + "/").length())
-            : text);
+        (name,
+            text) -> name.matches("(inventory|vault-id) \\d+|set-file|ssh-config|" + PLAYBOOK_PATH)
+                && text.startsWith(here + "/")
+                    ? text.substring((here + "/").length())
+                    : text);
     RunFacts.parameters(bound).forEach((name, text) -> {
       if (new File(text.startsWith("/") ? text : here + "/" + text).isFile()) {
         facts.put(LOCAL_FILE + name, text);
       }
     });
+    return facts;
+  }
+
+  /** The facts of a run in a store, for this machine. The playbook's path matters even without the file: {@code group_vars} may be next to it. */
+  static Map<String, String> localFacts(Map<String, String> stored, RunOptions given, Environment environment) {
+    var facts = new LinkedHashMap<>(stored);
+    facts.keySet().removeIf(name -> name.startsWith("vault-id ") && !given.vaultIds().isEmpty());
+    facts.compute("playbook", (name,
+        path) -> Files.exists(environment.resolve(Path.of(path))) ? path : stored.getOrDefault(PLAYBOOK_PATH, path));
     return facts;
   }
 

@@ -20,10 +20,15 @@ final class UsageErrors implements IParameterExceptionHandler {
     var command = problem.getCommandLine();
     var name = command.getCommandSpec().qualifiedName();
     var err = command.getErr();
-    err.println(name + ": " + words(problem, command));
+    err.println(name + ": " + withoutUrls(words(problem, command)));
     err.println("Try `" + name + " --help`.");
     err.flush();
     return Exit.REFUSED;
+  }
+
+  /** A misplaced store URL may contain a password. */
+  private static String withoutUrls(String message) {
+    return message.replaceAll("(postgres(?:ql)?://)[^`]*", "$1…");
   }
 
   private static String words(ParameterException problem, CommandLine command) {
@@ -64,7 +69,8 @@ final class UsageErrors implements IParameterExceptionHandler {
   /** Whether it runs, or plans, a playbook. */
   private static boolean takesParameters(CommandLine command) {
     return command.getCommandSpec().findOption("--inventory") != null
-        && command.getCommandSpec().findOption("--set") != null;
+        && command.getCommandSpec().findOption("--set") != null
+        && !(command.getCommandSpec().userObject() instanceof ContinueCommand);
   }
 
   private static String missing(List<ArgSpec> missing, ParameterException problem) {

@@ -6,14 +6,29 @@ import static dev.upg.cli.StoredCluster.start;
 import static dev.upg.cli.StoredCluster.upg;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.machines.clock.Clock;
+import dev.upg.machines.host.Command;
+import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.local.LocalHost;
+import dev.upg.machines.postgres.PostgresAddress;
 import dev.upg.machines.postgres.PostgresServer;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.store.Controller;
+import dev.upg.run.store.PostgresStore;
+import dev.upg.run.store.StoreTimeouts;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -170,5 +185,29 @@ final class StoredRunsTest {
     assertSays("it has 2 entries", upg(2, second, resume));
     assertEquals("set stop restore", cluster.changes());
     upg(0, second, resume + " --accept-changes");
+  }
+
+  /** A process that is paused right after writing an intent may send its command much later. */
+  @Test
+  void aCommandOfALostProcessNeverStarts() throws Exception {
+    var name = runName(failHalfway(RUN));
+    var job = name + "-2-1";
+    try (
+        var paused = new PostgresStore(PostgresAddress.parse(database.url(), Map.of(), root), Optional.empty(),
+            StoreTimeouts.DEFAULT,
+            new Controller("ci@elsewhere", "", 1), Clock.system(), notice -> {});
+        var journal = paused.run(name).resume(paused.run(name).contents())) {
+      journal.keep(new Entry.Intent(Instant.now(), "9#0", Optional.of("web-1"), "late", "a.upg:1", Optional.of(job),
+          List.of("0"),
+          60_000, "ask", Optional.empty()));
+    }
+    try (var connection = database.connect(); var host = new LocalHost()) {
+      connection.createStatement().execute("UPDATE upg.runs SET lease_until = now()");
+      upg(0, cluster.withInventory("second"), "abort " + name);
+      var late = Command.of("echo late >> " + root + "/log", Duration.ofMinutes(1)).asJob(job);
+      assertThrows(HostFailure.class, () -> host.execute(late, OutputListener.NONE));
+      host.forget(List.of(job));
+    }
+    assertEquals("set stop restore", cluster.changes());
   }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Where entries go. Thread-safe. Narrow, so that a store that several machines share can follow. */
+/** Where entries go. Thread-safe. */
 public interface Journal {
   /** Writes an entry, at the latest together with the next one that is kept. */
   void write(Entry entry) throws IOException;

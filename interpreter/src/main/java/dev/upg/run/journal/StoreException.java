@@ -16,6 +16,11 @@ public final class StoreException extends IOException {
     this.help = help;
   }
 
+  /** The same failure of a write, before the process has changed anything. */
+  public StoreException beforeStart() {
+    return new StoreException("Can't start: " + getMessage(), "Nothing was changed. Check the store, then try again.");
+  }
+
   public String help() {
     return help;
   }

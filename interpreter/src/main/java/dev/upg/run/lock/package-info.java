@@ -14,5 +14,7 @@
  * Nobody takes a lock away by himself: a person names the run that it is taken from. The process that goes on with a run
  * has that run's lock. A run whose lock was taken sees it before each change that is made later than
  * {@link dev.upg.run.lock.ClusterLock#NOTICE} after that, and who took it waits so long.
+ *
+ * <p>A run in a shared store writes its name as {@code NAME@FENCE}. A process replaces a lock of its own run only if that has a lower number.
  */
 package dev.upg.run.lock;

@@ -75,6 +75,9 @@ public final class EarlierRuns {
     if (name.filter(String::isBlank).isPresent()) {
       throw new Unavailable("The run name is empty: pass a name, or omit it to use the latest run");
     }
+    if (name.filter(text -> text.contains("://")).isPresent()) {
+      throw new Unavailable("Expected a run name, found a URL; pass the store as `--store URL`");
+    }
     List<Found> runs;
     try {
       runs = first(name.isPresent() ? 2 : 1, store.list(name.orElse("")));

@@ -193,7 +193,11 @@ public final class RunSession {
       Optional<StoreFencing> fencing)
       throws IOException {
     TakenOver.end(journal.folder());
-    journal.began(clock.now());
+    try {
+      journal.began(clock.now());
+    } catch (StoreException e) {
+      throw e.beforeStart();
+    }
     observer.started(journal.how());
     var run = new Run(new Program(bound, natives), cluster, clock, event -> {
       if (event instanceof RunEvent.RunEnded) {

@@ -35,6 +35,7 @@ final class StoreFencing {
   /** What the previous process wrote in its lock. Ours repeats it until the run continues, so that a refused resume doesn't erase it. */
   private volatile long expectedEntries;
   private boolean isUnverified;
+  private boolean hasStarted;
 
   StoreFencing(StoreJournal journal, RunFiles run, List<LockNode> keepers, FrontEnd front) {
     this.journal = journal;
@@ -67,10 +68,6 @@ final class StoreFencing {
         () -> me.get().fenced(journal.fence(), Math.max(expectedEntries, journal.durableEntries())),
         journal::isLeased, claim, Clock.system(), lost);
     lock = Optional.of(taken);
-    journal.fallBackTo(text -> {
-      nodesHaveEntries = true;
-      return taken.confirm() && unsent.save(journal.fence(), text);
-    });
     return taken;
   }
 
@@ -105,6 +102,11 @@ final class StoreFencing {
 
   void attach(Run execution) {
     expectedEntries = 0;
+    hasStarted = true;
+    lock.ifPresent(held -> journal.fallBackTo(text -> {
+      nodesHaveEntries = true;
+      return held.confirm() && unsent.save(journal.fence(), text);
+    }));
     journal.secrets().forEach(execution::mask);
     journal.listen(new StoreJournal.Listener() {
       @Override
@@ -147,17 +149,17 @@ final class StoreFencing {
     return journal.predecessorMayBeAlive();
   }
 
-  /** Saves everything before the locks are released. Returns whether it is all in the store. */
+  /** Saves everything before the locks are released. Returns whether the store knows all that this process changed. */
   boolean finish() {
     var saved = journal.flush();
     journal.takeover().ifPresent(why -> lock.ifPresent(held -> held.supersede(why)));
     if (saved == StoreJournal.Saved.IN_STORE && nodesHaveEntries) {
       unsent.remove();
-    } else if (saved == StoreJournal.Saved.IN_FALLBACK) {
+    } else if (hasStarted && saved == StoreJournal.Saved.IN_FALLBACK) {
       front
           .error("The end of the journal is saved on the nodes, which stay locked. When the store is back, `upg resume "
               + run.name() + run.storeOption() + "` picks it up from any machine.");
     }
-    return saved == StoreJournal.Saved.IN_STORE;
+    return saved == StoreJournal.Saved.IN_STORE || !hasStarted;
   }
 }

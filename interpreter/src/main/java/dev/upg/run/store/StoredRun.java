@@ -192,8 +192,7 @@ final class StoredRun implements RunFiles {
       return journal;
     } catch (StoreException e) {
       journal.close();
-      throw new StoreException("Can't start the run: " + e.getMessage(),
-          "Nothing was changed. Check the store, then try again.");
+      throw e.beforeStart();
     }
   }
 

@@ -63,6 +63,30 @@ final class ClusterLockTest {
   }
 
   @Test
+  void aLaterProcessOfAStoredRunFencesOffTheEarlierOne() throws Exception {
+    var earlier = take(ANN.fenced(1, 5));
+    earlier.take(node("n4"));
+    var later = take(ANN.fenced(2, 7));
+    assertFalse(earlier.confirm());
+    assertEquals(Optional.of("it was taken over by ann@control-1, process 1"), earlier.refusal());
+    earlier.close(nodes());
+    assertEquals(ANN.fenced(2, 7),
+        assertThrows(LockFailure.Held.class, () -> take(ANN.fenced(1, 5), ANN.run())).holder());
+    assertTrue(later.confirm() && Files.exists(file("n4")));
+    later.close(List.of(node("n4")));
+    assertFalse(Files.exists(file("n1")) || Files.exists(file("n4")));
+  }
+
+  @Test
+  void anEarlierProcessThatHasNotNoticedCannotReleaseTheLock() throws Exception {
+    var earlier = take(ANN.fenced(1, 0));
+    try (var later = take(ANN.fenced(2, 0))) {
+      earlier.close();
+      assertTrue(later.confirm());
+    }
+  }
+
+  @Test
   void aLockIsOnAllItsNodesAndGivenBack() throws Exception {
     var lock = take(ANN);
     assertTrue(Files.exists(file("n1")) && Files.exists(file("n2")) && Files.exists(file("n3")));
