@@ -1,5 +1,6 @@
 package dev.upg.cli;
 
+import dev.upg.machines.host.ShellQuote;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.Continuation;
@@ -15,8 +16,12 @@ import java.util.Optional;
 final class Rollout {
   private Rollout() {}
 
-  /** The run of an earlier attempt, which may have succeeded. Empty for the first attempt. */
-  static Optional<Continuation> earlierRun(String id, Path playbook, RunStore store)
+  /**
+   * The run of an earlier attempt, which may have succeeded. Empty for the first attempt.
+   *
+   * @param maxFailed a first attempt is refused if the rollout has failed on more clusters than this
+   */
+  static Optional<Continuation> earlierRun(String id, Path playbook, Optional<Integer> maxFailed, RunStore store)
       throws IOException, InterruptedException, Refusal {
     if (id.isBlank()) {
       throw new Refusal("`--rollout` can't be empty; check for an unset shell variable");
@@ -41,7 +46,22 @@ final class Rollout {
       }
       return Optional.of(Continuation.of(run, false, false, false));
     }
+    if (maxFailed.isPresent()) {
+      checkFailures(id, maxFailed.get(), shared);
+    }
     return Optional.empty();
+  }
+
+  private static void checkFailures(String id, int allowed, PostgresStore store) throws IOException, Refusal {
+    var clusters = store.failed().stream().filter(run -> run.rollout().equals(id)).map(run -> run.cluster()).distinct()
+        .toList();
+    if (clusters.size() > allowed) {
+      throw new Refusal("Not started: rollout `" + id + "` has failed on " + String.join(", ", clusters)
+          + ", and `--max-failed` is " + allowed
+          + ".\nupg: Resume or abort the failed runs, then retry this job. See `upg show" + store.option()
+          + " --cluster "
+          + ShellQuote.word(clusters.getFirst()) + "`.");
+    }
   }
 
   private static boolean matches(Map<String, String> facts, String id, Path playbook) {

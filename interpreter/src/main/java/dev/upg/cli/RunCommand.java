@@ -50,6 +50,10 @@ final class RunCommand implements Callable<Integer> {
       + "playbook with this ID, resume it, or exit 0 if it succeeded.")
   private Optional<String> rollout = Optional.empty();
 
+  @Option(names = "--max-failed", paramLabel = "N", description = "With --rollout: don't start a new run while more than N clusters "
+      + "of the rollout have failed.")
+  private Optional<Integer> maxFailed = Optional.empty();
+
   @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
   private boolean help;
 
@@ -60,6 +64,9 @@ final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    if (maxFailed.filter(count -> count < 0 || rollout.isEmpty()).isPresent()) {
+      return environment.refuse("`--max-failed` needs `--rollout ID`, and a number of clusters, 0 or more");
+    }
     var options = arguments.options(environment, policy.policy(environment));
     if (policy.detaches()) {
       return new Detachment(environment).start(spec);
@@ -88,7 +95,7 @@ final class RunCommand implements Callable<Integer> {
       }
       var earlier = rollout.isEmpty()
           ? Optional.<Continuation>empty()
-          : Rollout.earlierRun(rollout.get(), options.playbook(), store);
+          : Rollout.earlierRun(rollout.get(), options.playbook(), maxFailed, store);
       return CommandLineRun
           .of(environment, options, parts, earlier, plan.filter(any -> earlier.isEmpty()), policy.isDetached())
           .execute(store, rollout);

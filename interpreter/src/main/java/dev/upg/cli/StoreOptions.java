@@ -107,7 +107,7 @@ final class StoreOptions {
 
   private static PostgresAddress parse(String url, Environment environment) throws StoreException {
     var variables = new HashMap<String, String>();
-    Stream.concat(System.getenv().keySet().stream(), Stream.of("HOME", "PGPASSWORD", "PGPASSFILE"))
+    PostgresAddress.variables()
         .forEach(name -> environment.variable().apply(name).ifPresent(value -> variables.put(name, value)));
     try {
       return PostgresAddress.parse(url, variables, environment.directory());

@@ -155,6 +155,21 @@ final class StoredRunsTest {
   }
 
   @Test
+  void maxFailedCountsTheUnresolvedFailuresOfOneRollout() throws IOException {
+    failHalfway(RUN + " --cluster a --rollout 7");
+    var other = cluster.checkout("second");
+    Files.writeString(root.resolve("b.upg"), "playbook \"Greet\"\nsay \"hello\"\n");
+    var job = "run " + root + "/b.upg --cluster ";
+    assertSays("has failed on a,", upg(2, other, job + "b --rollout 7 --max-failed 0"));
+    assertSays("needs `--rollout ID`", upg(2, other, job + "b --max-failed 0"));
+    upg(0, other, job + "b --rollout 8 --max-failed 0");
+    upg(0, other, job + "b --rollout 7 --max-failed 1");
+    assertSays("already succeeded", upg(0, other, job + "b --rollout 7 --max-failed 0"));
+    upg(0, other, "abort --cluster a -i hosts.ini");
+    upg(0, other, job + "c --rollout 7 --max-failed 0");
+  }
+
+  @Test
   void secretsAndTheStorePasswordAreMasked() throws IOException {
     cluster.touch("go");
     Files.writeString(root.resolve("noise"), "noise \0 token-4711 " + database.url());

@@ -139,7 +139,10 @@ final class Login {
       case "3D000" -> "Check the name, or create the database with `createdb`. upg creates its tables itself.";
       case "42501" -> "Grant this user CONNECT on the database.";
       case "53300" -> "Run fewer jobs at once, or raise the server's connection limit.";
-      default -> "See the server's log.";
+      // Unlike libpq, the driver always sends the client's time zone.
+      default -> message.contains("TimeZone")
+          ? "The server doesn't know this machine's time zone. Run upg with TZ=GMT."
+          : "See the server's log.";
     };
     return new PostgresException(message, help, state, state.matches("(08|53|57)..."));
   }

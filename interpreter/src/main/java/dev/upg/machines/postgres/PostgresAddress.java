@@ -2,6 +2,7 @@ package dev.upg.machines.postgres;
 
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -15,6 +16,15 @@ public final class PostgresAddress {
   private PostgresAddress(ConnectionUrl url, ConnectionSettings settings) {
     this.url = url;
     this.settings = settings;
+  }
+
+  /** The environment variables that {@link #parse} reads. */
+  public static List<String> variables() {
+    var names = new ArrayList<>(List.of("HOME", "SSL_CERT_FILE"));
+    names.addAll(Parameter.UNSUPPORTED_VARIABLES);
+    Stream.of(Parameter.values()).map(parameter -> parameter.variable).filter(name -> !name.isEmpty())
+        .forEach(names::add);
+    return names;
   }
 
   /** Doesn't connect or load the driver. Relative file names are resolved against {@code directory}. */

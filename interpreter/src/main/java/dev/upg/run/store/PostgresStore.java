@@ -5,6 +5,7 @@ import dev.upg.machines.host.ShellQuote;
 import dev.upg.machines.postgres.PostgresAddress;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
+import dev.upg.run.journal.RunSummary;
 import dev.upg.run.journal.StoreException;
 
 import java.io.IOException;
@@ -65,6 +66,13 @@ public final class PostgresStore implements RunStore {
   @Override
   public List<RunFiles> unfinished() throws IOException {
     return List.copyOf(select("", "coalesce(outcome, '') NOT IN ('succeeded', 'aborted')"));
+  }
+
+  /** The runs of all clusters that failed, and haven't been resumed or aborted since. */
+  public List<RunSummary> failed() throws StoreException {
+    return database.query("SELECT name, summary FROM upg.runs WHERE outcome = 'failed' ORDER BY created",
+        row -> new StoredRun(this, database, row.getString(1), row.getBytes(2)).summary()).stream()
+        .flatMap(Optional::stream).toList();
   }
 
   /** The run with this name, whichever cluster it belongs to. Reading it fails if there is none. */

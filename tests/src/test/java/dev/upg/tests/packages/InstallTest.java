@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.Thorough;
 import dev.upg.lsp.Client;
+import dev.upg.machines.postgres.PostgresServer;
 import dev.upg.tests.endtoend.StandInMaven;
 import dev.upg.tests.hygiene.Links;
 
@@ -101,6 +102,16 @@ class InstallTest {
     var loaded = Files.readAllLines(shell.folder().resolve("loaded"));
     assertTrue(loaded.stream().anyMatch(line -> line.endsWith("UpgParser source: shared objects file")));
     assertEquals(List.of(), loaded.stream().filter(line -> line.endsWith(".jar")).toList());
+  }
+
+  @Test
+  void theRuntimeLogsInToAStoreAndLoadsTheDriverOnlyThen() throws Exception {
+    var shell = new Shell(work("store"), Map.of("PATH", PATH, "_JAVA_OPTIONS", "-Xlog:class+load"));
+    Files.writeString(shell.folder().resolve("own.upg"), "playbook \"Own\"\nsay \"hello\"\n");
+    var upg = bundled.resolve("bin/upg").toString();
+    assertFalse(shell.output(upg, "run", "own.upg").contains("org.postgresql"));
+    assertTrue(shell.output(upg, "run", "own.upg", "--store", PostgresServer.shared().newDatabase().url())
+        .contains("org.postgresql"));
   }
 
   @Test
