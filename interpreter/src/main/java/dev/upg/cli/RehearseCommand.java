@@ -10,6 +10,7 @@ import dev.upg.machines.host.ShellQuote;
 import dev.upg.machines.vault.AnsibleSettings;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.RehearsalRequest.Playbook;
+import dev.upg.run.journal.RunStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Spec;
 final class RehearseCommand implements Callable<Integer> {
   /** The command that repeats one disaster has all given options but these. */
   private static final Set<String> NOT_REPEATED = Set.of("--for", "--points", "--seed", "--only", "--list", "--jobs",
-      "--format", "--color");
+      "--format", "--color", "--store");
   private static final int MAX_JOBS = 64;
 
   private final Environment environment;
@@ -81,6 +82,9 @@ final class RehearseCommand implements Callable<Integer> {
   @Mixin
   private PracticeArguments practice;
 
+  @Option(names = "--store", paramLabel = "URL", description = "Journal the runs in this PostgreSQL store, and delete them afterwards. UPG_STORE is ignored.")
+  private Optional<String> store = Optional.empty();
+
   @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default), json or junit.")
   private RehearsalSession.Format format = RehearsalSession.Format.text;
 
@@ -95,7 +99,7 @@ final class RehearseCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     var selection = disasters.selection(this::wrong);
     var cluster = practice.required(playbook, environment, this::wrong);
     var given = RunArguments.settings(settings, this::wrong);
@@ -120,9 +124,11 @@ final class RehearseCommand implements Callable<Integer> {
       Preparation.warnOfShownSecrets(main.program(), given.keySet(), environment);
       int parallel = jobs
           .orElse(choice.database().isModel() ? Math.min(Runtime.getRuntime().availableProcessors(), MAX_JOBS) : 1);
-      var request = new RehearsalRequest(main, setup, choice.database(), choice.shape(), choice.faults(), selection,
-          parallel, environment.directory());
-      return session.execute(request, commandToRepeat(main.program()), list);
+      return StoreOptions.of(store).use(environment, true, runs -> {
+        var request = new RehearsalRequest(main, setup, choice.database(), choice.shape(), choice.faults(), selection,
+            parallel, environment.directory(), Optional.of(runs).filter(RunStore::isShared));
+        return session.execute(request, commandToRepeat(main.program()) + runs.option(), list);
+      });
     } catch (Refusal refusal) {
       return refusal.tell(environment);
     } catch (IOException e) {

@@ -14,7 +14,6 @@ import dev.upg.run.session.ThisProcess;
 import dev.upg.run.store.Controller;
 import dev.upg.run.store.PostgresStore;
 import dev.upg.run.store.StoreTimeouts;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -26,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-
 import picocli.CommandLine.Option;
 
 /** Chooses where runs are kept. The command line wins over the environment, and that over {@code .upg.yml}. */
@@ -44,6 +42,13 @@ final class StoreOptions {
   @FunctionalInterface
   interface Work {
     int with(RunStore store) throws IOException, InterruptedException, EarlierRuns.Unavailable, Refusal;
+  }
+
+  /** For a command that declares {@code --store} itself. */
+  static StoreOptions of(Optional<String> url) {
+    var options = new StoreOptions();
+    options.url = url;
+    return options;
   }
 
   /** Opens the store for a command, and turns the usual failures into messages and an exit status. */

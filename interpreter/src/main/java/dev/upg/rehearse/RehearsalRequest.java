@@ -3,6 +3,7 @@ package dev.upg.rehearse;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.practice.PracticeDatabase;
 import dev.upg.practice.PracticeShape;
+import dev.upg.run.journal.RunStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,9 +18,10 @@ import java.util.OptionalInt;
  * @param faults as for {@code --fault}; they apply to every run, including the undisturbed one
  * @param jobs how many clusters run at the same time
  * @param keepIn the directory under whose {@code .upg/runs} the runs with a violation are kept
+ * @param store holds each run while its trial lasts; empty for a temporary directory
  */
 public record RehearsalRequest(Playbook playbook, List<Playbook> setup, PracticeDatabase database, PracticeShape shape,
-    List<String> faults, Selection selection, int jobs, Path keepIn) {
+    List<String> faults, Selection selection, int jobs, Path keepIn, Optional<RunStore> store) {
   /** @param settings override the cluster's parameters */
   public record Playbook(CheckedProgram program, Path file, Map<String, Object> settings, List<String> limit) {}
 

@@ -134,16 +134,28 @@ public final class Inspection {
     }
   }
 
-  /** The number of files decides, because their names may be random or contain a timestamp. */
+  /** A file may be on another host, such as this cluster's leader. One with a random name takes the place of one that is missing. */
   public void noStrayFiles() {
-    files(cluster).forEach((host, names) -> {
-      var expected = baseline.files().get(host);
-      if (names.size() > expected.size()) {
-        names.removeAll(expected);
+    var found = files(cluster);
+    var expected = onAnyHost(baseline.files());
+    if (onAnyHost(found).size() <= expected.size()) {
+      return;
+    }
+    found.forEach((host, names) -> {
+      names.removeIf(name -> expected.contains(withoutDigits(name)));
+      if (!names.isEmpty()) {
         add(Invariant.NOTHING_LEFT,
             host + " has files that the undisturbed run doesn't leave: " + String.join(", ", names));
       }
     });
+  }
+
+  private static Set<String> onAnyHost(Map<String, Set<String>> files) {
+    return files.values().stream().flatMap(Set::stream).map(Inspection::withoutDigits).collect(Collectors.toSet());
+  }
+
+  private static String withoutDigits(String name) {
+    return name.replaceAll("\\d+", "");
   }
 
   /** What each host has in its home directory, which is also its TMPDIR, except for logs and upg's own directories. */

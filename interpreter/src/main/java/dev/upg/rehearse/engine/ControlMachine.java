@@ -15,14 +15,12 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.Sources;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunSession;
-
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +31,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Where the operator of a trial types: it starts, resumes and aborts one run, through the same session as the commands do. */
-final class ControlMachine {
+final class ControlMachine implements AutoCloseable {
   private static final Map<String, NativeFunction> NATIVES = Natives.all();
 
   enum Mode {
@@ -96,17 +94,19 @@ final class ControlMachine {
         : Optional.<Continuation>empty();
     var request = new RunRequest(bound, directory, playbook.file(), List.of(stage.cluster().inventory()),
         Map.of("title", bound.program().title(), "playbook", playbook.file().toString(), "practice", "yes"),
-        Optional.of(stage.cluster().description()), Optional.empty(), List.of(), continuation, Optional.empty());
+        Optional.of(stage.cluster().description()), Optional.empty(), List.of(), continuation, Optional.empty(),
+        stage.store());
     var process = new KillSwitch();
     var front = new Invocation(process, clock, event -> {
       injector.trace().on(event);
       listener.on(event);
     }, asked);
+    invocations.add(front);
     Runnable cancel = process::kill;
     if (cancellation.register(cancel)) {
       try {
         new RunSession(request, NATIVES, () -> injector.connector(process),
-            file -> injector.journal(file, process, false), clock, front).execute();
+            file -> injector.journal(file, process, stage.store().isShared()), clock, front).execute();
       } catch (RuntimeException e) {
         // What a killed run does while it unwinds doesn't count.
         if (!process.isKilled()) {
@@ -126,7 +126,7 @@ final class ControlMachine {
     process.kill();
     run = front.folder().or(() -> run);
     journal = run.isPresent() ? Optional.of(run.get().contents()) : Optional.empty();
-    invocations.add(front);
+
     return new Exit(killed, hasStarted() && entries().getLast() instanceof Entry.Ended end
         && Set.of("succeeded", "aborted").contains(end.outcome()), front.failure());
   }
@@ -136,16 +136,15 @@ final class ControlMachine {
     if (run.isEmpty()) {
       return Optional.empty();
     }
-    var kept = RunFolder.create(in, Clock.system().now(), ZoneId.systemDefault()).path();
-    try (var files = Files.list(Path.of(run.get().location()))) {
-      for (var file : files.toList()) {
-        Files.copy(file, kept.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-      }
+    var kept = RunFolder.create(in, Clock.system().now(), ZoneId.systemDefault());
+    try (var file = run.get().open(RunFiles.JOURNAL)) {
+      kept.write(RunFiles.JOURNAL, file.readAllBytes());
     }
+    Sources.read(run.get(), 0).write(kept, 0);
     for (var invocation : invocations) {
-      invocation.writeLogs(new RunFolder(kept));
+      invocation.writeLogs(kept);
     }
-    return Optional.of(kept);
+    return Optional.of(kept.path());
   }
 
   /** The run hides secrets in its own events. A violation may also quote what the cluster's scripts print. */
@@ -157,5 +156,23 @@ final class ControlMachine {
         .forEach(node -> node.variables().values().forEach(reporter::keepSecrets));
     return new Violation(violation.invariant(), reporter.hideSecrets(violation.subject()),
         reporter.hideSecrets(violation.message()), violation.at());
+  }
+
+  /** A rehearsal must not fill a team's store with its runs. */
+  @Override
+  public void close() throws IOException {
+    if (!stage.store().isShared()) {
+      return;
+    }
+    boolean interrupted = Thread.interrupted();
+    try {
+      for (var stored : invocations.stream().flatMap(invocation -> invocation.folder().stream()).distinct().toList()) {
+        stored.delete();
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 }

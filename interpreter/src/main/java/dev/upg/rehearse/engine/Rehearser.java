@@ -68,8 +68,7 @@ public final class Rehearser implements Stoppable {
   }
 
   private Plan plan() throws IOException, InterruptedException {
-    try (var stage = new Stage(request)) {
-      var trial = trial(stage, Optional.empty(), Optional.empty());
+    try (var stage = new Stage(request); var trial = trial(stage, Optional.empty(), Optional.empty())) {
       var result = trial.run(request.keepIn());
       var catalog = trial.catalog();
       boolean passed = result.violations().isEmpty();
@@ -84,8 +83,10 @@ public final class Rehearser implements Stoppable {
     while (index.isPresent()) {
       try (var stage = new Stage(request)) {
         do {
-          var trial = trial(stage, Optional.of(plan.scenarios.get(index.getAsInt())), Optional.of(plan.baseline));
-          finished(index.getAsInt(), trial.run(request.keepIn()), plan, wall.since(start));
+          try (
+              var trial = trial(stage, Optional.of(plan.scenarios.get(index.getAsInt())), Optional.of(plan.baseline))) {
+            finished(index.getAsInt(), trial.run(request.keepIn()), plan, wall.since(start));
+          }
           index = take(plan, start);
         } while (index.isPresent() && stage.control().reset());
       }
@@ -105,7 +106,10 @@ public final class Rehearser implements Stoppable {
   private Trial trial(Stage stage, Optional<Scenario> scenario, Optional<Baseline> baseline)
       throws IOException, InterruptedException {
     for (var playbook : request.setup()) {
-      var exit = new Trial(stage, playbook, Optional.empty(), Optional.empty(), cancellation).operate();
+      ControlMachine.Exit exit;
+      try (var setup = new Trial(stage, playbook, Optional.empty(), Optional.empty(), cancellation)) {
+        exit = setup.operate();
+      }
       if (!exit.finished()) {
         throw new RehearsalRefused(Stream
             .concat(Stream.of(Diagnostic.error(Code.PRACTICE, "The setup playbook `" + playbook.file() + "` failed")),

@@ -12,6 +12,8 @@ import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.journal.FolderStore;
+import dev.upg.run.journal.RunStore;
 import java.io.IOException;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -23,6 +25,7 @@ final class Stage implements AutoCloseable {
   private final PracticeCluster cluster;
   private final ClusterControl control;
   private final Clock clock;
+  private final RunStore store;
   private final Map<RehearsalRequest.Playbook, Bound> bound = new IdentityHashMap<>();
 
   Stage(RehearsalRequest request) throws IOException {
@@ -37,6 +40,7 @@ final class Stage implements AutoCloseable {
     }
     try {
       control = cluster.control();
+      store = request.store().orElse(new FolderStore(control.scratch()));
       for (var playbook : request.setup()) {
         bind(playbook);
       }
@@ -71,6 +75,10 @@ final class Stage implements AutoCloseable {
 
   ClusterControl control() {
     return control;
+  }
+
+  RunStore store() {
+    return store;
   }
 
   Clock clock() {

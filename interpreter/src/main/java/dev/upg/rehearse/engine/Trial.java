@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** One run of a playbook with at most one disaster, and an operator who sees it through to the end. */
-final class Trial {
+final class Trial implements AutoCloseable {
   /** After these, upg alone must end exactly as the undisturbed run does. */
   private static final Set<Kind> TRANSPARENT = EnumSet.of(Kind.KILL, Kind.KILLS, Kind.ABORT, Kind.DROP, Kind.DROPS);
   /** These stop servers behind the playbook's back. */
@@ -207,5 +207,10 @@ final class Trial {
 
   private boolean is(Set<Kind> kinds) {
     return disaster.map(Disaster::kind).filter(kinds::contains).isPresent();
+  }
+
+  @Override
+  public void close() throws IOException {
+    upg.close();
   }
 }

@@ -85,12 +85,12 @@ final class InvariantsTest {
   void aRestartThatAResumeRepeats() throws IOException {
     afterDisaster(toy.run("""
         scope maintenance(node: node { home: path }) {
-          enter { restart(node); wait until healthy([node]) timeout 1m }
+          enter on resume rerun { restart(node); wait until healthy([node]) timeout 1m }
           leave { remote node "true" }
         }
         with maintenance(kv[0]) {
           remote kv[1] "true"
-        }""", 3, "kill:29"), Invariant.CHANGED_ONCE, "kv-1 was restarted 2 times, expected once");
+        }""", 1, "kill:29"), Invariant.CHANGED_ONCE, "kv-1 was restarted 2 times, expected once");
   }
 
   @Test
@@ -98,6 +98,13 @@ final class InvariantsTest {
     afterDisaster(toy.run("""
         try { remote kv[0] "touch package.tmp"; remote kv[0] "rm package.tmp" } rescue e { say e }""", 2, "fail"),
         Invariant.NOTHING_LEFT, "kv-1 has files that the undisturbed run doesn't leave: package.tmp");
+  }
+
+  @Test
+  void aFileMayBeOnAnotherHostThanInTheUndisturbedRun() throws IOException {
+    assertEquals(TrialResult.Verdict.PASSED,
+        toy.run("try { remote kv[0] \"touch snapshot-1\" } rescue e { remote kv[1] \"touch snapshot-2\" }", 1, "fail")
+            .trials().getFirst().verdict());
   }
 
   @Test
