@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
  */
 public final class Trace {
   private static final int TITLE = 60;
+  /** A loop item that isn't a plain name may hold a port or a path of this cluster. Its position in the loop identifies it instead. */
+  private static final Pattern UNSTABLE_ITEM = Pattern.compile("\\[(?!\\p{L}[\\p{L}\\w.-]*])[^]]*]");
   private static final Pattern DIGITS = Pattern.compile("\\d+");
 
   private final Map<String, Point> points = new LinkedHashMap<>();
@@ -112,11 +114,12 @@ public final class Trace {
 
   private Point at(String place, String text) {
     return counted(Point.Type.ENTRY, text + place, place,
-        text + History.item(place).map(item -> " for " + item).orElse(""));
+        text + History.item(UNSTABLE_ITEM.matcher(place).replaceAll("")).map(item -> " for " + item).orElse(""));
   }
 
   private Point counted(Point.Type type, String name, String place, String text) {
-    return add(new Point(type, name + " " + occurrences.merge(name, 1, Integer::sum), place, text));
+    var stable = UNSTABLE_ITEM.matcher(name).replaceAll("[]");
+    return add(new Point(type, stable + " " + occurrences.merge(stable, 1, Integer::sum), place, text));
   }
 
   private Point add(Point point) {

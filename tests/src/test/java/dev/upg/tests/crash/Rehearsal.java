@@ -48,9 +48,11 @@ record Rehearsal(String playbook, Map<String, List<String>> options) {
   /** The practice cluster that {@code upg rehearse} picks. */
   PracticeDatabase database() {
     var directory = Programs.ROOT.resolve(playbook).getParent();
+    var practice = values("--practice").stream().map(Programs.ROOT::resolve).findFirst()
+        .orElse(directory.resolve("practice"));
     try {
-      return Files.exists(directory.resolve("practice"))
-          ? PracticeClusters.in(directory.resolve("practice"),
+      return Files.exists(practice)
+          ? PracticeClusters.in(practice,
               new PracticeFolders.Context(directory, name -> Optional.ofNullable(System.getenv(name)), line -> {}))
           : PracticeClusters.of(directory.getFileName().toString());
     } catch (IOException e) {

@@ -76,6 +76,12 @@ final class InvariantsTest {
   }
 
   @Test
+  void aPointIsFoundAgainInALoopOverValuesThatDifferBetweenClusters() throws IOException {
+    var result = toy.run("foreach home in kv.map(node -> node.home) { remote kv[0] in home \"true\" }", 1, "kill");
+    assertEquals(1, result.trials().getFirst().strikes());
+  }
+
+  @Test
   void theClusterCanSetALowerLimit() throws IOException {
     toy.describe("max_down: 0");
     find(List.of(toy.run(ROLL, 0).undisturbed()), Invariant.AVAILABILITY, "1 down at once, 0 allowed");
