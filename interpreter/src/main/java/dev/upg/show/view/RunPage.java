@@ -58,8 +58,8 @@ public final class RunPage {
 
   private void head() {
     lines.add(record.opened().facts().getOrDefault("title", ""));
-    row("run", record.folder().name());
     record.cluster().ifPresent(cluster -> row("cluster", cluster));
+    row("run", record.folder().name());
     record.processes().forEach(process -> row("", process.how() + " by " + process.user() + "@" + process.host()
         + ", process " + process.pid() + ", " + STAMP.format(process.at().atZone(zone))));
     row("state", damage.map(why -> "damaged: " + why).orElseGet(() -> state() + ", last update " + STAMP.format(record
