@@ -6,8 +6,11 @@ upg_shell=
 # shellcheck disable=SC3040 # This is the test for it.
 if (set -o pipefail) 2>/dev/null; then
   upg_shell="sh"
+elif command -v bash >/dev/null 2>&1; then
+  # It has had pipefail since version 3.0.
+  upg_shell="bash --norc --posix"
 else
-  for upg_candidate in "bash --norc --posix" ksh "zsh --emulate sh"; do
+  for upg_candidate in ksh "zsh --emulate sh"; do
     if command -v "${upg_candidate%% *}" && $upg_candidate -c "set -o pipefail"; then
       upg_shell=$upg_candidate
       break

@@ -1,7 +1,9 @@
 # Runs a job's command and records its exit status. It has its own session, so it outlives the SSH connection.
 #
 # Arguments: ID, the command's working directory, the number of bytes streamed to it, then the command's words.
+# Words that start with `simple DIRECTORY TEXT` are a program with literal arguments, followed by a shell to fall back on.
 # The current directory is the job's. Descriptors 6, 8 and 9 are the command's stdin, stdout and stderr.
+. ./program.sh
 
 echo pid $$
 exec >/dev/null
@@ -19,6 +21,14 @@ upg_run() {
   cd -- "$2" || exit 126
   unset OLDPWD
   shift 3
+  if [ "$1" = simple ]; then
+    upg_d=$2
+    if [ -n "$upg_d" ]; then
+      . ./prefix/cd.sh
+    fi
+    upg_is_program "${3%% *}" 2>/dev/null && eval "exec $3"
+    shift 3
+  fi
   # sudo closes all other descriptors. A mark on stderr separates its messages from the command's.
   [ "$1" != sudo ] || exec "$@"
   # The command's shell takes its stderr from 9 once it has started. That drops bash's warning about a missing locale.

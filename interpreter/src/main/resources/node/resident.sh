@@ -1,25 +1,28 @@
-# Runs jobs one after another on one SSH channel, so that a job needs no session, login shell or timer of its own.
+# Runs jobs and lock requests one after another on one SSH channel, so that a job needs no session, login shell or timer of its own.
 # Its argument is the text of keeper.sh. It exits at the end of its input.
 #
 #   upg -> upg_dispatch -> upg_serve -> upg_respond -> upg
-#               `---------- ticks ---------^
+#               `------ ticks, locks ------^
 #
 # upg sends an empty line every second while it waits. Any other line is a request:
 #   upg-request TOKEN run ARGUMENTS_OF_upg_start...
 #   upg-request TOKEN forget ID...
+#   upg-request TOKEN lock COMMANDS     the commands set the arguments and environment of lock.sh
 # The response ends with a line `\1upg-end TOKEN CODE fresh|stale` on both stdout and stderr.
+# On stdout, anything after a line `\1upg-err TOKEN` belongs to stderr.
 . ./start.sh
 . ./relay.sh
 . ./remove.sh
+. ./prefix/newline.sh
 
 # `read` fails on a line without its newline, so a request that was cut off never runs.
 upg_dispatch() {
   while IFS="" TMOUT="" read -r upg_line; do
-    if [ -z "$upg_line" ]; then
-      echo tick >&3
-    else
-      printf '%s\n' "$upg_line"
-    fi || return
+    case ${upg_line#* * } in
+      "") echo tick >&3 ;;
+      lock*) printf 'lock %s\n' "${upg_line#* }" >&3 ;;
+      *) printf '%s\n' "$upg_line" ;;
+    esac || return
   done
   echo eof >&3
 }
@@ -38,9 +41,6 @@ upg_login_changed() {
 upg_serve() {
   exec 3>&-
   trap 'echo quit' EXIT
-  # Requests spell a newline as $upg_n.
-  upg_n=$(printf '\n.')
-  upg_n=${upg_n%.}
   while IFS="" TMOUT="" read -r upg_line; do
     eval "set -- $upg_line"
     upg_token=$2 upg_action=$3 upg_login=fresh
@@ -56,18 +56,54 @@ upg_serve() {
   trap - EXIT
 }
 
+# shellcheck disable=SC2120 # The request sets the arguments.
+upg_run_lock() (
+  . ./prefix/pid.sh
+  . ./prefix/mark.sh
+  eval "set -- $upg_rest"
+  eval "$2"
+  . ./lock.sh
+)
+
+# upg_end TOKEN CODE LOGIN
+upg_end() {
+  printf '\1upg-end %s\n' "$*"
+}
+
+# The same arguments. If both streams have output, one cat copies them.
+upg_end_job() {
+  if [ -n "$upg_running" ] && [ -z "$upg_copied" ] && [ -s "$upg_dir/out" ] && [ -s "$upg_dir/err" ] &&
+    upg_buffer "\\1upg-err $1\\n"; then
+    # upg reads the second part only after the end of stderr.
+    upg_end "$@" >&5
+    cat "$upg_dir/out" - "$upg_dir/err" <&6 || upg_hang_up
+  else
+    upg_drain
+    upg_end "$@" >&5
+  fi
+  exec 3<&- 4<&- 6<&-
+  upg_end "$@"
+}
+
 upg_respond() {
   exec 5>&2 2>/dev/null
   trap upg_hang_up EXIT
   while upg_relay; do
-    upg_line="${upg_rest% *} $upg_value ${upg_rest#* }"
-    printf '\1upg-end %s\n' "$upg_line" >&5
-    printf '\1upg-end %s\n' "$upg_line"
+    if [ "$upg_event" = lock ]; then
+      upg_run_lock </dev/null 2>&5
+      set -- "$upg_value" $? fresh
+      upg_end "$@" >&5
+      upg_end "$@"
+    else
+      upg_end_job "${upg_rest% *}" "$upg_value" "${upg_rest#* }"
+    fi
   done
   trap - EXIT
 }
 
 upg_keeper=$1
+# Before the forks, so that one `date` serves both jobs and locks.
+upg_read_clock
 {
   exec 2>/dev/null 3>&1
   upg_dispatch | upg_serve

@@ -25,6 +25,7 @@ shift
   exec 5>&2 2>/dev/null
   trap upg_hang_up EXIT
   upg_relay || upg_hang_up
+  upg_drain
   trap - EXIT
   exit "$upg_value"
 }

@@ -8,7 +8,9 @@
 #   code        the exit status, then `end`, `torn` (the input was cut off) or `cut` (the disk was full). Invalid without the word
 #   room        blanks that reserve space for `code` on a full disk
 #   more, full  the disk check of relay.sh, and the flag that it failed
+#   seen        empty; its timestamp is when relay.sh last copied output
 #   pipe, got, fed   for an upload: the FIFO that counts its bytes, their number, and the exit status of tee
+. ./buffer.sh
 . ./clock.sh
 
 upg_refuse() {
@@ -40,12 +42,14 @@ upg_create() {
 # Opens the command's input as descriptor 6. The arguments are one of:
 #   none 0        no input
 #   text FORMAT   what printf makes of FORMAT
+#   file FORMAT   the same, but always in a file, which another user can open as /dev/stdin
 #   whole BYTES   stdin, received completely before the command starts
 #   flow BYTES    stdin, streamed to the command, because a copy of a large upload could fill the disk
 upg_open_input() {
   upg_streamed=0
   case $1 in
     none) exec 6</dev/null; return ;;
+    text) upg_buffer "$2" && return ;;
     flow) upg_streamed=$2; exec 6<&0; return ;;
   esac
   true >in && [ -f in ] || upg_abandon "cannot write to $upg_dir" || return
@@ -53,7 +57,7 @@ upg_open_input() {
   # shellcheck disable=SC2094
   exec 6<in 7<in 8>>in
   rm -f in
-  if [ "$1" = text ]; then
+  if [ "$1" != whole ]; then
     # Not every printf reports a failed write, so a second file confirms that there was space.
     # shellcheck disable=SC2059
     { printf "$2" >&8 && echo >./more && [ -s more ]; } || upg_abandon "cannot write to $upg_dir"

@@ -4,7 +4,6 @@ import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
-import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.OutputListener;
 
 import java.io.IOException;
@@ -42,13 +41,10 @@ public final class CommandRunner {
   static CommandRunner on(Machine machine, Executor threads, Duration maxShellAge)
       throws HostFailure, InterruptedException {
     try {
-      var answer = CommandEnding.answer(machine, ShellProfile.PLAIN, Launch.line(NodeScript.DETECT.text()),
-          threads, Machine.Purpose.WORK);
-      var profile = ShellProfile.of(answer).orElseThrow(() -> FinishedCommand.noShell(machine.name(), answer));
-      var ahead = new ShellPool(machine, profile, threads, maxShellAge);
-      ahead.fill();
-      return new CommandRunner(new CommandSupervisor(machine, profile, threads, ahead,
-          new ResidentShells(machine, profile, threads, maxShellAge)));
+      var residents = ResidentShells.connect(machine, threads, maxShellAge);
+      var profile = residents.profile();
+      return new CommandRunner(new CommandSupervisor(machine, profile, threads,
+          new ShellPool(machine, profile, threads, maxShellAge), residents));
     } catch (IOException e) {
       throw new HostFailure.ConnectionLost(machine.name(),
           "The connection to `" + machine.name() + "` was lost while detecting its shell", e);
@@ -80,7 +76,8 @@ public final class CommandRunner {
     var launch = Launch.of(name, command, supervisor.profile());
     var task = new CommandSupervisor.Task(launch, command.user(), file, command.timeout(), command.timeout(),
         Optional.empty());
-    return supervisor.supervise(task, listener).result(name, command.user());
+    var finished = supervisor.supervise(task, listener);
+    return (SimpleCommand.is(command) ? finished.asShellReports() : finished).result(name, command.user());
   }
 
   /** As {@link dev.upg.machines.host.Host#attach}. */

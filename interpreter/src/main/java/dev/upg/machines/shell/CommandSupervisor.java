@@ -49,8 +49,15 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
     if (launch.request().isPresent()) {
       var response = residents.request(launch.request().get());
       if (response.isPresent()) {
-        return supervise(task, listener, response.get(), new byte[0]);
+        var finished = supervise(task, listener, response.get(), new byte[0]);
+        // If the resident shell was killed, a lock request is safe to repeat. A job has its status checked instead.
+        if (task.job.isPresent() || finished.ending() instanceof Ending.Exited) {
+          return finished;
+        }
       }
+    } else if (task.job.isPresent()) {
+      // The resident shell wouldn't notice if this job changed the login environment.
+      residents.expire();
     }
     var shell = ahead.take();
     return shell.isPresent()

@@ -14,6 +14,8 @@ record FinishedCommand(Ending ending, CommandOutput output, Duration took) {
   /** The signals by which a program crashes or is killed, by their numbers on Linux; see the package's rules. */
   private static final Map<Integer, String> FATAL_SIGNALS = Map.of(4, "ILL", 5, "TRAP", 6, "ABRT", 7, "BUS", 8, "FPE",
       9, "KILL", 11, "SEGV");
+  private static final Map<String, Integer> OTHER_SIGNALS = Map.of("HUP", 1, "INT", 2, "QUIT", 3, "USR1", 10, "USR2",
+      12, "PIPE", 13, "ALRM", 14, "TERM", 15);
 
   /**
    * @param user who was to run it
@@ -38,6 +40,13 @@ record FinishedCommand(Ending ending, CommandOutput output, Duration took) {
   FinishedCommand cut(int code) {
     output.cut(true);
     return new FinishedCommand(new Ending.Exited(code), output, took);
+  }
+
+  /** For a program that may have run without a shell, which would have turned signal n into exit status 128+n. */
+  FinishedCommand asShellReports() {
+    return ending instanceof Ending.Signalled(var signal) && OTHER_SIGNALS.containsKey(signal)
+        ? new FinishedCommand(new Ending.Exited(SHELL_SIGNAL_BASE + OTHER_SIGNALS.get(signal)), output, took)
+        : this;
   }
 
   private HostFailure notBegun(String machine, Optional<String> user) {

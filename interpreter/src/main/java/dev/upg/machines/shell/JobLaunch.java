@@ -34,13 +34,18 @@ final class JobLaunch {
     }
     input.writeBytes(command.stdin().orElse("").getBytes(StandardCharsets.UTF_8));
     var shell = onALine ? profile.shell() + " -c " + ShellQuote.word(script) : profile.waitingShell();
+    if (onALine && SimpleCommand.is(command)) {
+      shell = "simple " + ShellQuote.words(List.of(Launch.directory(command), command.text())) + " " + profile.shell()
+          + " -c " + ShellQuote.word(NodeScript.PREFIX_STDERR.text() + "eval " + ShellQuote.word(command.text()));
+    }
     var about = ShellQuote.words(List.of(job, command.user().orElse(NOBODY))) + " ";
     var words = " " + command.user().map(Launch::sudo).orElse("") + shell;
     boolean isUpload = command.stdinFile().isPresent();
     var source = (isUpload ? "flow " : input.size() == 0 ? "none " : "whole ") + (input.size() + fileBytes);
+    var inline = command.user().isPresent() && command.stdin().isPresent() ? "file " : "text ";
     Optional<String> request = isUpload || input.size() > LONGEST_INLINE_INPUT
         ? Optional.empty()
-        : Optional.of("run " + about + (input.size() == 0 ? source : "text " + format(input.toByteArray())) + words);
+        : Optional.of("run " + about + (input.size() == 0 ? source : inline + format(input.toByteArray())) + words);
     return launch(NodeScript.SINGLE, keeper() + " " + about + source + words, input.toByteArray(),
         command.user().isPresent() ? 2 : 1, profile, request);
   }

@@ -7,10 +7,12 @@ import dev.upg.machines.host.ShellQuote;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * What to start for a command, and what to send to its stdin.
@@ -38,8 +40,17 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
     var lines = lines(script, command.user(), profile);
     var ahead = together(lines, input);
     return mayBeOnALine(script, command, profile)
-        ? new Launch(onCommandLine(script, command.user(), profile), input, marks, ahead, Optional.empty())
-        : new Launch(profile.waitingCommandLine(), ahead, marks, ahead, Optional.empty());
+        ? new Launch(onCommandLine(script, command, profile), input, marks, ahead, lockRequest(command))
+        : new Launch(profile.waitingCommandLine(), ahead, marks, ahead, lockRequest(command));
+  }
+
+  /** The resident shell has {@code lock.sh} built in, so it needs only what precedes that script in the command. */
+  private static Optional<String> lockRequest(Command command) {
+    var text = command.text();
+    var lock = NodeScript.LOCK.text();
+    return text.endsWith(lock) && command.stdin().isEmpty() && command.user().isEmpty()
+        ? Optional.of("lock " + ShellQuote.word(exports(command) + text.substring(0, text.length() - lock.length())))
+        : Optional.empty();
   }
 
   static byte[] together(byte[]... parts) {
@@ -51,8 +62,13 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
   }
 
   /** The quick way: what is sent to stdin has to wait until the server has started the shell. */
-  private static String onCommandLine(String script, Optional<String> user, ShellProfile profile) {
+  private static String onCommandLine(String script, Command command, ShellProfile profile) {
     var shell = profile.shell() + " -c " + ShellQuote.word(script);
+    if (SimpleCommand.is(command) && profile.group() == ShellProfile.Group.GIVEN) {
+      return "set -- " + ShellQuote.words(List.of(directory(command), command.text())) + " " + shell + ";"
+          + NodeScript.PREFIX_LOGIN.text() + command.text();
+    }
+    var user = command.user();
     return user.isPresent()
         ? NodeScript.PREFIX_PID.text() + profile.starting() + sudo(user.get()) + shell
         : profile.starting() + shell;
@@ -88,11 +104,18 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
     if (profile.failsPipelines()) {
       script.append("set -o pipefail;");
     }
-    command.directory().ifPresent(directory -> script.append(changeTo(directory)));
-    new TreeMap<>(command.environment()).forEach(
-        (name, value) -> script.append("export ").append(name).append('=').append(ShellQuote.word(value)).append(';'));
+    if (command.directory().isPresent()) {
+      script.append("upg_d=" + ShellQuote.word(directory(command)) + ";" + NodeScript.PREFIX_CD.text());
+    }
+    script.append(exports(command));
     // eval reads the text as a whole, here-documents and all, after the marks and with none of our variables left.
     return script.append("eval 'unset upg_u upg_n upg_d;'").append(ShellQuote.word(command.text())).toString();
+  }
+
+  private static String exports(Command command) {
+    return new TreeMap<>(command.environment()).entrySet().stream()
+        .map(variable -> "export " + variable.getKey() + "=" + ShellQuote.word(variable.getValue()) + ";")
+        .collect(Collectors.joining());
   }
 
   /** One line for a waiting shell. */
@@ -114,9 +137,9 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
     return script.replace("\n", NEWLINE);
   }
 
-  private static String changeTo(String directory) {
-    var word = ShellQuote.word(directory.equals("-") ? "./-" : directory);
-    return "upg_d=" + word + ";" + NodeScript.PREFIX_CD.text();
+  /** The argument for {@code cd}; empty if there is none. */
+  static String directory(Command command) {
+    return command.directory().map(directory -> directory.equals("-") ? "./-" : directory).orElse("");
   }
 
   private static void refuseUnsendable(String host, Command command) throws HostFailure.CannotRun {

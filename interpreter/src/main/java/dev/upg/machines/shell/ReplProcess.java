@@ -6,10 +6,6 @@ import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.OutputListener.Stream;
 import dev.upg.machines.host.Repl;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -122,37 +118,22 @@ final class ReplProcess {
   }
 
   /** The requests as one stream. An empty piece ends it. */
-  private final class Input extends InputStream {
+  private final class Input extends RequestStream {
     private final BlockingQueue<byte[]> pieces = new LinkedBlockingQueue<>();
-    private ByteArrayInputStream current = new ByteArrayInputStream(new byte[0]);
 
-    @Override
-    public int read() throws IOException {
-      return next().read();
+    Input() {
+      super(new byte[0]);
     }
 
     @Override
-    public int read(byte[] buffer, int offset, int length) throws IOException {
-      return next().read(buffer, offset, length);
-    }
-
-    private InputStream next() throws IOException {
-      if (current.available() == 0 && isOpen) {
-        try {
-          current = new ByteArrayInputStream(
-              Objects.requireNonNullElse(pieces.poll(IDLE_SECONDS, TimeUnit.SECONDS), new byte[0]));
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-          throw new InterruptedIOException();
-        }
-      }
-      return current;
+    byte[] next() throws InterruptedException {
+      return isOpen ? Objects.requireNonNullElse(pieces.poll(IDLE_SECONDS, TimeUnit.SECONDS), END) : END;
     }
 
     @Override
     public void close() {
       isOpen = false;
-      pieces.add(new byte[0]);
+      pieces.add(END);
     }
   }
 }

@@ -1,16 +1,20 @@
 package dev.upg.machines.shell;
 
-import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
+import java.io.SequenceInputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,10 +22,10 @@ import java.util.regex.Pattern;
 /** One running {@code resident.sh}, which describes the protocol. To its caller, each request looks like a command on a channel of its own. Thread-safe. */
 final class ResidentShell {
   private static final byte[] TICK = {'\n'};
-  private static final byte[] END = {};
   private static final Pattern TRAILER = Pattern.compile("(\\d{1,3}) (fresh|stale)");
   /** The exit status of the resident shell itself must never be taken for a job's. */
   private static final Ending NO_RESULT = new Ending.Signalled("HUP");
+  private static final long DETECTION_SECONDS = 5;
 
   private enum State { IDLE, BUSY, RETIRED }
 
@@ -29,6 +33,7 @@ final class ResidentShell {
   private final BooleanSupplier mayStay;
   private final BlockingQueue<byte[]> lines = new LinkedBlockingQueue<>();
   private State state = State.BUSY;
+  private volatile boolean isExpired;
 
   /**
    * The new shell is reserved for the caller.
@@ -41,6 +46,47 @@ final class ResidentShell {
     threads.execute(() -> send(firstInput));
   }
 
+  /** Reads what {@code connect.sh} prints, after anything from the login shell, and ends the caller's reservation. */
+  String awaitDetection(Executor threads) throws IOException, InterruptedException {
+    var answer = new FutureTask<>(this::readDetection);
+    threads.execute(answer);
+    try {
+      try {
+        return answer.get(DETECTION_SECONDS, TimeUnit.SECONDS);
+      } catch (TimeoutException e) {
+        // A forced command or a wrapper may not respond before the end of its input.
+        retire();
+        return answer.get(CommandEnding.ANSWER_SECONDS, TimeUnit.SECONDS);
+      }
+    } catch (ExecutionException | TimeoutException e) {
+      throw new IOException("No response from the shell", e);
+    } finally {
+      release();
+    }
+  }
+
+  private String readDetection() throws IOException {
+    var answer = new ByteArrayOutputStream();
+    var piece = new byte[8 * 1024];
+    for (int length; (length = channel.stdout().read(piece)) >= 0;) {
+      answer.write(piece, 0, length);
+      if (ShellProfile.of(answer.toString(StandardCharsets.UTF_8)).isPresent()) {
+        break;
+      }
+    }
+    return answer.toString(StandardCharsets.UTF_8);
+  }
+
+  /** It takes no further request, and exits as soon as it is idle. */
+  void expire() {
+    isExpired = true;
+  }
+
+  void abandon() {
+    retire();
+    channel.close();
+  }
+
   /** @return whether the caller may, and must, make the next request */
   synchronized boolean reserve() {
     if (isRetired() || state == State.BUSY) {
@@ -51,7 +97,8 @@ final class ResidentShell {
   }
 
   synchronized boolean isRetired() {
-    if (state == State.IDLE && (!mayStay.getAsBoolean() || channel.ending().isPresent() || channel.ended().isDone())) {
+    if (state == State.IDLE
+        && (isExpired || !mayStay.getAsBoolean() || channel.ending().isPresent() || channel.ended().isDone())) {
       retire();
     }
     return state == State.RETIRED;
@@ -59,9 +106,10 @@ final class ResidentShell {
 
   /** @param words quoted for the shell */
   StartedCommand request(String words) {
-    var token = UUID.randomUUID().toString();
+    // A shell reads a request one byte at a time, so the token is short.
+    var token = Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX);
     lines.add(Launch.line("upg-request " + token + " " + Launch.withoutNewlines(words)));
-    return new Response("\u0001upg-end " + token);
+    return new Response(token);
   }
 
   private synchronized void release() {
@@ -72,7 +120,7 @@ final class ResidentShell {
 
   private synchronized void retire() {
     state = State.RETIRED;
-    lines.add(END);
+    lines.add(RequestStream.END);
   }
 
   private synchronized boolean needsTick() {
@@ -89,53 +137,35 @@ final class ResidentShell {
   }
 
   /** The requests, and a tick for every second that one of them takes. */
-  private final class Input extends InputStream {
-    private ByteArrayInputStream current;
-
+  private final class Input extends RequestStream {
     Input(byte[] first) {
-      current = new ByteArrayInputStream(first);
+      super(first);
     }
 
     @Override
-    public int read() throws IOException {
-      return next().read();
-    }
-
-    @Override
-    public int read(byte[] buffer, int offset, int length) throws IOException {
-      return next().read(buffer, offset, length);
-    }
-
-    private InputStream next() throws IOException {
-      try {
-        while (current.available() == 0) {
-          var line = lines.poll(1, TimeUnit.SECONDS);
-          if (line == END) {
-            break;
-          }
-          if (line != null || needsTick()) {
-            current = new ByteArrayInputStream(line == null ? TICK : line);
-          }
+    byte[] next() throws InterruptedException {
+      while (true) {
+        var line = lines.poll(1, TimeUnit.SECONDS);
+        if (line != null || needsTick()) {
+          return line == null ? TICK : line;
         }
-        return current;
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new InterruptedIOException();
       }
     }
   }
 
   private final class Response implements StartedCommand {
     private final ResponseStream stdout;
-    private final ResponseStream stderr;
+    private final InputStream stderr;
     /** Empty unless both streams are complete. */
     private final CompletableFuture<Optional<Matcher>> trailer;
     private final CompletableFuture<Ending> ended;
 
-    Response(String marker) {
-      stdout = new ResponseStream(channel.stdout(), marker);
-      stderr = new ResponseStream(channel.stderr(), marker);
-      trailer = stdout.trailer().thenCombine(stderr.trailer(),
+    Response(String token) {
+      var first = new ResponseStream(channel.stdout(), "\u0001upg-end " + token);
+      var second = new ResponseStream(channel.stderr(), "\u0001upg-end " + token);
+      stdout = new ResponseStream(first, "\u0001upg-err " + token);
+      stderr = new SequenceInputStream(second, stdout.rest());
+      trailer = first.trailer().thenCombine(second.trailer(),
           (out, err) -> out.filter(any -> out.equals(err)).map(TRAILER::matcher).filter(Matcher::matches));
       ended = trailer.thenCompose(found -> found.isPresent()
           ? CompletableFuture.completedFuture(new Ending.Exited(Integer.parseInt(found.get().group(1))))
@@ -174,8 +204,7 @@ final class ResidentShell {
       var found = trailer.getNow(Optional.empty());
       if (found.isEmpty()) {
         // The rest of this response must not become part of the next one.
-        retire();
-        channel.close();
+        abandon();
       } else if (found.get().group(2).equals("stale")) {
         retire();
       } else {

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** One response on a stream that carries many: the bytes before a marker. Nothing follows the marker's line until the next request is sent. */
+/** One response on a stream that carries many: the bytes before a marker. */
 final class ResponseStream extends InputStream {
   private final InputStream source;
   private final byte[] marker;
@@ -15,6 +15,7 @@ final class ResponseStream extends InputStream {
   private final byte[] buffer = new byte[32 * 1024];
   private int start;
   private int end;
+  private boolean isExhausted;
 
   ResponseStream(InputStream source, String marker) {
     this.source = source;
@@ -26,10 +27,38 @@ final class ResponseStream extends InputStream {
     return trailer;
   }
 
+  /** What follows the marker's line. Reading it blocks until this stream has been read. */
+  InputStream rest() {
+    return new InputStream() {
+      @Override
+      public int read() throws IOException {
+        return readOne(this);
+      }
+
+      @Override
+      public int read(byte[] into, int offset, int length) throws IOException {
+        if (trailer.join().isEmpty()) {
+          return -1;
+        }
+        if (start == end) {
+          return source.read(into, offset, length);
+        }
+        int count = Math.min(length, end - start);
+        System.arraycopy(buffer, start, into, offset, count);
+        start += count;
+        return count;
+      }
+    };
+  }
+
   @Override
   public int read() throws IOException {
+    return readOne(this);
+  }
+
+  private static int readOne(InputStream stream) throws IOException {
     var one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    return stream.read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
   }
 
   @Override
@@ -39,15 +68,19 @@ final class ResponseStream extends InputStream {
     }
     while (!trailer.isDone()) {
       int count = 0;
-      while (count < length && start < end && !mayBeAtMarker()) {
+      while (count < length && start < end && (isExhausted || !mayBeAtMarker())) {
         into[offset + count++] = buffer[start++];
       }
       if (count > 0) {
         return count;
       }
-      if (end - start > marker.length && buffer[end - 1] == '\n') {
-        var line = new String(buffer, start, end - start, StandardCharsets.US_ASCII);
-        trailer.complete(Optional.of(line.substring(marker.length).strip()));
+      var pending = new String(buffer, start, end - start, StandardCharsets.ISO_8859_1);
+      int newline = pending.indexOf('\n');
+      if (newline >= 0) {
+        start += newline + 1;
+        trailer.complete(Optional.of(pending.substring(marker.length, newline).strip()));
+      } else if (isExhausted) {
+        trailer.complete(Optional.empty());
       } else {
         fill();
       }
@@ -64,15 +97,13 @@ final class ResponseStream extends InputStream {
     System.arraycopy(buffer, start, buffer, 0, end - start);
     end -= start;
     start = 0;
-    int count = -1;
     try {
-      count = source.read(buffer, end, buffer.length - end);
-    } finally {
-      if (count > 0) {
-        end += count;
-      } else {
-        trailer.complete(Optional.empty());
-      }
+      int count = source.read(buffer, end, buffer.length - end);
+      isExhausted = count <= 0;
+      end += Math.max(0, count);
+    } catch (IOException | RuntimeException e) {
+      trailer.complete(Optional.empty());
+      throw e;
     }
   }
 }

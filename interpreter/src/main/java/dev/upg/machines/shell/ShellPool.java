@@ -16,6 +16,11 @@ import java.util.concurrent.Executor;
 final class ShellPool {
   /** With less, commands that follow each other closely would wait for them where round trips are long. */
   private static final int WAITING = 2;
+  /**
+   * Commands with shorter pauses between them form a burst. Only a burst gets spare shells: a poll gains nothing from them, and those that
+   * expire unused are wasted work for the host.
+   */
+  private static final Duration PAUSE = Duration.ofMillis(500);
 
   private final Machine machine;
   private final ShellProfile profile;
@@ -23,6 +28,8 @@ final class ShellPool {
   private final Duration maxAge;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private int starting;
+  private long burst;
+  private long lastActive = System.nanoTime();
 
   private record Waiting(StartedCommand shell, long since) {
     boolean isUsable(Duration maxAge) {
@@ -39,11 +46,12 @@ final class ShellPool {
 
   /** Only where the login shell leaves the words as they are. */
   private boolean pay() {
-    return machine.isFar() && profile.loginShellQuotes();
+    return machine.isFar() && profile.loginShellQuotes() && burst > WAITING;
   }
 
   /** Starts those that are missing, in the background. */
   synchronized void fill() {
+    lastActive = System.nanoTime();
     while (pay() && waiting.size() + starting < WAITING) {
       starting++;
       threads.execute(this::start);
@@ -77,6 +85,7 @@ final class ShellPool {
 
   /** One that waits, for one command; empty when none is ready. Its place is to be filled when the command is on its way. */
   synchronized Optional<StartedCommand> take() {
+    burst = System.nanoTime() - lastActive < PAUSE.toNanos() ? burst + 1 : 1;
     for (var next = waiting.poll(); next != null; next = waiting.poll()) {
       if (next.isUsable(maxAge)) {
         return Optional.of(next.shell);

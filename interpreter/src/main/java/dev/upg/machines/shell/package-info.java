@@ -4,11 +4,12 @@
  *
  * <p>The rules:
  * <ul>
- * <li>A command costs one exec; on a far machine it is a line for a shell that was started ahead, where one is ready
+ * <li>A command costs one exec; in a burst of commands on a remote machine it is a line for a shell that was started ahead
  * ({@link dev.upg.machines.shell.ShellPool}). Values of the environment are never on a command line: then, or when the login shell
  * (csh, fish) doesn't read quotes like sh, or the command is long, the line only starts a shell, which reads the rest as
  * the first line of its stdin, byte by byte, and leaves what follows to the command. Otherwise the command is part of the
  * line, since stdin can only be sent one round trip later.
+ * <li>A {@link dev.upg.machines.shell.SimpleCommand} is started by the job's keeper, or by the login shell if that is bash.
  * <li>A pipeline fails when any part does ({@code pipefail}); a part ended by SIGPIPE ({@code yes | head -1}) is a part
  * that failed: 141. On a machine without a shell that can do this, a command with a pipeline is refused.
  * <li>A command has what its user's login shell exports, and the folder that it leaves, as by {@code ssh HOST COMMAND}. Its own
@@ -34,9 +35,9 @@
  *
  * <p>The rules for a job. The scripts are in {@code src/main/resources/node}; {@code start.sh} describes the job's directory.
  * <ul>
- * <li>On a remote machine, consecutive jobs share one channel and one {@link dev.upg.machines.shell.ResidentShell}. Besides the command's own shell, a
- * job then starts two processes ({@code mkdir} and its keeper), one {@code cat} for each stream with output, and one {@code rm} if it has
- * input or environment variables. An upload, a job with large input, and a job that runs in parallel with another get a channel of their own.
+ * <li>On a remote machine, shell detection, lock requests and consecutive jobs share one channel and one {@link dev.upg.machines.shell.ResidentShell}. Besides the command's own shell, a
+ * job then starts two processes ({@code mkdir} and its keeper), and one {@code cat} if it has output. Input over 4 KiB, or for
+ * another user, adds one {@code rm}. An upload, a job with large input, and a job that runs in parallel with another get a channel of their own.
  * <li>Jobs can share a channel because their output goes to files. Other commands can't: a process that one leaves in the background would write
  * into the output of the next.
  * <li>The login environment of a command is at most 15 seconds old. A job that edits one of the usual shell startup files retires the resident
@@ -50,8 +51,8 @@
  * background with its output still open doesn't hold it up, unlike other commands; and a command that opens
  * {@code /dev/stdout} or {@code /dev/stderr} anew on Linux empties that file: {@code >&2} doesn't. A full disk is a write
  * error for the command; its output then counts as cut. What prints more than 1 GiB is ended before it fills the disk.
- * <li>Its stdin, with the values of its environment before it, is received whole and counted before it begins, in a file
- * that has no name any more. A file of this machine isn't, since that could take the disk twice over: it flows through, and
+ * <li>Its stdin, with the values of its environment before it, is received whole and counted before it begins, in a pipe
+ * or an unlinked file. A file of this machine isn't, since that could take the disk twice over: it flows through, and
  * the bytes are counted; when they stop too early the job ends without an exit status that counts, whatever it was.
  * <li>What ends it (timeout, interrupt) spares the shell that waits for it, which so can still write down its exit status.
  * <li>An exit status from 128 may be that of a killed shell of ours, so the folder is asked whether it is the command's.

@@ -38,7 +38,12 @@ final class ProcessCountTest {
       assertAtMost(1, runner, () -> command("echo two\necho lines", Map.of("A", "b")));
       assertAtMost(2, runner, () -> change(":", Map.of()));
       assertAtMost(3, runner, () -> change("echo two\necho lines", Map.of()));
-      assertAtMost(5, runner, () -> change("echo out; echo err >&2", Map.of("A", "b")));
+      assertAtMost(2, runner, () -> change(":", Map.of("A", "b")));
+      assertAtMost(3, runner, () -> change("echo out; echo err >&2", Map.of("A", "b")));
+      assertAtMost(3, runner, () -> withInput("printf %200000s; printf %200000s >&2", "no newline\0"));
+      assertAtMost(3, runner, () -> withInput(":", "x".repeat(8000)));
+      // The program takes the place of the command's shell.
+      assertAtMost(2, runner, () -> change("sleep 0", Map.of()));
     }
   }
 
@@ -55,6 +60,11 @@ final class ProcessCountTest {
 
   private static Command change(String text, Map<String, String> environment) {
     return command(text, environment).asJob(UUID.randomUUID().toString());
+  }
+
+  private static Command withInput(String text, String input) {
+    return new Command(text, Optional.empty(), Optional.empty(), Map.of("A", "b"), Optional.of(input), Optional.empty(),
+        LONG, Optional.of(UUID.randomUUID().toString()));
   }
 
   private static Command command(String text, Map<String, String> environment) {

@@ -23,6 +23,8 @@ final class ProcessMachine implements Machine, AutoCloseable {
   final List<Process> sessions = new CopyOnWriteArrayList<>();
   final ExecutorService threads = Executors.newCachedThreadPool();
   volatile boolean isShortOfSessions;
+  /** What reads each command line. */
+  volatile List<String> login = List.of("/bin/sh");
   private final Path home;
   private final List<String> wrapper;
 
@@ -67,7 +69,8 @@ final class ProcessMachine implements Machine, AutoCloseable {
       throw new HostFailure.CannotRun(name(), "Shells that start in the background would disturb the counts", "");
     }
     var words = new ArrayList<>(wrapper);
-    words.addAll(List.of("/bin/sh", "-c", "[ ! -f .bashrc ] || . ./.bashrc;" + commandLine));
+    words.addAll(login);
+    words.addAll(List.of("-c", "[ ! -f .bashrc ] || . ./.bashrc;" + commandLine));
     var builder = new ProcessBuilder(words).directory(home.toFile());
     builder.environment().put("HOME", home.toString());
     builder.environment().put("SHELL", "/bin/sh");

@@ -1,15 +1,17 @@
 package dev.upg.machines.shell;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
+import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.OutputListener;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.ByteArrayInputStream;
 import java.io.SequenceInputStream;
@@ -27,11 +29,11 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs that share a shell behave as if each had its own. */
 @Timeout(120)
@@ -68,7 +70,77 @@ final class ResidentShellTest {
       assertTrue(before - 1 <= start && start <= Instant.now().getEpochSecond() + 1, before + " " + start);
       assertTrue(runner.forget(List.of("a", "b", "c", "d", "e", "f")));
       assertEquals(0, home.resolve(".upg/jobs").toFile().list().length);
-      assertEquals(sessions + 1, machine.sessions.size());
+      assertEquals(sessions, machine.sessions.size());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "bash", "busybox", "ksh"})
+  void keepsInputAndBothOutputsWhole(String shell) throws Exception {
+    try (var machine = new ProcessMachine(home, shell)) {
+      var runner = machine.runner();
+      for (var input : List.of("x", "a\0\n\1upg-err x\n\1upg-e", "x".repeat(4096), "x".repeat(4097))) {
+        var result = runner.execute(
+            new Command("cat /dev/stdin >in; cat in; printf %300000s >&2; cat in >&2", Optional.empty(),
+                Optional.empty(), Map.of(), Optional.of(input), Optional.empty(), LONG,
+                Optional.of("j" + input.length())),
+            OutputListener.NONE);
+        assertEquals(input, result.stdout());
+        assertEquals(" ".repeat(300_000) + input, result.stderr());
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "bash", "busybox", "ksh"})
+  void managesLocksWithoutAnotherSession(String shell) throws Exception {
+    try (var machine = new ProcessMachine(home, shell)) {
+      var runner = machine.runner();
+      var settings = "umask; echo \"$UPG_LOCK_DIR\"";
+      var before = run(runner, "a", settings);
+      assertEquals("0 ours\n", lock(runner, "hold", "ann", ""));
+      assertEquals("0 ours\n", lock(runner, "hold", "ann", ""));
+      assertEquals("0 held\nnow=T\nrun=ann\ndoing=it's  升级 \\n %s\nrenewed=T\n", lock(runner, "hold", "bo", ""));
+      assertEquals("0 ours\n", lock(runner, "take", "bo", "ann"));
+      var file = home.resolve("upg-lock/key");
+      for (var run : List.of("ann", "bo")) {
+        assertTrue(Files.exists(file));
+        assertEquals("0 ", lock(runner, "release", run, ""));
+      }
+      assertEquals(List.of("record"), List.of(file.getParent().toFile().list()));
+      assertEquals("0 last\nnow=T\nrun=bo\ndoing=it's  升级 \\n %s\nrenewed=T\n", lock(runner, "last", "", ""));
+      Files.createDirectory(file);
+      assertEquals("90 " + file + " is a directory\n", lock(runner, "hold", "ann", ""));
+      assertEquals(before, run(runner, "b", settings));
+      assertEquals(1, machine.sessions.size());
+    }
+  }
+
+  private String lock(CommandRunner runner, String action, String run, String former) throws Exception {
+    var text = NodeScript.LOCK
+        .with(List.of(action, "key", "record", run, former, "run=" + run + "\ndoing=it's  升级 \\n %s\n"));
+    var result = runner.execute(new Command(text, Optional.empty(), Optional.empty(),
+        Map.of("UPG_LOCK_DIR", home.toString()), Optional.empty(), Optional.empty(), LONG, Optional.empty()),
+        OutputListener.NONE);
+    return result.code() + " " + result.stdout().replaceAll("=\\d{10}\n", "=T\n") + result.stderr();
+  }
+
+  @Test
+  void worksWithALoginThatWaitsForTheEndOfItsInput() throws Exception {
+    Files.writeString(home.resolve(".bashrc"), "cat >input; exec <input");
+    try (var machine = new ProcessMachine(home, "dash")) {
+      assertEquals("hi\n", machine.runner().execute(Command.of("echo hi", LONG), OutputListener.NONE).stdout());
+    }
+  }
+
+  @Test
+  void theNextJobSeesAnUploadedLoginFile() throws Exception {
+    try (var machine = new ProcessMachine(home, "dash")) {
+      var runner = machine.runner();
+      var file = Files.writeString(home.resolve("upload"), "export DB_HOME=/new");
+      runner.execute(new Command("cat >.bashrc", Optional.empty(), Optional.empty(), Map.of(), Optional.empty(),
+          Optional.of(file), LONG, Optional.of("a")), OutputListener.NONE);
+      assertEquals("/new\n", run(runner, "b", "echo $DB_HOME"));
     }
   }
 

@@ -99,6 +99,7 @@ final class StartupFilesTest {
     var command = in(home, Optional.empty());
     printsItsOwn("new\n" + exported, host.execute(command, OutputListener.NONE));
     printsItsOwn("new\n" + exported, new AsJobs(host).execute(command, OutputListener.NONE));
+    printsItsOwn("new\n", host.execute(command.withText("cat moved"), OutputListener.NONE));
     var self = Optional.of(System.getProperty("user.name"));
     if (host.execute(Command.of("sudo -n -u " + self.get() + " -- true", LONG), OutputListener.NONE).succeeded()) {
       printsItsOwn("new\n", host.execute(in(home, self), OutputListener.NONE));
