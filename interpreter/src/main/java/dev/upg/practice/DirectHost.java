@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A practice host that is reached without SSH. It runs the same scripts and jobs as a real node; a child process takes the place of each SSH channel.
@@ -54,6 +55,10 @@ public final class DirectHost implements AutoCloseable {
 
   public Path home() {
     return host.folder();
+  }
+
+  public boolean hasJobs() {
+    return Stream.ofNullable(home().resolve(".upg/jobs").toFile().list()).anyMatch(names -> names.length > 0);
   }
 
   public boolean isAt(HostAddress address) {

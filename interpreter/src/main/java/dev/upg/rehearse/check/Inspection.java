@@ -125,7 +125,7 @@ public final class Inspection {
   /** @param unlocked false if upg was killed after its last entry. The next run takes such a lock without asking */
   public void nothingLeft(boolean unlocked) {
     for (var host : cluster.hosts()) {
-      if (!names(host.home().resolve(".upg/jobs")).isEmpty()) {
+      if (host.hasJobs()) {
         add(Invariant.NOTHING_LEFT, "a job directory was left in ~/.upg/jobs on " + host.name());
       }
       if (unlocked && Files.exists(host.home().resolve("upg-lock/machine"))) {

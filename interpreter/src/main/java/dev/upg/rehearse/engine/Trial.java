@@ -37,8 +37,10 @@ final class Trial implements AutoCloseable {
   private static final Set<Kind> TRANSPARENT = EnumSet.of(Kind.KILL, Kind.KILLS, Kind.ABORT, Kind.DROP, Kind.DROPS);
   /** These stop servers behind the playbook's back. */
   private static final Set<Kind> TAMPERING = EnumSet.of(Kind.CRASH, Kind.REBOOT, Kind.DRIFT, Kind.FAULT);
-  /** After a disaster, a wait times out early once it has polled twice as often as in the undisturbed run, plus this. */
-  private static final int SPARE_POLLS = 10;
+  /** After a disaster, a wait times out early once it has polled as often as in the undisturbed run, plus this. */
+  private static final int SPARE_POLLS = 4;
+  /** A slow server gets longer, so that a gate has the chance to pass too early. */
+  private static final int SLOW_FACTOR = 3;
 
   /** What the operator tries after each failure, in order. */
   private enum Remedy {
@@ -157,7 +159,8 @@ final class Trial implements AutoCloseable {
       int count = waits.merge(poll.id(), 1, Integer::sum);
       polls.merge(poll.condition(), count, Math::max);
       if (disaster.isPresent() && !is(TRANSPARENT) && remedy != Remedy.REPAIR_DATA
-          && count > 2 * baseline().polls().getOrDefault(poll.condition(), 0) + SPARE_POLLS) {
+          && count > (baseline().polls().getOrDefault(poll.condition(), 0) + SPARE_POLLS)
+              * (is(Set.of(Kind.SLOW)) ? SLOW_FACTOR : 1)) {
         servers.noticeFault();
         if (story.strikes() > 0) {
           clock.skip(poll.left());

@@ -217,12 +217,12 @@ public final class Catalog {
 
   /** The name of a point decides, so extra polls don't shift the strikes. */
   private Scenario.Schedule atRandom(int number, List<Strike> wanted) {
-    int odds = Math.max(STRIDE, Integer.highestOneBit(baseline.entries().size() / RANDOM_STRIKES));
+    int odds = Math.max(2 * STRIDE, Integer.highestOneBit(baseline.entries().size() / RANDOM_STRIKES));
     var struck = new HashSet<String>();
     return point -> {
       var possible = strikes(point).stream().filter(wanted::contains).toList();
       var random = new SplittableRandom((number + point.name()).hashCode());
-      return !possible.isEmpty() && random.nextInt(odds) == 0 && struck.size() < 2 * RANDOM_STRIKES
+      return !possible.isEmpty() && random.nextInt(odds) == 0 && struck.size() < RANDOM_STRIKES
           && struck.add(point.name())
               ? Optional.of(possible.get(random.nextInt(possible.size())))
               : Optional.empty();

@@ -37,7 +37,7 @@ public abstract class HostedCluster implements PracticeCluster {
 
   /** Starts the hosts; nothing of the database is on them yet. */
   protected final SshHosts bringUpHosts(List<String> names, CommandWatcher watcher, boolean direct) throws IOException {
-    work = keep(new WorkFolder()).path();
+    work = keep(new WorkFolder(direct)).path();
     keep(ScriptFiles.reaper(work));
     hosts = keep(SshHosts.of(names.stream().map(SshHosts.Spec::new).toList(), work, watcher, direct));
     spool = new Spool(work.resolve("spool"));

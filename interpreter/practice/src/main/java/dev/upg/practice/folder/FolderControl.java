@@ -230,7 +230,8 @@ final class FolderControl implements ClusterControl {
   @Override
   public boolean reset() throws IOException {
     if (initial.isPresent()) {
-      HostProcesses.killDetached(workspace.directory("hosts"));
+      // Only an unfinished job can have a process here, and searching for those is slow.
+      direct.stream().filter(DirectHost::hasJobs).forEach(DirectHost::powerOff);
       initial.get().restore();
     }
     return initial.isPresent();

@@ -8,6 +8,7 @@ import dev.upg.practice.PracticeCluster;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.host.OpenParts;
 import dev.upg.practice.host.SshHosts;
+import dev.upg.practice.host.WorkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ public final class ScriptedCluster implements PracticeCluster {
     this.faults = faults;
     var file = folder.file();
     try {
-      workspace = parts.keep(new Workspace(file.unprivileged(),
+      workspace = parts.keep(new Workspace(new WorkFolder(options.rehearsal() && folder.isModel()), file.unprivileged(),
           folder.context().variable().apply("PATH").orElse("/usr/local/bin:/usr/bin:/bin")));
       workspace.copyScripts(folder.path());
       var specs = Topology.hosts(file, workspace, new Software(workspace, folder).prepare(releases));

@@ -36,7 +36,7 @@ final class Workspace implements AutoCloseable {
   private static final Path SETSID = Path.of("/usr/bin/setsid");
   private static final int TAIL = 15;
 
-  private final Path path = new WorkFolder().path();
+  private final Path path;
   private final Map<String, String> variables = new HashMap<>();
   private final Process watchdog;
   private final boolean dropsRoot;
@@ -63,7 +63,8 @@ final class Workspace implements AutoCloseable {
     }
   }
 
-  Workspace(boolean unprivileged, String searchPath) throws IOException {
+  Workspace(WorkFolder folder, boolean unprivileged, String searchPath) throws IOException {
+    path = folder.path();
     dropsRoot = unprivileged && Files.getAttribute(path, "unix:uid").equals(0);
     variables.put("UPG_PRACTICE", path.toString());
     variables.put("PATH", searchPath);

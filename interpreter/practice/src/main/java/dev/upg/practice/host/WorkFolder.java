@@ -12,11 +12,36 @@ import java.nio.file.attribute.BasicFileAttributes;
 /** The temporary folder of a practice cluster, readable by its owner only; removed on closing. */
 public final class WorkFolder implements AutoCloseable {
   private static final int TRIES = 5;
+  private static final String PREFIX = "upg-practice-";
+  private static final Path MEMORY = Path.of("/dev/shm");
+  private static final long MIN_FREE_BYTES = 1L << 30;
 
   private final Path path;
 
   public WorkFolder() throws IOException {
-    this.path = Files.createTempDirectory("upg-practice-").toRealPath();
+    this(false);
+  }
+
+  /** @param small whether it may be in memory, where creating and syncing files costs much less */
+  public WorkFolder(boolean small) throws IOException {
+    this.path = (small && isMemoryUsable()
+        ? Files.createTempDirectory(MEMORY, PREFIX)
+        : Files.createTempDirectory(PREFIX)).toRealPath();
+  }
+
+  /** Containers often have a tiny one, mounted with noexec. A temporary directory that the user has chosen is respected. */
+  private static boolean isMemoryUsable() {
+    if (!System.getProperty("java.io.tmpdir").equals("/tmp") || MEMORY.toFile().getUsableSpace() < MIN_FREE_BYTES) {
+      return false;
+    }
+    try {
+      var file = Files.createTempFile(MEMORY, PREFIX, "");
+      boolean executable = file.toFile().setExecutable(true) && Files.isExecutable(file);
+      Files.delete(file);
+      return executable;
+    } catch (IOException notWritable) {
+      return false;
+    }
   }
 
   public Path path() {
