@@ -3,18 +3,22 @@ package dev.upg.tests.crash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
 import dev.upg.machines.clock.Clock;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
+import dev.upg.practice.folder.ScriptedCluster;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,15 +41,28 @@ final class PlanTest {
       for (var first : rehearsal.values("--after")) {
         upg(session, "run", first, cluster, rehearsal.arguments(List.of("--limit")));
       }
-      var control = cluster.control();
-      var before = control.state();
+      var before = state(cluster);
       var plan = upg(session, "plan", rehearsal.playbook(), cluster, rehearsal.arguments(List.of("--set")));
       assertTrue(plan.contains("Nothing was changed."), plan);
-      assertEquals(before, control.state());
+      assertEquals(before, state(cluster));
       for (var home : cluster.homes().values()) {
         assertEquals(List.of(), NodeFolder.jobs(home));
       }
     }
+  }
+
+  /** A model in a practice directory has all of its state in the files of its hosts. */
+  private static Object state(PracticeCluster cluster) throws IOException {
+    if (!(cluster instanceof ScriptedCluster)) {
+      return cluster.state();
+    }
+    var contents = new TreeMap<Path, String>();
+    for (var home : cluster.homes().values()) {
+      try (var files = Files.list(home)) {
+        files.filter(Files::isRegularFile).forEach(file -> contents.put(file, Golden.read(file)));
+      }
+    }
+    return contents;
   }
 
   private static String upg(Session session, String command, String playbook, PracticeCluster cluster,

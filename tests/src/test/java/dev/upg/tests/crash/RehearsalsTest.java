@@ -17,9 +17,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -43,6 +46,7 @@ final class RehearsalsTest {
   }
 
   @Tag("rehearsals")
+  @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource
   void models(Rehearsal rehearsal) throws IOException {
@@ -50,6 +54,7 @@ final class RehearsalsTest {
   }
 
   @Tag("rehearsals")
+  @DisplayName("all rehearsals on real servers")
   @ExtendWith(Thorough.WhileThereIsTime.class)
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource
@@ -69,7 +74,8 @@ final class RehearsalsTest {
     var wanted = Pattern.compile(System.getProperty("playbooks", "")).asPredicate();
     var selected = Rehearsal.all().stream().filter(rehearsal -> wanted.test(rehearsal.playbook())).toList();
     assertFalse(selected.isEmpty(), "-Dplaybooks matches no line of rehearsals.txt");
-    return selected.stream().map(rehearsal -> rehearsal.with("--seed 1").with(System.getProperty("rehearse", "")));
+    return selected.stream()
+        .map(rehearsal -> rehearsal.with("--seed 1 --jobs 1").with(System.getProperty("rehearse", "")));
   }
 
   /** It runs in the repository's root, so the reports stay there and the printed commands work as they are. */
