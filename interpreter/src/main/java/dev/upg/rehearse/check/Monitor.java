@@ -46,8 +46,8 @@ public final class Monitor {
   private final Map<String, Integer> stops = new HashMap<>();
   /** Nodes that the playbook left down and came back to, as in an offline upgrade. */
   private final Set<String> parked = new HashSet<>();
-  /** Nodes whose last check was that they are not running. */
-  private final Set<String> retired = new HashSet<>();
+  /** Nodes that were confirmed as stopped, with their last change at that time. */
+  private final Map<String, Entry.Intent> retired = new HashMap<>();
   private final List<Violation> broken = new ArrayList<>();
   private boolean disturbed;
   /** Whether a server that was down may be healthy by now. Checking one that is down can take long. */
@@ -114,9 +114,10 @@ public final class Monitor {
     observe(node -> false);
     var concerned = batch.isEmpty() ? down() : batch;
     if (gate.condition().startsWith("not ")) {
-      retired.addAll(concerned);
+      concerned.forEach(node -> retired.put(node, lastChange.get(node)));
     } else {
-      retired.removeAll(batch);
+      // Without a change that could have started the node, this check is about the rest of the cluster.
+      retired.keySet().removeIf(node -> batch.contains(node) && retired.get(node) != lastChange.get(node));
       stale = true;
     }
   }
@@ -195,7 +196,7 @@ public final class Monitor {
   }
 
   synchronized boolean isRetired(String node) {
-    return retired.contains(node) && down().contains(node);
+    return retired.containsKey(node) && down().contains(node);
   }
 
   synchronized Optional<Span> lastChange(String server) {

@@ -82,6 +82,16 @@ final class InvariantsTest {
   }
 
   @Test
+  void aServerMayStayStoppedWhileTheOthersAreChecked() throws IOException {
+    assertEquals(List.of(), toy.run("""
+        foreach node in [kv[2]] {
+          remote node "./kv stop"
+          wait until not healthy([node]) timeout 1m
+          wait until healthy([kv[0], kv[1]]) timeout 1m
+        }""", 0).undisturbed().violations());
+  }
+
+  @Test
   void theClusterCanSetALowerLimit() throws IOException {
     toy.describe("max_down: 0");
     find(List.of(toy.run(ROLL, 0).undisturbed()), Invariant.AVAILABILITY, "1 down at once, 0 allowed");
