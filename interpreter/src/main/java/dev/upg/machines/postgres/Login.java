@@ -65,11 +65,12 @@ final class Login {
 
   private Connection open(InetAddress address) throws SQLException {
     var properties = new Properties();
+    // The timeout applies to each wait for the server. The driver's loginTimeout would also count class loading on a busy machine.
     Map.of("PGDBNAME", Parameter.DBNAME, "user", Parameter.USER, "options", Parameter.OPTIONS, "ApplicationName",
         Parameter.APPLICATION_NAME,
         "sslmode", Parameter.SSLMODE, "channelBinding", Parameter.CHANNEL_BINDING, "connectTimeout",
         Parameter.CONNECT_TIMEOUT,
-        "socketTimeout", Parameter.CONNECT_TIMEOUT, "loginTimeout", Parameter.CONNECT_TIMEOUT)
+        "socketTimeout", Parameter.CONNECT_TIMEOUT)
         .forEach((name, parameter) -> properties.put(name, settings.get(parameter)));
     // Connection poolers may reject `options` even if it is empty.
     properties.remove("options", "");
@@ -122,7 +123,8 @@ final class Login {
       }
     }
     return switch (causes.getLast()) {
-      case SocketTimeoutException e -> timedOut();
+      case SocketTimeoutException e ->
+        temporary("timed out after " + settings.get(Parameter.CONNECT_TIMEOUT) + "s (connect_timeout)", NETWORK_HELP);
       case EOFException e -> temporary("the server closed the connection", NETWORK_HELP);
       case SSLException e ->
         temporary("TLS failed (" + e.getMessage() + ")", "Check the client certificate, and see the server's log.");
@@ -158,16 +160,10 @@ final class Login {
       return new PostgresException("the server requires a password", password.help);
     }
     return switch (String.valueOf(failure.getSQLState())) {
-      case "08001" -> timedOut();
       case "08P01" -> temporary("the response is not from PostgreSQL", NETWORK_HELP);
       default -> new PostgresException(message.replaceFirst("\\.$", ""),
           "Check sslmode and channel_binding against the server's settings. upg logs in with a password or a certificate, not with GSSAPI or OAuth.");
     };
-  }
-
-  private PostgresException timedOut() {
-    return temporary("timed out after " + settings.get(Parameter.CONNECT_TIMEOUT) + "s (connect_timeout)",
-        NETWORK_HELP);
   }
 
   private static PostgresException temporary(String reason, String help) {

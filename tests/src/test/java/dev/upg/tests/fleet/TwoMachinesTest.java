@@ -128,7 +128,7 @@ final class TwoMachinesTest {
     if (!reachesStore) {
       relay.refuse();
     }
-    paused.signal("CONT", cluster).expect(4);
+    assertContains("taken over by root@runner-2", paused.signal("CONT", cluster).expect(3));
     assertEquals(before, cluster.changes());
     Files.delete(lastNode);
     successor.expect(0);
