@@ -115,7 +115,7 @@ public final class DirectHost implements AutoCloseable {
 
     /** Runs a read-only command in the cheapest way that this host allows. */
     public CommandResult probe(Command command, OutputListener output) throws HostFailure, InterruptedException {
-      var profile = runner().profile();
+      var profile = console.runner().profile();
       return probeFiles.isPresent() && profile.failsPipelines() && ProbeShell.canRun(command)
           ? probes(profile).run(command, output)
           : runner().execute(command, output);
@@ -123,8 +123,8 @@ public final class DirectHost implements AutoCloseable {
 
     private synchronized ProbeShell probes(ShellProfile profile) throws HostFailure {
       if (probes == null || probes.isClosed()) {
-        var channel = open("exec " + profile.shell() + " -o pipefail -s 2>/dev/null");
-        probes = new ProbeShell(name(), channel, channel.process.getOutputStream(),
+        var channel = open("exec sh -s 2>/dev/null");
+        probes = new ProbeShell(name(), profile.shell(), channel, channel.process.getOutputStream(),
             probeFiles.orElseThrow().resolve("stderr-" + channel.process.pid()));
       }
       return probes;

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /** Finds and kills the processes of a practice host through Linux's {@code /proc} (proc_pid_stat(5), proc_pid_cwd(5)). */
 public final class HostProcesses {
   private static final Path PROC = Path.of("/proc");
+  private static final boolean SUPPORTED = Files.isDirectory(PROC.resolve("self"));
   private static final int PASSES = 100;
 
   private record Stat(long pid, long parent, long session, boolean hasTerminal) {}
@@ -22,7 +23,7 @@ public final class HostProcesses {
   private HostProcesses() {}
 
   public static boolean isSupported() {
-    return Files.isDirectory(PROC.resolve("self"));
+    return SUPPORTED;
   }
 
   /** Kills the servers and abandoned jobs that run in a directory. It spares upg's own children, and a person's shell. */

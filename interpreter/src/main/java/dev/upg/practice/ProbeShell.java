@@ -21,11 +21,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Runs short commands one after another, each in a subshell. That costs one fork instead of four programs. It is only for models without processes,
+ * Runs short commands one after another, and starts a program with plain arguments without another shell. It is only for models without processes,
  * because a command that stayed in the background would write into the output of the next one. Thread-safe.
  */
 final class ProbeShell {
   private final String host;
+  private final String shell;
   private final StartedCommand channel;
   private final OutputStream requests;
   private final BufferedReader responses;
@@ -34,8 +35,9 @@ final class ProbeShell {
   private final ReentrantLock busy = new ReentrantLock();
 
   /** @param errors a scratch file, which saves a second reading thread */
-  ProbeShell(String host, StartedCommand channel, OutputStream requests, Path errors) {
+  ProbeShell(String host, String shell, StartedCommand channel, OutputStream requests, Path errors) {
     this.host = host;
+    this.shell = shell;
     this.channel = channel;
     this.requests = requests;
     this.responses = new BufferedReader(new InputStreamReader(channel.stdout(), StandardCharsets.UTF_8));
@@ -62,12 +64,10 @@ final class ProbeShell {
       return null;
     });
     try {
-      // A program with plain arguments can replace the subshell.
       var text = command.text().matches("\\.?/[\\w./ -]+")
-          ? "exec " + command.text()
-          : "eval " + ShellQuote.word(command.text());
-      requests.write(("(" + command.directory().map(directory -> "cd " + ShellQuote.word(directory) + " && ").orElse("")
-          + text + ") </dev/null 2>"
+          ? command.text()
+          : shell + " -o pipefail -c " + ShellQuote.word(command.text());
+      requests.write(("cd " + command.directory().map(ShellQuote::word).orElse("") + " && " + text + " </dev/null 2>"
           + ShellQuote.word(errors.toString()) + "; echo \"" + end + "$?\"\n").getBytes(StandardCharsets.UTF_8));
       requests.flush();
       var stdout = readOutput();

@@ -7,6 +7,7 @@ import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.Violation;
 import dev.upg.rehearse.inject.Injector;
 import dev.upg.rehearse.inject.KillSwitch;
+import dev.upg.rehearse.inject.SkippingClock;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.event.EventListener;
@@ -61,13 +62,13 @@ final class ControlMachine implements AutoCloseable {
   private final RehearsalRequest.Playbook playbook;
   private final Path directory;
   private final Injector injector;
-  private final Clock clock;
+  private final SkippingClock clock;
   private final KillSwitch cancellation;
   private Optional<RunFiles> run = Optional.empty();
   private Optional<JournalFile.Contents> journal = Optional.empty();
   private final List<Invocation> invocations = new ArrayList<>();
 
-  ControlMachine(Stage stage, RehearsalRequest.Playbook playbook, Injector injector, Clock clock,
+  ControlMachine(Stage stage, RehearsalRequest.Playbook playbook, Injector injector, SkippingClock clock,
       KillSwitch cancellation) throws IOException {
     this.stage = stage;
     this.playbook = playbook;
@@ -106,7 +107,7 @@ final class ControlMachine implements AutoCloseable {
     if (cancellation.register(cancel)) {
       try {
         new RunSession(request, NATIVES, () -> injector.connector(process),
-            file -> injector.journal(file, process, stage.store().isShared()), clock, front).execute();
+            file -> injector.journal(file, process, stage.store().isShared()), clock.of(process), front).execute();
       } catch (RuntimeException e) {
         // What a killed run does while it unwinds doesn't count.
         if (!process.isKilled()) {

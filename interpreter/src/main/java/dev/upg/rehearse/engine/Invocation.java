@@ -85,7 +85,7 @@ final class Invocation implements FrontEnd {
     return true;
   }
 
-  /** The threads of a killed run would otherwise sit out their waits. The kill may come from one that holds the run's locks. */
+  /** A killed run unwinds sooner if it is also stopped. The kill may come from a thread that holds the run's locks. */
   @Override
   public boolean attach(Stoppable work) {
     return process.register(() -> Thread.startVirtualThread(() -> work.stop("kill")));

@@ -8,10 +8,22 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The run's clock. It can jump ahead of the cluster's, so that a timeout that is certain takes no time. */
 public final class SkippingClock implements Clock {
   private final Clock cluster;
-  private final AtomicLong skippedMillis = new AtomicLong();
+  private final AtomicLong skippedMillis;
+  private final KillSwitch process;
 
   public SkippingClock(Clock cluster) {
+    this(cluster, new AtomicLong(), new KillSwitch());
+  }
+
+  private SkippingClock(Clock cluster, AtomicLong skippedMillis, KillSwitch process) {
     this.cluster = cluster;
+    this.skippedMillis = skippedMillis;
+    this.process = process;
+  }
+
+  /** The same time for one process. Once that is killed it can't wait, not even in a {@code leave} block, which ignores a stop. */
+  public Clock of(KillSwitch owner) {
+    return new SkippingClock(cluster, skippedMillis, owner);
   }
 
   public void skip(Duration duration) {
@@ -25,6 +37,9 @@ public final class SkippingClock implements Clock {
 
   @Override
   public void sleep(Duration duration) throws InterruptedException {
+    if (process.isKilled()) {
+      throw new InterruptedException();
+    }
     cluster.sleep(duration);
   }
 

@@ -41,6 +41,7 @@ public abstract class SimulationControl<F extends Enum<F> & FaultKind> implement
   private final Map<String, F> injected = new ConcurrentHashMap<>();
   private final Map<String, Placement> servers;
   private final ProgramFiles files;
+  private final boolean hasClient;
 
   /**
    * @param model its monitor guards the processes and the faults
@@ -55,6 +56,7 @@ public abstract class SimulationControl<F extends Enum<F> & FaultKind> implement
     this.processes = processes;
     this.active = active;
     this.servers = servers;
+    this.hasClient = loss().isPresent();
     this.files = new ProgramFiles(Path.of(cluster.parameters().get("archive")), cluster.packages().resolve("unpacked"),
         servers.values().stream().map(Placement::home).toList());
   }
@@ -68,7 +70,7 @@ public abstract class SimulationControl<F extends Enum<F> & FaultKind> implement
   @Override
   public Set<Feature> features() {
     var features = EnumSet.allOf(Feature.class);
-    if (loss().isEmpty()) {
+    if (!hasClient) {
       features.remove(Feature.WRITES);
     }
     if (!HostProcesses.isSupported()) {

@@ -11,6 +11,7 @@ import dev.upg.practice.HostProcesses;
 import dev.upg.practice.PracticeFault;
 import dev.upg.practice.PracticeState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +50,12 @@ final class FolderControl implements ClusterControl {
     this.startup = MIN_STARTUP.plus(startup.multipliedBy(2));
     hosts.forEach(host -> this.hosts.put(host.name(), host));
     if (folder.isModel()) {
-      direct.forEach(host -> host.shareProbeShell(workspace.path()));
+      for (var host : direct) {
+        host.shareProbeShell(workspace.path());
+        // As on a node that upg has worked on before. This saves each trial two processes per host.
+        Files.createDirectories(host.home().resolve(".upg/jobs"));
+        Files.createDirectories(host.home().resolve("upg-lock"));
+      }
     }
     this.initial = folder.isModel()
         ? Optional.of(new FileSnapshot(List.of(workspace.directory("hosts"), workspace.directory("shared"), scratch())))
