@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.Golden;
 import dev.upg.practice.FreePorts;
@@ -65,6 +66,8 @@ final class LibpqTest {
 
   @Test
   void differsFromPsqlOnlyWhereRecorded() throws Exception {
+    var version = run(Map.of(), server.program("psql").toString(), "--version").orElseThrow();
+    assumeTrue(Integer.parseInt(version.split("\\D+")[1]) >= 15, "the recorded results need psql 15 or newer");
     var file = RESOURCES.resolve("logins.txt");
     var transcript = new StringBuilder();
     var setup = "";
