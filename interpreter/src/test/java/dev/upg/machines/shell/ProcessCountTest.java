@@ -30,8 +30,9 @@ final class ProcessCountTest {
   @ParameterizedTest
   @ValueSource(strings = {"dash", "bash", "busybox", "ksh"})
   void staysWithinTheBudget(String shell) throws Exception {
+    // strace stops a forked shell at every system call until it makes a traced one. Tracing `close` ends that early.
     try (var machine = new ProcessMachine(home, shell, ProcessMachine.installed("strace").toString(), "--seccomp-bpf",
-        "-ff", "-qq", "-e", "trace=execve", "-o", traces.resolve("process").toString())) {
+        "-ff", "-qq", "-e", "trace=execve,close", "-o", traces.resolve("process").toString())) {
       var runner = machine.runner();
       runner.execute(change(":", Map.of()), OutputListener.NONE);
       assertAtMost(0, runner, () -> Command.of("echo probe", LONG));
