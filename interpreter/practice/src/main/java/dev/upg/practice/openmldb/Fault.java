@@ -60,7 +60,10 @@ enum Fault implements FaultKind {
                                                                               ""), RUNNING_JOB("running-job",
                                                                                   Takes.NOTHING, "",
                                                                                   "the taskmanager runs a 30-minute job, which dies if the taskmanager stops",
-                                                                                  "");
+                                                                                  ""), WRITES_PAUSED("writes-paused",
+                                                                                      Takes.NOTHING, "",
+                                                                                      "the application has stopped writing, as `writes=stopped` asks",
+                                                                                      "");
 
   private enum Takes { NOTHING, TABLET, COMPONENT, OPERATION }
 

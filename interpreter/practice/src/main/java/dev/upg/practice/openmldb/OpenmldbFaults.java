@@ -55,6 +55,9 @@ public final class OpenmldbFaults {
     faults.argument(Fault.OP_FAILS).flatMap(OpType::of).ifPresent(model::failNext);
     faults.argument(Fault.OP_HANGS).flatMap(OpType::of).ifPresent(model::hangNext);
     faults.argument(Fault.TIGHT_MEMORY).ifPresent(name -> model.fill(model.component(name).endpoint()));
+    if (has(Fault.WRITES_PAUSED)) {
+      model.pauseWrites();
+    }
     if (has(Fault.RUNNING_JOB)) {
       model.runJob(model.now(), model.now().plus(LONG_JOB));
     }

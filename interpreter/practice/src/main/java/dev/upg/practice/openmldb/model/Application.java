@@ -16,7 +16,7 @@ final class Application {
 
   private final List<Table> tables;
   private final OpWork work;
-  private final boolean writes;
+  private boolean writes;
   private final Map<PartitionId, Long> acknowledged = new TreeMap<>();
   private final Map<PartitionId, Long> lost = new LinkedHashMap<>();
   private final Map<PartitionId, Duration> withoutLeader = new LinkedHashMap<>();
@@ -27,6 +27,10 @@ final class Application {
     this.tables = tables.stream().filter(table -> !table.isInternal()).toList();
     this.work = work;
     this.writes = writes;
+  }
+
+  void pause() {
+    writes = false;
   }
 
   void step(Instant now, Duration step) {

@@ -347,6 +347,10 @@ public final class OpenmldbModel {
     return mostDown;
   }
 
+  public synchronized void pauseWrites() {
+    application.pause();
+  }
+
   /** How many rows the application was told of. */
   public long acknowledgedRows() {
     return application.rows();
