@@ -72,6 +72,14 @@ final class CrashTest {
                 () -> cutAndGoOn(at, written))));
   }
 
+  @Thorough
+  @TestFactory
+  Stream<DynamicTest> cutAnywhereItCanBeAborted() throws IOException {
+    int entries = entries();
+    return IntStream.rangeClosed(2, entries).filter(at -> at % (2 * STEP) == FIRST).boxed()
+        .map(at -> DynamicTest.dynamicTest("entry " + at, () -> cutAndAbort(at)));
+  }
+
   private int entries() throws IOException {
     var state = new State(Files.createDirectories(folder.resolve("count")));
     try (var journal = state.run.begin(); var machines = FolderRun.machines()) {

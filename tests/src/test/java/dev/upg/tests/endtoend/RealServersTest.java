@@ -104,6 +104,7 @@ class RealServersTest {
       parameters.forEach((name, value) -> run.addAll(List.of("--set", name + "=" + value)));
       long start = System.nanoTime();
       var output = switch (test.scenario()) {
+        case "undisturbed" -> upg(0, run);
         case "never-starts" -> failAndFix(run, cluster) + upg(0, List.of("resume", "--yes"));
         case "killed" -> kill(run, test.option("kill-at")) + upg(0, List.of("resume", "--yes"));
         default -> throw new AssertionError("unknown scenario: " + test);
