@@ -162,6 +162,10 @@ public final class DirectHost implements AutoCloseable {
           .directory(home().toFile());
       var environment = builder.environment();
       environment.keySet().removeIf(INHERITED.asMatchPredicate().negate());
+      if (probeFiles.isPresent()) {
+        // A model runs many tiny programs, and each would load the locale. upg doesn't send one to real nodes either.
+        environment.keySet().removeIf(name -> name.equals("LANG") || name.startsWith("LC_"));
+      }
       environment.put("SHELL", "/bin/sh");
       environment.putAll(host.environment());
       environment.putAll(variables);

@@ -12,6 +12,7 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Journal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,6 +56,9 @@ public final class Injector {
   /** @param durable whether to wait for the disk as a real run does. A file survives a simulated kill without that */
   public Journal journal(Journal journal, KillSwitch process, boolean durable) {
     return new Journal() {
+      /** A run often asks for its entries. Each process still parses them once, as a real resume does. */
+      private Optional<List<Entry>> parsed = Optional.empty();
+
       @Override
       public void write(Entry entry) throws IOException {
         record(entry, false);
@@ -74,6 +78,9 @@ public final class Injector {
             observer.struck(kill.at(point));
             process.kill();
           });
+          var known = parsed;
+          // After a failed write, only the journal knows whether it has the entry.
+          parsed = Optional.empty();
           if (strike.equals(Optional.of(Strike.KILL_BEFORE))) {
             process.requireAlive();
           } else if (keep) {
@@ -81,6 +88,8 @@ public final class Injector {
           } else {
             journal.write(entry);
           }
+          known.ifPresent(entries -> entries.add(entry));
+          parsed = known;
         }
         observer.recorded(entry);
         process.requireAlive();
@@ -88,7 +97,12 @@ public final class Injector {
 
       @Override
       public List<Entry> entries() throws IOException {
-        return journal.entries();
+        synchronized (process) {
+          if (parsed.isEmpty()) {
+            parsed = Optional.of(new ArrayList<>(journal.entries()));
+          }
+          return List.copyOf(parsed.get());
+        }
       }
     };
   }
