@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The world changes between a failure and {@code upg resume}: a cause is mended, or a person has done the work. The server is a file,
@@ -91,6 +92,37 @@ final class AfterAFailureTest extends CommandsInFolder {
     assertTrue(yes.out().contains("a: ./start.sh exited with status 0 at "), yes.out());
     assertTrue(yes.out().contains("This check still fails: up(node)"), yes.out());
     assertEquals(2, starts());
+  }
+
+  @Test
+  void aRepeatedStopSignalsTheProcessThatRunsNow() throws Exception {
+    write("a.upg",
+        """
+            playbook "Stop"
+            use service
+            inventory { group db { nodes 1..; home: path } }
+            foreach node in db {
+              service.stop(service.Service(node: node, name: "kv", home: node.home, programs: ["sh"], pattern: "* kv-server "), limit: 2s)
+            }
+            """);
+    var server = startServer("trap '' TERM");
+    try {
+      var stuck = run("run", "a.upg", "-i", "hosts.ini");
+      assertEquals(Exit.STOPPED, stuck.code(), stuck.toString());
+      server.destroyForcibly().waitFor();
+      server = startServer("true");
+      var resumed = run("resume");
+      assertTrue(server.waitFor(20, TimeUnit.SECONDS), resumed.toString());
+    } finally {
+      server.destroyForcibly();
+    }
+  }
+
+  private Process startServer(String setup) throws IOException {
+    var server = new ProcessBuilder("sh", "-c", setup + "; echo; read line", "kv-server").directory(folder.toFile())
+        .start();
+    assertEquals('\n', server.getInputStream().read());
+    return server;
   }
 
   @Test
