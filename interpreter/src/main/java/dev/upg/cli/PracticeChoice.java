@@ -81,7 +81,8 @@ record PracticeChoice(PracticeDatabase database, PracticeShape shape, List<Strin
             .error(Code.PRACTICE, "This playbook has no practice cluster")
             .note("There is no practice/cluster.yml next to it, and it uses none of the simulated databases: "
                 + String.join(", ", simulated) + ".")
-            .help("Use `--practice DIR` (see playbooks/PRACTICE.md), or run it on your own cluster with `-i FILE`.")));
+            .help(
+                "Use `--practice DIR` (see playbooks/PRACTICE.md), or run it on your own cluster with `upg run -i FILE`.")));
   }
 
   private static Map<String, Long> fewestNodes(CheckedProgram program) {

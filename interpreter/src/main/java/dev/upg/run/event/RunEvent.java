@@ -182,7 +182,10 @@ public sealed interface RunEvent {
   record CheckFailing(Instant at, String node, String text) implements RunEvent {}
 
   /** A person or a signal asked to stop; the current statement is finished first. */
-  record StopAsked(Instant at, String by) implements RunEvent {}
+  record StopAsked(Instant at, String by) implements RunEvent {
+    /** How {@code by} starts when another process has taken over the run. This one then restores nothing. */
+    public static final String LEASE_LOST = "lease lost: ";
+  }
 
   /**
    * How long something was the case in a practice cluster, told once before the end.

@@ -1,6 +1,7 @@
 package dev.upg.run.session;
 
 import dev.upg.machines.clock.Clock;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Run;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.StoreException;
@@ -116,7 +117,7 @@ final class StoreFencing {
 
       @Override
       public void takenOver(String why) {
-        front.stop(why);
+        front.stop(RunEvent.StopAsked.LEASE_LOST + why);
       }
     });
   }

@@ -328,7 +328,8 @@ public final class TextView implements EventListener {
   private void stopping(RunEvent.StopAsked e) {
     stops++;
     line(e.at(), Optional.empty(), Mark.ATTENTION, Style.YELLOW,
-        (stops == 1 ? "stopping (" : "stopping now (") + Cells.oneLine(e.by()) + "): restoring settings"
+        (stops == 1 ? "stopping (" : "stopping now (") + Cells.oneLine(e.by()) + "): "
+            + (e.by().startsWith(RunEvent.StopAsked.LEASE_LOST) ? "leaving the cluster as it is" : "restoring settings")
             + (stops == 1 ? "; press Ctrl-C again to kill running commands" : ""));
   }
 

@@ -129,6 +129,8 @@ final class TwoMachinesTest {
       relay.refuse();
     }
     assertContains("taken over by root@runner-2", paused.signal("CONT", cluster).expect(3));
+    assertEquals(0, paused.output().lines().filter(line -> line.contains("): restoring settings")).count(),
+        paused.output());
     assertEquals(before, cluster.changes());
     Files.delete(lastNode);
     successor.expect(0);
