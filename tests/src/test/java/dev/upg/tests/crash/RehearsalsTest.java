@@ -47,6 +47,7 @@ final class RehearsalsTest {
 
   @Tag("rehearsals")
   @Execution(ExecutionMode.CONCURRENT)
+  @ExtendWith(Thorough.WhileThereIsTime.class)
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource
   void models(Rehearsal rehearsal) throws IOException {
