@@ -54,7 +54,7 @@ final class TwoMachinesTest {
 
   @Test
   void aKilledRunResumesOnAMachineWithoutThePlaybook() throws Exception {
-    startWithShortLease().signal("KILL", cluster).expect(KILLED);
+    killAndAwaitExpiry();
     assertTrue(Site.succeeds("rm", "-r", first.home.toString(), second.home + "/upgrade.upg"));
     var resumed = second.start("upg resume" + TARGET).awaitOutput("kv-2");
     cluster.unblock();
@@ -65,7 +65,7 @@ final class TwoMachinesTest {
   @Test
   @Thorough
   void aKilledRunIsAbortedElsewhere() throws Exception {
-    startWithShortLease().signal("KILL", cluster).expect(KILLED);
+    killAndAwaitExpiry();
     cluster.unblock();
     second.run(0, "upg abort" + TARGET);
     assertStoppedAndRestored();
@@ -216,6 +216,19 @@ final class TwoMachinesTest {
   private ControlMachine.Job startWithShortLease() throws Exception {
     first.with("UPG_STORE_LEASE", "5s");
     return startBlocked();
+  }
+
+  /** Only a run with {@code --rollout} waits for a lease by itself. */
+  private void killAndAwaitExpiry() throws Exception {
+    startWithShortLease().signal("KILL", cluster).expect(KILLED);
+    try (var connection = database.connect(); var statement = connection.createStatement()) {
+      // A last renewal may still have been on its way, hence the loop.
+      while (statement
+          .executeQuery("SELECT pg_sleep_until(lease_until) FROM upg.runs WHERE lease_until > clock_timestamp()")
+          .next()) {
+        continue;
+      }
+    }
   }
 
   private ControlMachine.Job startBlocked() throws Exception {
