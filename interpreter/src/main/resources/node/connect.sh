@@ -1,6 +1,4 @@
 # The first script on a connection. It reports on the host and then becomes the resident shell, which saves a login shell.
 # Arguments: the text of resident.sh and of keeper.sh.
 . ./detect.sh
-
-[ $upg_group != setsid ] || exec setsid sh -c "$1" upg "$2"
-exec sh -c "$1" upg "$2"
+. ./become.sh

@@ -56,7 +56,8 @@ final class JobLaunch {
   }
 
   static Launch resident(ShellProfile profile) {
-    return launch(NodeScript.RESIDENT, keeper(), new byte[0], 0, profile, Optional.empty());
+    return launch(NodeScript.BECOME, ShellQuote.word(NodeScript.RESIDENT.text()) + " " + keeper(), new byte[0], 0,
+        profile, Optional.empty());
   }
 
   /** A line for a waiting shell. */

@@ -45,6 +45,16 @@ final class ResidentShellTest {
   @TempDir
   Path home;
 
+  @Test
+  void itsScriptIsNeitherOnItsCommandLineNorInAJobsEnvironment() throws Exception {
+    try (var machine = new ProcessMachine(home, "dash")) {
+      var runner = machine.runner();
+      var commandLine = run(runner, "a", "ps -ww -o args= -p $(ps -o ppid= -p $PPID)");
+      assertTrue(commandLine.endsWith(" upg\n") && commandLine.length() < 200, commandLine);
+      assertEquals("", run(runner, "b", "printf %s \"$UPG_RESIDENT$UPG_KEEPER\""));
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"dash", "bash", "busybox", "ksh"})
   void keepsJobsApart(String shell) throws Exception {
