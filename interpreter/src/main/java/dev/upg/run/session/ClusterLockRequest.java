@@ -1,5 +1,6 @@
 package dev.upg.run.session;
 
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.RunStore;
@@ -98,7 +99,7 @@ final class ClusterLockRequest {
                 }
               }, living -> front.hint("Waiting 30s for run " + living.run() + " (" + living.user() + "@"
                   + living.host() + ") to notice the takeover…")),
-          front::stop, store, fencing);
+          why -> front.stop(fencing.isPresent() ? RunEvent.StopAsked.LEASE_LOST + why : why), store, fencing);
     } catch (LockFailure failure) {
       return switch (failure) {
         case LockFailure.Held held -> {
