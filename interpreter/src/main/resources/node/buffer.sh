@@ -3,12 +3,12 @@
 #
 # A shell backs a here-document with a pipe or an unlinked file, and Linux can reopen either for writing. The text must fit in
 # 4096 bytes, the smallest capacity of a pipe (see pipe(7)).
-# shellcheck disable=SC2034,SC2059,SC2154 # resident.sh sets upg_n.
+# shellcheck disable=SC2034,SC2059,SC2154 # newline.sh sets upg_n.
 upg_buffer() {
-  [ ${#1} -le 4096 ] && eval "command exec 6<<END$upg_n.${upg_n}END$upg_n" || return
+  eval "command exec 6<<END$upg_n.${upg_n}END$upg_n" || return
   if [ -p /proc/self/fd/6 ]; then
     read -r upg_line <&6 && printf "$1" >/proc/self/fd/6
   else
-    [ -f /proc/self/fd/6 ] && printf "$1" >/proc/self/fd/6 && [ -s /proc/self/fd/6 ]
+    [ -f /proc/self/fd/6 ] && printf "$1" >/proc/self/fd/6 && { [ -z "$1" ] || [ -s /proc/self/fd/6 ]; }
   fi
 }

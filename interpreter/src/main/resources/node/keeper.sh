@@ -1,6 +1,6 @@
 # Runs a job's command and records its exit status. It has its own session, so it outlives the SSH connection.
 #
-# Arguments: ID, the command's working directory, the number of bytes streamed to it, then the command's words.
+# Arguments: ID, the command's working directory, then the command's words.
 # Words that start with `simple DIRECTORY TEXT` are a program with literal arguments, followed by a shell to fall back on.
 # The current directory is the job's. Descriptors 6, 8 and 9 are the command's stdin, stdout and stderr.
 . ./program.sh
@@ -20,7 +20,7 @@ set +C
 upg_run() {
   cd -- "$2" || exit 126
   unset OLDPWD
-  shift 3
+  shift 2
   if [ "$1" = simple ]; then
     upg_d=$2
     if [ -n "$upg_d" ]; then
@@ -35,25 +35,12 @@ upg_run() {
   exec "$@" 9>&2 2>/dev/null
 }
 
+(upg_run "$@") <&6 >&8 2>&9 6<&- 8>&- 9>&-
+upg_code=$?
 upg_outcome=end
-if [ "$3" -eq 0 ]; then
-  (upg_run "$@") <&6 >&8 2>&9 6<&- 8>&- 9>&-
-  upg_code=$?
-else
-  mkfifo pipe
-  wc -c <pipe >got &
-  upg_counter=$!
-  { tee pipe <&6; echo $? >fed; } | (upg_run "$@") >&8 2>&9 6<&- 8>&- 9>&-
-  upg_code=$?
-  wait $upg_counter
-  # tee fails if the command stopped reading by itself. Otherwise, missing bytes mean that the connection was lost.
-  read -r upg_fed <fed
-  read -r upg_got <got
-  [ "$upg_fed" -ne 0 ] || [ "$upg_got" -eq "$3" ] || upg_outcome=torn
-fi
 
 # Many programs ignore write errors, so output counts as incomplete if the disk is or was full.
-if [ -e room ] && { ! printf %16384s "" >>room || [ -e full ]; } && [ $upg_outcome = end ]; then
+if [ -e room ] && { ! printf %16384s "" >>room || [ -e full ]; }; then
   upg_outcome="cut"
 fi
 true >room

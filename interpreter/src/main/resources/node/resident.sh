@@ -5,7 +5,7 @@
 #               `------ ticks, locks ------^
 #
 # upg sends an empty line every second while it waits. Any other line is a request:
-#   upg-request TOKEN run ARGUMENTS_OF_upg_start...
+#   upg-request TOKEN run ARGUMENTS_OF_upg_start...[;export upg_u=SCRIPT]     a script with secrets travels in the environment
 #   upg-request TOKEN forget ID...
 #   upg-request TOKEN lock COMMANDS     the commands set the arguments and environment of lock.sh
 # The response ends with a line `\1upg-end TOKEN CODE fresh|stale` on both stdout and stderr.
@@ -51,6 +51,7 @@ upg_serve() {
       upg_remove "$@" </dev/null
       upg_code=$?
     fi
+    unset upg_u
     echo over "$upg_code" "$upg_token" $upg_login
   done
   trap - EXIT

@@ -1,4 +1,4 @@
-# Runs one job on a channel of its own and exits with the job's status. For jobs that resident.sh can't take, such as uploads.
+# Runs one job on a channel of its own and exits with the job's status. For jobs that resident.sh can't take, such as those with large input.
 # Arguments: the text of keeper.sh, then those of upg_start.
 . ./start.sh
 . ./relay.sh

@@ -5,11 +5,11 @@
 #   start       the start time in seconds, by this host's clock
 #   pid         the process id of keeper.sh. Creating this file is what starts a job. It holds 0 if status.sh canceled the job first
 #   out, err    the command's output
-#   code        the exit status, then `end`, `torn` (the input was cut off) or `cut` (the disk was full). Invalid without the word
+#   code        the exit status, then `end` or `cut` (the disk was full). Invalid without the word
+#               Release 0.1.0 also writes `torn` (an upload was cut off)
 #   room        blanks that reserve space for `code` on a full disk
 #   more, full  the disk check of relay.sh, and the flag that it failed
 #   seen        empty; its timestamp is when relay.sh last copied output
-#   pipe, got, fed   for an upload: the FIFO that counts its bytes, their number, and the exit status of tee
 . ./buffer.sh
 . ./clock.sh
 
@@ -41,16 +41,13 @@ upg_create() {
 
 # Opens the command's input as descriptor 6. The arguments are one of:
 #   none 0        no input
-#   text FORMAT   what printf makes of FORMAT
-#   file FORMAT   the same, but always in a file, which another user can open as /dev/stdin
+#   text FORMAT   what printf makes of FORMAT, at most 4096 bytes
+#   file FORMAT   the same of any size, always in a file, which another user can open as /dev/stdin
 #   whole BYTES   stdin, received completely before the command starts
-#   flow BYTES    stdin, streamed to the command, because a copy of a large upload could fill the disk
 upg_open_input() {
-  upg_streamed=0
   case $1 in
     none) exec 6</dev/null; return ;;
     text) upg_buffer "$2" && return ;;
-    flow) upg_streamed=$2; exec 6<&0; return ;;
   esac
   true >in && [ -f in ] || upg_abandon "cannot write to $upg_dir" || return
   # The input may be secret, so the file is unlinked before anything is written to it.
@@ -80,7 +77,7 @@ upg_prepare_and_run() {
   command -v setsid >/dev/null || { upg_setsid=; set -m; }
   # This must stay in the foreground: a background process ignores INT and QUIT, and the command would inherit that.
   # ksh passes on only the descriptors that the command line names, hence 6<&6.
-  $upg_setsid sh -c "$upg_keeper" upg-job "$upg_id" "$upg_origin" "$upg_streamed" "$@" </dev/null 6<&6 7<&- 8>>out 9>>err
+  $upg_setsid sh -c "$upg_keeper" upg-job "$upg_id" "$upg_origin" "$@" </dev/null 6<&6 7<&- 8>>out 9>>err
 }
 
 # upg_start ID USER INPUT_KIND INPUT WORD...

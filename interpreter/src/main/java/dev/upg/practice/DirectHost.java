@@ -5,20 +5,18 @@ import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.local.ChildProcess;
 import dev.upg.machines.shell.CommandRunner;
-import dev.upg.machines.shell.Ending;
 import dev.upg.machines.shell.Machine;
 import dev.upg.machines.shell.ShellProfile;
 import dev.upg.machines.shell.StartedCommand;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -124,8 +122,8 @@ public final class DirectHost implements AutoCloseable {
     private synchronized ProbeShell probes(ShellProfile profile) throws HostFailure {
       if (probes == null || probes.isClosed()) {
         var channel = open("exec sh -s 2>/dev/null");
-        probes = new ProbeShell(name(), profile.shell(), channel, channel.process.getOutputStream(),
-            probeFiles.orElseThrow().resolve("stderr-" + channel.process.pid()));
+        probes = new ProbeShell(name(), profile.shell(), channel, channel.process().getOutputStream(),
+            probeFiles.orElseThrow().resolve("stderr-" + channel.process().pid()));
       }
       return probes;
     }
@@ -135,7 +133,7 @@ public final class DirectHost implements AutoCloseable {
       cut = true;
       var open = List.copyOf(channels);
       HostProcesses
-          .killSessions(open.stream().filter(Channel::abandon).map(channel -> channel.process.toHandle()).toList());
+          .killSessions(open.stream().filter(Channel::abandon).map(channel -> channel.process().toHandle()).toList());
     }
 
     @Override
@@ -171,7 +169,7 @@ public final class DirectHost implements AutoCloseable {
       environment.putAll(variables);
       try {
         var channel = new Channel(builder.start());
-        channels.removeIf(other -> !other.process.isAlive());
+        channels.removeIf(other -> !other.process().isAlive());
         channels.add(channel);
         return channel;
       } catch (IOException e) {
@@ -181,53 +179,21 @@ public final class DirectHost implements AutoCloseable {
     }
   }
 
-  private static final class Channel implements StartedCommand {
-    private final Process process;
-    private final CompletableFuture<Ending> ended = new CompletableFuture<>();
-
+  private static final class Channel extends ChildProcess {
     Channel(Process process) {
-      this.process = process;
-      // Process.onExit would start a thread for each process on a machine with few cores.
-      THREADS.submit(() -> ended.complete(new Ending.Exited(process.waitFor())));
-    }
-
-    @Override
-    public void send(InputStream input) throws IOException {
-      try (var stdin = process.getOutputStream()) {
-        StartedCommand.copy(input, stdin);
-      }
-    }
-
-    @Override
-    public InputStream stdout() {
-      return process.getInputStream();
-    }
-
-    @Override
-    public InputStream stderr() {
-      return process.getErrorStream();
-    }
-
-    @Override
-    public CompletableFuture<Ending> ended() {
-      return ended;
-    }
-
-    @Override
-    public Optional<Ending> ending() {
-      return Optional.ofNullable(ended.exceptionally(lost -> null).getNow(null));
+      super(process, THREADS);
     }
 
     @Override
     public void close() {
       if (abandon()) {
-        HostProcesses.killSessions(List.of(process.toHandle()));
+        HostProcesses.killSessions(List.of(process().toHandle()));
       }
     }
 
     /** Returns whether it was still running. */
     boolean abandon() {
-      return !ended.isDone() && ended.completeExceptionally(new IOException("connection closed"));
+      return !ended().isDone() && ended().completeExceptionally(new IOException("connection closed"));
     }
   }
 }

@@ -45,7 +45,7 @@ final class ProbeShell {
   }
 
   static boolean canRun(Command command) {
-    return command.job().isEmpty() && command.stdin().isEmpty() && command.stdinFile().isEmpty()
+    return command.job().isEmpty() && command.stdin().isEmpty() && command.upload().isEmpty()
         && command.environment().isEmpty()
         && command.text().indexOf('\0') < 0 && command.directory()
             .map(directory -> new File(directory).isAbsolute() && new File(directory).isDirectory()).orElse(true);

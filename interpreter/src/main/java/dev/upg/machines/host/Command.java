@@ -1,6 +1,5 @@
 package dev.upg.machines.host;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -14,13 +13,13 @@ import java.util.regex.Pattern;
  * @param directory where it runs; a directory that doesn't exist is a failing command with a clear text
  * @param environment values may be secrets: they never appear on a command line on either side
  * @param stdin what it reads, UTF-8; empty: nothing (end of file at once). May be a secret
- * @param stdinFile a file of this machine that it reads instead, byte for byte; never together with {@code stdin}
+ * @param upload is sent first, as the same user and within the same timeout
  * @param timeout its process group is ended after this time of the machine's clock
  * @param job makes it a job of this id (letters, digits, {@code -}): it outlives its connection and is never run twice
  * @param repl lets its process stay open for the next command that differs only in {@code stdin}; never for a job
  */
 public record Command(String text, Optional<String> user, Optional<String> directory, Map<String, String> environment,
-    Optional<String> stdin, Optional<Path> stdinFile, Duration timeout, Optional<String> job, Optional<Repl> repl) {
+    Optional<String> stdin, Optional<Upload> upload, Duration timeout, Optional<String> job, Optional<Repl> repl) {
   private static final Pattern JOB = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]{0,99}");
 
   public Command {
@@ -31,8 +30,8 @@ public record Command(String text, Optional<String> user, Optional<String> direc
   }
 
   public Command(String text, Optional<String> user, Optional<String> directory, Map<String, String> environment,
-      Optional<String> stdin, Optional<Path> stdinFile, Duration timeout, Optional<String> job) {
-    this(text, user, directory, environment, stdin, stdinFile, timeout, job, Optional.empty());
+      Optional<String> stdin, Optional<Upload> upload, Duration timeout, Optional<String> job) {
+    this(text, user, directory, environment, stdin, upload, timeout, job, Optional.empty());
   }
 
   public static Command of(String text, Duration timeout) {
@@ -41,14 +40,14 @@ public record Command(String text, Optional<String> user, Optional<String> direc
   }
 
   public Command asJob(String id) {
-    return new Command(text, user, directory, environment, stdin, stdinFile, timeout, Optional.of(id));
+    return new Command(text, user, directory, environment, stdin, upload, timeout, Optional.of(id));
   }
 
   public Command withText(String other) {
-    return new Command(other, user, directory, environment, stdin, stdinFile, timeout, job, repl);
+    return new Command(other, user, directory, environment, stdin, upload, timeout, job, repl);
   }
 
   public Command withTimeout(Duration other) {
-    return new Command(text, user, directory, environment, stdin, stdinFile, other, job, repl);
+    return new Command(text, user, directory, environment, stdin, upload, other, job, repl);
   }
 }

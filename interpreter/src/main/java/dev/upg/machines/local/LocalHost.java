@@ -8,18 +8,13 @@ import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.Way;
 import dev.upg.machines.shell.CommandRunner;
-import dev.upg.machines.shell.Ending;
 import dev.upg.machines.shell.Machine;
 import dev.upg.machines.shell.StartedCommand;
-
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
@@ -73,7 +68,7 @@ public final class LocalHost implements Host {
     }
   }
 
-  /** There is nothing to close: its threads end by themselves when they have nothing to do. */
+  /** There is nothing to close: its shells and threads end by themselves when they have nothing to do. */
   @Override
   public void close() {}
 
@@ -89,7 +84,7 @@ public final class LocalHost implements Host {
     }
   }
 
-  private static final class LocalMachine implements Machine {
+  private final class LocalMachine implements Machine {
     @Override
     public String name() {
       return "localhost";
@@ -103,51 +98,11 @@ public final class LocalHost implements Host {
     @Override
     public StartedCommand start(String commandLine, Purpose purpose) throws HostFailure {
       try {
-        return new LocalCommand(new ProcessBuilder("/bin/sh", "-c", commandLine).start());
+        return new ChildProcess(new ProcessBuilder("/bin/sh", "-c", commandLine).start(), threads);
       } catch (IOException e) {
         throw new HostFailure.CannotRun(name(), "Can't start a process on this machine: " + e.getMessage(),
             "Check the process limit and free memory (`ulimit -a`, `free`).");
       }
     }
-  }
-
-  /** A child process. Java reports its death by signal n as exit code 128+n, like a shell. */
-  private static final class LocalCommand implements StartedCommand {
-    private final Process process;
-
-    LocalCommand(Process process) {
-      this.process = process;
-    }
-
-    @Override
-    public void send(InputStream input) throws IOException {
-      try (var stdin = process.getOutputStream()) {
-        StartedCommand.copy(input, stdin);
-      }
-    }
-
-    @Override
-    public InputStream stdout() {
-      return process.getInputStream();
-    }
-
-    @Override
-    public InputStream stderr() {
-      return process.getErrorStream();
-    }
-
-    @Override
-    public CompletableFuture<Ending> ended() {
-      return process.onExit().thenApply(ended -> new Ending.Exited(ended.exitValue()));
-    }
-
-    @Override
-    public Optional<Ending> ending() {
-      return process.isAlive() ? Optional.empty() : Optional.of(new Ending.Exited(process.exitValue()));
-    }
-
-    /** The streams close themselves when the last process that holds them has ended. */
-    @Override
-    public void close() {}
   }
 }

@@ -5,18 +5,20 @@ import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.OutputListener;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
 
 /** Runs commands on one machine by the rules of this package. Thread-safe. */
 public final class CommandRunner {
   /** An older shell gets no new command: its login environment may be outdated, and its connection may have died unnoticed. */
   private static final Duration MAX_SHELL_AGE = Duration.ofSeconds(15);
+  /** The files that {@code resident.sh} watches. It misses an uploaded one, which is older than its job. */
+  private static final Pattern LOGIN_FILE = Pattern.compile("shrc|zshenv|profile|environment|\\.fish");
 
   private final CommandSupervisor supervisor;
   private final Jobs jobs;
@@ -57,11 +59,30 @@ public final class CommandRunner {
 
   /** As {@link dev.upg.machines.host.Host#execute}. */
   public CommandResult execute(Command command, OutputListener listener) throws HostFailure, InterruptedException {
+    if (command.upload().isEmpty()) {
+      return execute(command, command.timeout(), listener);
+    }
+    long start = System.nanoTime();
+    var upload = command.upload().get();
+    try {
+      var failed = FileTransfer.send(supervisor, command, upload, listener);
+      return failed.isPresent()
+          ? failed.get()
+          : execute(command, command.timeout().minusNanos(System.nanoTime() - start), listener);
+    } finally {
+      if (LOGIN_FILE.matcher(upload.to()).find()) {
+        supervisor.residents().expire();
+      }
+    }
+  }
+
+  private CommandResult execute(Command command, Duration left, OutputListener listener)
+      throws HostFailure, InterruptedException {
     if (command.job().isPresent()) {
-      return jobs.execute(command, command.job().get(), listener);
+      return jobs.execute(command, command.job().get(), left, listener);
     }
     if (command.repl().isEmpty()) {
-      return run(command, SentFile.open(supervisor.machine().name(), command.stdinFile()), listener);
+      return run(command.withTimeout(left), Optional.empty(), listener);
     }
     long start = System.nanoTime();
     var result = repls.execute(command, listener);

@@ -47,7 +47,7 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
   FinishedCommand supervise(Task task, OutputListener listener) throws HostFailure, InterruptedException {
     var launch = task.launch;
     if (launch.request().isPresent()) {
-      var response = residents.request(launch.request().get());
+      var response = residents.request(launch.request().get(), task.job.isPresent());
       if (response.isPresent()) {
         var finished = supervise(task, listener, response.get(), new byte[0]);
         // If the resident shell was killed, a lock request is safe to repeat. A job has its status checked instead.
@@ -60,6 +60,9 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
       residents.expire();
     }
     var shell = ahead.take();
+    if (shell.isEmpty()) {
+      residents.freeSession();
+    }
     return shell.isPresent()
         ? supervise(task, listener, shell.get(), launch.stdinOfAhead())
         : supervise(task, listener, machine.start(launch.commandLine(), Machine.Purpose.WORK), launch.stdin());
@@ -97,9 +100,6 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
         throw lost(task, e);
       }
       output.throwListenerFailure();
-      if (task.file.orElse(null) instanceof SentFile sent) {
-        sent.throwFailure(machine.name());
-      }
       var took = Duration.ofNanos(System.nanoTime() - start);
       ahead.fill();
       var known = ending;

@@ -4,8 +4,6 @@ import dev.upg.machines.host.Command;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.ShellQuote;
-
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -15,39 +13,64 @@ final class JobLaunch {
   private static final String NOBODY = "-";
   /** A shell reads a request one byte at a time, so more input than this is cheaper on a channel of its own. */
   private static final int LONGEST_INLINE_INPUT = 8 * 1024;
+  /** See {@code buffer.sh}. */
+  private static final int BUFFER_BYTES = 4096;
 
   private JobLaunch() {}
 
-  /**
-   * @param fileBytes the size of the file that is sent after {@link Launch#stdin}
-   * @throws HostFailure.CannotRun when this machine can't do it, or none could
-   */
-  static Launch starting(String host, Command command, String job, long fileBytes, ShellProfile profile)
+  /** @throws HostFailure.CannotRun when this machine can't do it, or none could */
+  static Launch starting(String host, Command command, String job, ShellProfile profile)
       throws HostFailure.CannotRun {
     Launch.refuse(host, command, profile);
-    var script = (command.user().isPresent() ? NodeScript.PREFIX_PID : NodeScript.PREFIX_STDERR).text()
-        + Launch.script(command, profile);
-    boolean onALine = Launch.mayBeOnALine(script, command, profile);
-    var input = new ByteArrayOutputStream();
-    if (!onALine) {
-      input.writeBytes(Launch.line(Launch.onOneLine(script)));
-    }
-    input.writeBytes(command.stdin().orElse("").getBytes(StandardCharsets.UTF_8));
-    var shell = onALine ? profile.shell() + " -c " + ShellQuote.word(script) : profile.waitingShell();
-    if (onALine && SimpleCommand.is(command)) {
-      shell = "simple " + ShellQuote.words(List.of(Launch.directory(command), command.text())) + " " + profile.shell()
-          + " -c " + ShellQuote.word(NodeScript.PREFIX_STDERR.text() + "eval " + ShellQuote.word(command.text()));
-    }
     var about = ShellQuote.words(List.of(job, command.user().orElse(NOBODY))) + " ";
-    var words = " " + command.user().map(Launch::sudo).orElse("") + shell;
-    boolean isUpload = command.stdinFile().isPresent();
-    var source = (isUpload ? "flow " : input.size() == 0 ? "none " : "whole ") + (input.size() + fileBytes);
-    var inline = command.user().isPresent() && command.stdin().isPresent() ? "file " : "text ";
-    Optional<String> request = isUpload || input.size() > LONGEST_INLINE_INPUT
-        ? Optional.empty()
-        : Optional.of("run " + about + (input.size() == 0 ? source : inline + format(input.toByteArray())) + words);
-    return launch(NodeScript.SINGLE, keeper() + " " + about + source + words, input.toByteArray(),
-        command.user().isPresent() ? 2 : 1, profile, request);
+    var start = Start.of(command, profile, false);
+    var source = (start.input.length == 0 ? "none " : "whole ") + start.input.length;
+    return launch(NodeScript.SINGLE, keeper() + " " + about + source + " " + start.words, start.input,
+        command.user().isPresent() ? 2 : 1, profile,
+        Start.of(command, profile, true).inline().map(words -> "run " + about + words));
+  }
+
+  /** @param words what the keeper runs */
+  private record Start(String words, byte[] input, boolean needsFile) {
+    /** @param isPrivate whether the words reach the node without being on a command line */
+    static Start of(Command command, ShellProfile profile, boolean isPrivate) {
+      var sudo = command.user().map(Launch::sudo).orElse("");
+      var first = (sudo.isEmpty() ? NodeScript.PREFIX_STDERR : NodeScript.PREFIX_PID).text();
+      var script = Launch.script(command, profile);
+      var shell = sudo + profile.shell() + " -c ";
+      var input = command.stdin().orElse("").getBytes(StandardCharsets.UTF_8);
+      boolean isShort = profile.hasBuiltinPrintf() && isShortText(command.stdin().orElse(""));
+      var moveInput = "upg_i=" + (isShort ? "short;" : "long;") + NodeScript.PREFIX_INPUT.text();
+      if (!Launch.mayBeOnALine(script, command, profile)) {
+        // sudo clears the environment, so there the script has to precede the input.
+        return isPrivate && sudo.isEmpty() && script.length() <= LONGEST_INLINE_INPUT
+            ? new Start(shell + "'eval \"$upg_u\"';export upg_u=" + ShellQuote.word(first + script), input, false)
+            : new Start(sudo + profile.waitingShell(),
+                Launch.together(Launch.line(Launch.onOneLine(first + moveInput + script)), input), false);
+      }
+      if (SimpleCommand.is(command)) {
+        return new Start("simple " + ShellQuote.words(List.of(Launch.directory(command), command.text())) + " " + shell
+            + ShellQuote.word(first + "eval " + ShellQuote.word(command.text())), input, false);
+      }
+      boolean isForAnotherUser = !sudo.isEmpty() && input.length > 0;
+      return new Start(shell + ShellQuote.word(first + (isForAnotherUser && isShort ? moveInput : "") + script), input,
+          isForAnotherUser && !isShort);
+    }
+
+    /** The input and the words for a request; empty if the input is too long. */
+    Optional<String> inline() {
+      if (input.length > LONGEST_INLINE_INPUT) {
+        return Optional.empty();
+      }
+      var kind = needsFile || input.length > BUFFER_BYTES ? "file " : "text ";
+      return Optional.of((input.length == 0 ? "none 0" : kind + format(input)) + " " + words);
+    }
+  }
+
+  /** Whether it fits in a buffer and survives the {@code read} of every shell. */
+  private static boolean isShortText(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length <= BUFFER_BYTES
+        && text.chars().noneMatch(c -> Character.isISOControl(c) && !Character.isWhitespace(c));
   }
 
   /** @param marks as the job was started with */

@@ -16,7 +16,7 @@ sealed interface JobState {
   /** @param user who runs the command, unless the user of the connection */
   record Finished(int code, Optional<String> user) implements JobState {}
 
-  /** It ended, but its input had broken off. */
+  /** It ended, but its input was cut off. Only uploads of release 0.1.0 end this way. */
   record Torn(int code, Optional<String> user) implements JobState {}
 
   /** It ended, and the disk was full: some of its output may be missing. */

@@ -25,9 +25,10 @@ record Jobs(CommandSupervisor supervisor) {
   private static final int NOT_BEGUN = 254;
   private static final Duration UNLIMITED = Duration.ofSeconds(Long.MAX_VALUE);
 
-  CommandResult execute(Command command, String job, OutputListener listener)
+  /** @param left what an upload has left of the timeout */
+  CommandResult execute(Command command, String job, Duration left, OutputListener listener)
       throws HostFailure, InterruptedException {
-    return switch (start(command, job, listener)) {
+    return switch (start(command, job, left, listener)) {
       case JobAnswer.Finished finished -> finished.result();
       case JobAnswer.Unknown unknown -> throw new HostFailure.EndUnknown(name(), unknown.known());
       case JobAnswer.NeverStarted never ->
@@ -35,12 +36,11 @@ record Jobs(CommandSupervisor supervisor) {
     };
   }
 
-  private JobAnswer start(Command command, String job, OutputListener listener)
+  private JobAnswer start(Command command, String job, Duration left, OutputListener listener)
       throws HostFailure, InterruptedException {
-    var file = SentFile.open(name(), command.stdinFile());
-    var launch = JobLaunch.starting(name(), command, job, file.map(SentFile::size).orElse(0L), supervisor.profile());
+    var launch = JobLaunch.starting(name(), command, job, supervisor.profile());
     var ended = supervisor.supervise(
-        new CommandSupervisor.Task(launch, command.user(), file, command.timeout(), command.timeout(),
+        new CommandSupervisor.Task(launch, command.user(), Optional.empty(), command.timeout(), left,
             Optional.of(() -> ending(job))),
         listener);
     var said = JobState.said(ended.output().preamble().text());
@@ -167,6 +167,7 @@ record Jobs(CommandSupervisor supervisor) {
   }
 
   private String answer(byte[] script) throws HostFailure, InterruptedException {
+    supervisor.residents().freeSession();
     try {
       return CommandEnding.answer(supervisor.machine(), supervisor.profile(), script, supervisor.threads(),
           Machine.Purpose.WORK);

@@ -44,6 +44,12 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
         : new Launch(profile.waitingCommandLine(), ahead, marks, ahead, lockRequest(command));
   }
 
+  /** The same, but the SSH user runs this script first. */
+  Launch after(String script, ShellProfile profile) {
+    var input = together(bytes(script), stdinOfAhead);
+    return new Launch(profile.waitingCommandLine(), input, marks, input, Optional.empty());
+  }
+
   /** The resident shell has {@code lock.sh} built in, so it needs only what precedes that script in the command. */
   private static Optional<String> lockRequest(Command command) {
     var text = command.text();

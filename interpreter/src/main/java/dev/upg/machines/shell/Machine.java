@@ -15,6 +15,11 @@ public interface Machine {
     return false;
   }
 
+  /** How many more commands can start without waiting for their turn. Negative if some are waiting already. */
+  default int freeSessions() {
+    return Integer.MAX_VALUE;
+  }
+
   /**
    * Starts a line for the user's login shell.
    *

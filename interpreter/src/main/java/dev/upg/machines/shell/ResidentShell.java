@@ -97,28 +97,37 @@ final class ResidentShell {
   }
 
   synchronized boolean isRetired() {
+    retireIfDue();
+    return state == State.RETIRED;
+  }
+
+  private void retireIfDue() {
     if (state == State.IDLE
         && (isExpired || !mayStay.getAsBoolean() || channel.ending().isPresent() || channel.ended().isDone())) {
       retire();
     }
-    return state == State.RETIRED;
   }
 
-  /** @param words quoted for the shell */
-  StartedCommand request(String words) {
+  /**
+   * @param words quoted for the shell
+   * @param loginChanged is called if the request may have changed the login environment
+   */
+  StartedCommand request(String words, Runnable loginChanged) {
     // A shell reads a request one byte at a time, so the token is short.
     var token = Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX);
     lines.add(Launch.line("upg-request " + token + " " + Launch.withoutNewlines(words)));
-    return new Response(token);
+    return new Response(token, loginChanged);
   }
 
   private synchronized void release() {
     if (state == State.BUSY) {
       state = State.IDLE;
+      // A command may be waiting for this session.
+      retireIfDue();
     }
   }
 
-  private synchronized void retire() {
+  synchronized void retire() {
     state = State.RETIRED;
     lines.add(RequestStream.END);
   }
@@ -159,8 +168,10 @@ final class ResidentShell {
     /** Empty unless both streams are complete. */
     private final CompletableFuture<Optional<Matcher>> trailer;
     private final CompletableFuture<Ending> ended;
+    private final Runnable loginChanged;
 
-    Response(String token) {
+    Response(String token, Runnable loginChanged) {
+      this.loginChanged = loginChanged;
       var first = new ResponseStream(channel.stdout(), "\u0001upg-end " + token);
       var second = new ResponseStream(channel.stderr(), "\u0001upg-end " + token);
       stdout = new ResponseStream(first, "\u0001upg-err " + token);
@@ -203,9 +214,11 @@ final class ResidentShell {
     public void close() {
       var found = trailer.getNow(Optional.empty());
       if (found.isEmpty()) {
+        loginChanged.run();
         // The rest of this response must not become part of the next one.
         abandon();
       } else if (found.get().group(2).equals("stale")) {
+        loginChanged.run();
         retire();
       } else {
         release();

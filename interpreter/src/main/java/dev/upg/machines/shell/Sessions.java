@@ -66,6 +66,11 @@ public final class Sessions implements Machine, AutoCloseable {
   }
 
   @Override
+  public int freeSessions() {
+    return work.availablePermits() - work.getQueueLength();
+  }
+
+  @Override
   public StartedCommand start(String commandLine, Purpose purpose) throws HostFailure, InterruptedException {
     var turn = switch (purpose) {
       case WORK -> work;

@@ -35,9 +35,9 @@
  *
  * <p>The rules for a job. The scripts are in {@code src/main/resources/node}; {@code start.sh} describes the job's directory.
  * <ul>
- * <li>On a remote machine, shell detection, lock requests and consecutive jobs share one channel and one {@link dev.upg.machines.shell.ResidentShell}. Besides the command's own shell, a
- * job then starts two processes ({@code mkdir} and its keeper), and one {@code cat} if it has output. Input over 4 KiB, or for
- * another user, adds one {@code rm}. An upload, a job with large input, and a job that runs in parallel with another get a channel of their own.
+ * <li>Shell detection, lock requests and consecutive jobs share one channel and one {@link dev.upg.machines.shell.ResidentShell}. Concurrent jobs each
+ * have one. Besides the command's own shell, a job starts two processes ({@code mkdir} and its keeper), and one {@code cat} if it has output.
+ * Input over 4 KiB needs a file, which adds one {@code rm}. A job with input over 8 KiB gets a channel of its own.
  * <li>Jobs can share a channel because their output goes to files. Other commands can't: a process that one leaves in the background would write
  * into the output of the next.
  * <li>The login environment of a command is at most 15 seconds old. A job that edits one of the usual shell startup files retires the resident
@@ -51,9 +51,8 @@
  * background with its output still open doesn't hold it up, unlike other commands; and a command that opens
  * {@code /dev/stdout} or {@code /dev/stderr} anew on Linux empties that file: {@code >&2} doesn't. A full disk is a write
  * error for the command; its output then counts as cut. What prints more than 1 GiB is ended before it fills the disk.
- * <li>Its stdin, with the values of its environment before it, is received whole and counted before it begins, in a pipe
- * or an unlinked file. A file of this machine isn't, since that could take the disk twice over: it flows through, and
- * the bytes are counted; when they stop too early the job ends without an exit status that counts, whatever it was.
+ * <li>Its stdin is received whole before it begins, in a pipe or an unlinked file. The values of its environment travel in the keeper's
+ * environment, or else ahead of its stdin. An upload is a {@link dev.upg.machines.shell.FileTransfer}, which must finish before the job begins.
  * <li>What ends it (timeout, interrupt) spares the shell that waits for it, which so can still write down its exit status.
  * <li>An exit status from 128 may be that of a killed shell of ours, so the folder is asked whether it is the command's.
  * <li>A process id counts only together with a command line that holds the job's id.

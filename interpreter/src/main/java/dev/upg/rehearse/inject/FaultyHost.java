@@ -40,7 +40,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
     requireAlive();
     // The hosts are directories of this machine, so `as USER` must not lead to sudo.
     var command = new Command(given.text(), Optional.empty(), given.directory(), given.environment(), given.stdin(),
-        given.stdinFile(),
+        given.upload(),
         generous(given.timeout()), given.job(), given.repl());
     var point = point(command);
     Call<CommandResult> call = link -> point.type() == Point.Type.PROBE

@@ -2,11 +2,11 @@ package dev.upg.run.builtin;
 
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.ShellQuote;
+import dev.upg.machines.host.Upload;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.effect.RemoteRequest;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -59,11 +59,11 @@ final class PackageNatives {
   private static Value upload(NativeCall call) throws NativeFailure {
     var file = localFile(call, 1);
     var to = call.text(2);
-    var part = ShellQuote.word(to + ".part");
-    call.change(RemoteRequest.of(call.node(0),
-        "# send " + file.getFileName().toString().replaceAll("\\p{Cntrl}", "?") + "\ncat > " + part
-            + " && sync " + part + " && mv -f " + part + " " + ShellQuote.word(to),
-        call.duration(3)).withStdinFile(file));
+    var upload = new Upload(file, to + ".part");
+    var part = ShellQuote.word(upload.to());
+    call.change(RemoteRequest
+        .of(call.node(0), "sync " + part + " && mv -f " + part + " " + ShellQuote.word(to), call.duration(3))
+        .withUpload(upload));
     return Value.NOTHING;
   }
 }

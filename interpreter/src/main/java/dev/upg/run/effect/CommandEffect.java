@@ -45,7 +45,7 @@ public final class CommandEffect extends Effect<Failure> {
 
   @Override
   public String text() {
-    return request.text();
+    return request.shown();
   }
 
   @Override
@@ -131,7 +131,7 @@ public final class CommandEffect extends Effect<Failure> {
     var attempt = dispatch.attempt();
     var host = run.hosts().of(node());
     var command = new Command(request.text(), request.user().or(node()::become), request.directory(),
-        request.environment(), request.stdin(), request.stdinFile(), dispatch.limit(request.timeout()),
+        request.environment(), request.stdin(), request.upload(), dispatch.limit(request.timeout()),
         attempt.flatMap(Attempt::job), request.repl());
     var told = new ReportedOutput((stream, line) -> dispatch.output(node().name(), stream, line));
     var listener = new OutputListener() {
@@ -209,7 +209,7 @@ public final class CommandEffect extends Effect<Failure> {
       if (site.step().isPresent()) {
         told = told.with(new Note("step", site.step().get()));
       }
-      told = told.with(new Note("command", request.text().strip()));
+      told = told.with(new Note("command", request.shown().strip()));
       return request.stdin().isPresent() ? told.with(new Note("stdin", request.stdin().get().strip())) : told;
     }
   }

@@ -41,7 +41,7 @@ final class PlannedEffects implements Effects {
     if (effect instanceof CommandEffect command) {
       var request = command.request();
       var input = request.stdin().map(reporter::hideSecrets)
-          .or(() -> request.stdinFile().map(file -> "the file " + file));
+          .or(() -> request.upload().map(upload -> "the file " + upload.file()));
       foresight.tell(new PlanItem.Change(node, text, request.user(), request.directory().map(reporter::hideSecrets),
           input, effect.timeout(), foresight.seen().or(foresight::choice)));
     } else {

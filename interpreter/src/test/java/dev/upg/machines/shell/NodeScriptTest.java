@@ -1,16 +1,12 @@
 package dev.upg.machines.shell;
 
 import dev.upg.machines.host.Command;
+import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.ShellQuote;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,10 +15,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(120)
@@ -52,15 +54,11 @@ final class NodeScriptTest {
     Files.delete(sh);
   }
 
-  /** The resources are the scripts that version 0.1.0 sends. */
   @Test
   void resumesAJobThatTheFirstReleaseStarted() throws Exception {
-    var released = Path.of("src/test/resources/node-0.1.0");
     var text = "echo x >>count; echo one; while [ -d bin ] && [ ! -e gate ]; do sleep 0.1; done; echo two >&2; exit 5";
     try (var machine = new ProcessMachine(home, "dash")) {
-      var old = machine.start("exec sh -c " + ShellQuote.words(List.of(Files.readString(released.resolve("start")),
-          "upg", "old", "-", "0", "whole", Files.readString(released.resolve("keeper")), "sh", "-c", text)),
-          Machine.Purpose.WORK);
+      var old = startAsReleased(machine, "0", "whole", text);
       assertEquals("\1upg\none\n", new String(old.stdout().readNBytes(9), StandardCharsets.UTF_8));
       machine.sessions.getLast().destroyForcibly().waitFor();
       var runner = machine.runner();
@@ -72,6 +70,31 @@ final class NodeScriptTest {
       assertEquals("x\n", Files.readString(home.resolve("count")));
       assertTrue(runner.forget(List.of("old")));
     }
+  }
+
+  @Test
+  void noticesThatAnUploadOfTheFirstReleaseWasCutOff() throws Exception {
+    try (var machine = new ProcessMachine(home, "dash")) {
+      var old = startAsReleased(machine, "100", "flow", "cat >/dev/null");
+      old.send(new ByteArrayInputStream(new byte[99]));
+      old.ended().get();
+      var runner = machine.runner();
+      var unknown = assertInstanceOf(JobAnswer.Unknown.class, runner.attach("old", LONG, OutputListener.NONE));
+      assertTrue(unknown.known().contains("was cut off"), unknown.known());
+      assertTrue(unknown.known().contains("exit status 0"), unknown.known());
+      var failure = assertThrows(HostFailure.EndUnknown.class,
+          () -> runner.execute(Command.of("echo twice", LONG).asJob("old"), OutputListener.NONE));
+      assertEquals(unknown.known(), failure.getMessage());
+    }
+  }
+
+  /** The resources are the scripts that version 0.1.0 sends. */
+  private static StartedCommand startAsReleased(ProcessMachine machine, String bytes, String inputKind, String text)
+      throws Exception {
+    var released = Path.of("src/test/resources/node-0.1.0");
+    return machine.start("exec sh -c " + ShellQuote.words(List.of(Files.readString(released.resolve("start")),
+        "upg", "old", "-", bytes, inputKind, Files.readString(released.resolve("keeper")), "sh", "-c", text)),
+        Machine.Purpose.WORK);
   }
 
   private static void assertSucceeds(ProcessBuilder command) throws Exception {

@@ -2,17 +2,18 @@ package dev.upg.machines.shell;
 
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.OutputListener;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
+import dev.upg.machines.host.Upload;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,13 +37,24 @@ final class ProcessCountTest {
       var runner = machine.runner();
       runner.execute(change(":", Map.of()), OutputListener.NONE);
       assertAtMost(0, runner, () -> Command.of("echo probe", LONG));
-      assertAtMost(1, runner, () -> command("echo two\necho lines", Map.of("A", "b")));
+      assertAtMost(0, runner, () -> command("echo two\necho lines", Map.of("A", "b")));
       assertAtMost(2, runner, () -> change(":", Map.of()));
       assertAtMost(3, runner, () -> change("echo two\necho lines", Map.of()));
       assertAtMost(2, runner, () -> change(":", Map.of("A", "b")));
       assertAtMost(3, runner, () -> change("echo out; echo err >&2", Map.of("A", "b")));
       assertAtMost(3, runner, () -> withInput("printf %200000s; printf %200000s >&2", "no newline\0"));
       assertAtMost(3, runner, () -> withInput(":", "x".repeat(8000)));
+      assertAtMost(3, runner, () -> change("echo two\necho lines", Map.of("A", "b")));
+      assertAtMost(3, runner, () -> withInput("echo out", "\0".repeat(3500)));
+      var file = Files.write(home.resolve("file"), new byte[500_000]);
+      assertAtMost(3, runner, () -> upload(file));
+      // The real sudo forks by itself, and doesn't run under strace without root.
+      assertTrue(Files.writeString(home.resolve("bin/sudo"), "#!/bin/sh\nshift 4\nexec \"$@\"\n").toFile()
+          .setExecutable(true));
+      assertAtMost(3, runner,
+          () -> new Command("echo out", Optional.of("db"), Optional.empty(), Map.of("A", "b"),
+              Optional.of("select 1;\n"),
+              Optional.empty(), LONG, Optional.of(UUID.randomUUID().toString())));
       // The program takes the place of the command's shell.
       assertAtMost(2, runner, () -> change("sleep 0", Map.of()));
     }
@@ -57,6 +69,12 @@ final class ProcessCountTest {
       extra = traces.toFile().list().length - before - 1;
     }
     assertTrue(extra >= 0 && extra <= budget, extra + " extra processes for " + command.get());
+  }
+
+  private static Command upload(Path file) {
+    var id = UUID.randomUUID().toString();
+    return new Command(":", Optional.empty(), Optional.empty(), Map.of(), Optional.empty(),
+        Optional.of(new Upload(file, id)), LONG, Optional.of(id));
   }
 
   private static Command change(String text, Map<String, String> environment) {

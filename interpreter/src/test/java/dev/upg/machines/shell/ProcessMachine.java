@@ -1,17 +1,14 @@
 package dev.upg.machines.shell;
 
 import dev.upg.machines.host.HostFailure;
-
+import dev.upg.machines.local.ChildProcess;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -78,7 +75,7 @@ final class ProcessMachine implements Machine, AutoCloseable {
     try {
       var process = builder.start();
       sessions.add(process);
-      return new Session(process);
+      return new ChildProcess(process, threads);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -90,37 +87,5 @@ final class ProcessMachine implements Machine, AutoCloseable {
     sessions.forEach(session -> session.onExit().join());
     // JUnit warns about links that lead out of a temporary directory.
     Files.delete(home.resolve("bin/sh"));
-  }
-
-  private record Session(Process process) implements StartedCommand {
-    @Override
-    public void send(InputStream input) throws IOException {
-      try (var stdin = process.getOutputStream()) {
-        StartedCommand.copy(input, stdin);
-      }
-    }
-
-    @Override
-    public InputStream stdout() {
-      return process.getInputStream();
-    }
-
-    @Override
-    public InputStream stderr() {
-      return process.getErrorStream();
-    }
-
-    @Override
-    public CompletableFuture<Ending> ended() {
-      return process.onExit().thenApply(ended -> new Ending.Exited(ended.exitValue()));
-    }
-
-    @Override
-    public Optional<Ending> ending() {
-      return process.isAlive() ? Optional.empty() : Optional.of(new Ending.Exited(process.exitValue()));
-    }
-
-    @Override
-    public void close() {}
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
@@ -12,7 +13,7 @@ import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.OutputListener;
-
+import dev.upg.machines.host.Upload;
 import java.io.ByteArrayInputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,12 +24,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -148,8 +149,9 @@ final class ResidentShellTest {
     try (var machine = new ProcessMachine(home, "dash")) {
       var runner = machine.runner();
       var file = Files.writeString(home.resolve("upload"), "export DB_HOME=/new");
-      runner.execute(new Command("cat >.bashrc", Optional.empty(), Optional.empty(), Map.of(), Optional.empty(),
-          Optional.of(file), LONG, Optional.of("a")), OutputListener.NONE);
+      runner.execute(new Command("touch -t 200001010000 .bashrc.part; mv .bashrc.part .bashrc", Optional.empty(),
+          Optional.empty(), Map.of(), Optional.empty(),
+          Optional.of(new Upload(file, ".bashrc.part")), LONG, Optional.of("a")), OutputListener.NONE);
       assertEquals("/new\n", run(runner, "b", "echo $DB_HOME"));
     }
   }
@@ -160,6 +162,45 @@ final class ResidentShellTest {
       var runner = machine.runner();
       run(runner, "a", "echo export DB_HOME=/new >.bashrc");
       assertEquals("/new\n", run(runner, "b", "echo $DB_HOME"));
+    }
+  }
+
+  @Test
+  void concurrentJobsReuseTheirShellsUntilOneChangesTheLogin() throws Exception {
+    try (var machine = new ProcessMachine(home, "dash")) {
+      var runner = machine.runner();
+      var first = started(machine, runner, "a");
+      run(runner, "b", ":");
+      run(runner, "c", ": >gate");
+      first.get();
+      assertEquals(2, machine.sessions.size());
+      run(runner, "d", "echo export DB_HOME=/new >.bashrc");
+      assertEquals("/new\n", run(runner, "e", "echo $DB_HOME"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "bash", "busybox", "ksh"})
+  void devStdinHasOnlyTheInput(String shell) throws Exception {
+    assumeTrue(System.getProperty("user.name").equals("root"), "only root can always use sudo");
+    try (var machine = new ProcessMachine(home, shell)) {
+      // sudo would look for `sh` on a PATH of its own.
+      assertTrue(Files
+          .writeString(home.resolve("bin/sudo"), "#!/bin/sh\nshift 4\nexec " + ProcessMachine.installed("sudo")
+              + " -n -u nobody -- env PATH=\"$PATH\" \"$@\"\n")
+          .toFile().setExecutable(true) && home.toFile().setExecutable(true, false));
+      var runner = machine.runner();
+      for (var input : List.of("", "\0\1", " -n \\n %s\t升级\r\n\n", "x".repeat(4096), "x".repeat(4097),
+          "x".repeat(100_000))) {
+        for (var environment : List.of(Map.<String, String>of(), Map.of("A", "b\nc"))) {
+          for (var user : List.of(Optional.<String>empty(), Optional.of("nobody"))) {
+            var result = runner.execute(new Command("wait; /bin/cat /dev/stdin; printenv upg_u", user, Optional.of("/"),
+                environment, Optional.of(input),
+                Optional.empty(), LONG, Optional.of(UUID.randomUUID().toString())), OutputListener.NONE);
+            assertEquals(input, result.stdout() + result.stderr(), user + " " + environment);
+          }
+        }
+      }
     }
   }
 

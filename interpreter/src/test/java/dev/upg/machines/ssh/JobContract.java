@@ -13,13 +13,7 @@ import dev.upg.machines.host.Host;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.OutputListener;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-
+import dev.upg.machines.host.Upload;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,6 +31,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What every host does with a job. That a command as a job has the result it has without is {@link HostContract}'s. */
 @Timeout(120)
@@ -310,14 +310,14 @@ abstract class JobContract {
   @Test
   void sendsAFile() throws Exception {
     var file = Files.write(folder.resolve("file"), new byte[3_000_000]);
-    var result = host().execute(upload("wc -c | tr -d ' '", file), OutputListener.NONE);
+    var result = host().execute(upload("wc -c <sent | tr -d ' '", file), OutputListener.NONE);
     assertEquals("3000000\n", result.stdout());
     assertEquals("3000000\n", finished(host().attach(job, LONG, OutputListener.NONE)).stdout());
     assertTrue(host().forget(List.of(job)));
     assertEquals(4, host().execute(upload("exit 4", file), OutputListener.NONE).code());
     assertTrue(host().forget(List.of(job)));
     var empty = Files.write(folder.resolve("empty"), new byte[0]);
-    assertEquals("0\n", host().execute(upload("wc -c | tr -d ' '", empty), OutputListener.NONE).stdout());
+    assertEquals("0\n", host().execute(upload("wc -c <sent | tr -d ' '", empty), OutputListener.NONE).stdout());
   }
 
   @Test
@@ -342,7 +342,8 @@ abstract class JobContract {
   }
 
   final Command upload(String text, Path file) {
-    return new Command(text, Optional.empty(), Optional.empty(), Map.of(), Optional.empty(), Optional.of(file), LONG,
+    return new Command(text, Optional.empty(), Optional.of(folder.toString()), Map.of(), Optional.empty(),
+        Optional.of(new Upload(file, "sent")), LONG,
         Optional.of(job));
   }
 

@@ -14,15 +14,7 @@ import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.ShellQuote;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
+import dev.upg.machines.host.Upload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +25,14 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs on machines with other shells and tools than this one, and with unusable home folders. */
 @Thorough
@@ -40,8 +40,8 @@ import java.util.concurrent.Executors;
 @Execution(ExecutionMode.CONCURRENT)
 final class JobShellsTest {
   private static final Duration LONG = Duration.ofSeconds(60);
-  private static final List<String> TOOLS = List.of("setsid", "cat", "date", "dd", "find", "mkdir", "mkfifo", "ps",
-      "rm", "sleep", "tee", "tr", "wc");
+  private static final List<String> TOOLS = List.of("setsid", "cat", "date", "dd", "find", "mkdir", "ps",
+      "rm", "sleep", "tr", "wc");
 
   @TempDir
   Path folder;
@@ -83,9 +83,10 @@ final class JobShellsTest {
           Optional.of("in\0"), Optional.empty(), LONG, Optional.of("d"));
       assertEquals("in\0x\n'y'", host.execute(secret, OutputListener.NONE).stdout());
       var file = Files.write(folder.resolve("file"), new byte[500_000]);
-      var upload = new Command("n=$(wc -c); echo $((n))", Optional.empty(), Optional.empty(), Map.of(),
+      var upload = new Command("n=$(wc -c <" + folder + "/sent); echo $((n))", Optional.empty(), Optional.empty(),
+          Map.of(),
           Optional.empty(),
-          Optional.of(file), LONG, Optional.of("e"));
+          Optional.of(new Upload(file, folder + "/sent")), LONG, Optional.of("e"));
       assertEquals("500000\n", host.execute(upload, OutputListener.NONE).stdout());
       assertThrows(HostFailure.TimedOut.class,
           () -> execute(host, Command.of("sleep 320; :", Duration.ofSeconds(1)).asJob("f")));

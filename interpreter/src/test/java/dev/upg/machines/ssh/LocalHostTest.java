@@ -45,13 +45,15 @@ final class LocalHostTest {
 
     /** What the death of upg leaves: nobody who watches. */
     @Override
-    void cut() {
-      ProcessHandle.current().children().filter(this::watchesTheJob).forEach(ProcessHandle::destroyForcibly);
+    void cut() throws Exception {
+      for (var shell : ProcessHandle.current().children().filter(this::watchesTheJob).toList()) {
+        new ProcessBuilder("sh", "-c", "kill -9 -" + shell.pid()).start().waitFor();
+      }
     }
 
     /** Other tests of this process have jobs, too. */
-    private boolean watchesTheJob(ProcessHandle process) {
-      return commandLine(process).contains(job);
+    private boolean watchesTheJob(ProcessHandle shell) {
+      return shell.descendants().anyMatch(process -> commandLine(process).contains(job));
     }
   }
 }

@@ -80,7 +80,7 @@ final class PackagesTest {
           plan: bind check clock diagnostic effect eval event host source state tree value
           worstcase: bind check effect eval source tree type value
           session: bind check clock compile diagnostic effect eval event execute host journal library lock plan revision source state store tree value worstcase
-          practice: clock diagnostic dolphindb host parse shell source
+          practice: clock diagnostic dolphindb host local parse shell source
           view: clock diagnostic event host journal plan session
           evidence: event host journal json
           report: diagnostic json source

@@ -1,0 +1,81 @@
+package dev.upg.machines.shell;
+
+import dev.upg.machines.host.Command;
+import dev.upg.machines.host.CommandResult;
+import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.NodeScript;
+import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.host.Upload;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Sends an {@link Upload} as {@code ssh HOST 'cat >FILE'} would. That is no job: it can't outlive its connection, and it is safe to repeat. */
+final class FileTransfer extends FilterInputStream {
+  private volatile boolean isComplete;
+  private volatile IOException failure;
+
+  private FileTransfer(Upload upload) throws IOException {
+    super(Files.newInputStream(upload.file()));
+  }
+
+  /** @return the result of a transfer that failed; empty if the command is next */
+  static Optional<CommandResult> send(CommandSupervisor supervisor, Command command, Upload upload,
+      OutputListener listener)
+      throws HostFailure, InterruptedException {
+    var host = supervisor.machine().name();
+    var launch = launch(host, command, upload, supervisor.profile());
+    try (var file = new FileTransfer(upload)) {
+      var task = new CommandSupervisor.Task(launch, command.user(), Optional.of(file), command.timeout(),
+          command.timeout(), Optional.empty());
+      // The listener must not be told that the command has begun.
+      var finished = supervisor.supervise(task, listener::line);
+      if (JobState.said(finished.output().preamble().text()).isPresent()) {
+        return Optional.empty();
+      }
+      if (file.failure != null) {
+        throw file.failure;
+      }
+      var result = finished.result(host, command.user());
+      if (result.succeeded() && !file.isComplete) {
+        throw new HostFailure.ConnectionLost(host, "The upload to `" + host + "` was cut off", null);
+      }
+      return result.succeeded() ? Optional.empty() : Optional.of(result);
+    } catch (IOException e) {
+      throw new HostFailure.CannotRun(host, "Can't read local file `" + upload.file() + "`: " + e.getMessage(),
+          "The upload wasn't completed. Check that the file exists and is readable.");
+    }
+  }
+
+  private static Launch launch(String host, Command command, Upload upload, ShellProfile profile)
+      throws HostFailure.CannotRun {
+    var receiver = Launch.of(host,
+        new Command(NodeScript.UPLOAD.with(List.of(upload.to())), command.user(), command.directory(), Map.of(),
+            Optional.empty(), Optional.empty(), command.timeout(), Optional.empty()),
+        profile);
+    return receiver
+        .after(command.job().map(job -> "upg_j=" + job + ";" + NodeScript.PREFIX_UNSTARTED.text()).orElse(""), profile);
+  }
+
+  @Override
+  public int read() {
+    var one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+  }
+
+  /** The node can't tell a read error from the end of the file, so this remembers which it was. */
+  @Override
+  public int read(byte[] buffer, int offset, int length) {
+    try {
+      int count = super.read(buffer, offset, length);
+      isComplete = count < 0;
+      return count;
+    } catch (IOException e) {
+      failure = e;
+      return -1;
+    }
+  }
+}
