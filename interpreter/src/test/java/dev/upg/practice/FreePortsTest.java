@@ -13,6 +13,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Optional;
 
 @Isolated("the ports that it gets follow one another")
 final class FreePortsTest {
@@ -26,6 +27,18 @@ final class FreePortsTest {
       assertEquals(-1, client.getInputStream().read());
     }
     assertNotEquals(next, FreePorts.next());
+  }
+
+  /** Every upg picks its ports with {@code take}, which sees only what the system has bound. */
+  @Test
+  void aReservedPortIsFreeForItsServerButNotPickedWhileThatIsDown() throws IOException {
+    var loopback = InetAddress.getByName("127.0.0.1");
+    try (var reservation = FreePorts.reserve()) {
+      int port = reservation.port();
+      assertEquals(Optional.empty(), FreePorts.take(port));
+      FreePorts.open(port, address -> new ServerSocket(port, 1, loopback)).close();
+      assertEquals(Optional.empty(), FreePorts.take(port));
+    }
   }
 
   @Test

@@ -49,7 +49,7 @@ public final class ScriptedCluster implements PracticeCluster {
       workspace = parts.keep(new Workspace(new WorkFolder(options.rehearsal() && folder.isModel()), file.unprivileged(),
           folder.context().variable().apply("PATH").orElse("/usr/local/bin:/usr/bin:/bin")));
       workspace.copyScripts(folder.path());
-      var specs = Topology.hosts(file, workspace, new Software(workspace, folder).prepare(releases));
+      var specs = Topology.hosts(file, workspace, new Software(workspace, folder).prepare(releases), parts);
       if (!options.rehearsal()) {
         folder.context().progress().accept("Starting a practice cluster on this machine…");
       }

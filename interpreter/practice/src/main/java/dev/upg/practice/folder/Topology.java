@@ -2,6 +2,7 @@ package dev.upg.practice.folder;
 
 import dev.upg.practice.FreePorts;
 import dev.upg.practice.PracticeException;
+import dev.upg.practice.host.OpenParts;
 import dev.upg.practice.host.SshHosts;
 
 import java.io.IOException;
@@ -21,13 +22,14 @@ import java.util.stream.IntStream;
 final class Topology {
   private Topology() {}
 
-  static List<SshHosts.Spec> hosts(ClusterFile file, Workspace workspace, Map<String, String> software)
+  static List<SshHosts.Spec> hosts(ClusterFile file, Workspace workspace, Map<String, String> software,
+      OpenParts reservations)
       throws IOException {
     var names = file.hosts();
     var addresses = file.ports().isEmpty() ? Collections.nCopies(names.size(), "127.0.0.1") : addresses(names.size());
     var shared = new HashMap<>(workspace.variables());
     shared.putAll(software);
-    shared.putAll(ports(file.ports()));
+    shared.putAll(ports(file.ports(), reservations));
     shared.put("HOSTS", String.join(" ", names));
     shared.put("ADDRESSES", String.join(" ", addresses));
     // Clients must not send requests for these hosts to the user's proxy.
@@ -37,7 +39,7 @@ final class Topology {
       var address = addresses.get(hosts.size());
       var home = workspace.directory("hosts/" + name);
       var values = new HashMap<>(shared);
-      values.putAll(ports(file.hostPorts()));
+      values.putAll(ports(file.hostPorts(), reservations));
       values.putAll(
           Map.of("HOST", name, "INDEX", String.valueOf(hosts.size() + 1), "ADDRESS", address, "HOME", home.toString(),
               "PATH", home.resolve("bin") + ":" + shared.get("PATH")));
@@ -84,12 +86,10 @@ final class Topology {
     return IntStream.rangeClosed(1, count).mapToObj(index -> network + index).toList();
   }
 
-  private static Map<String, String> ports(List<String> names) throws IOException {
+  private static Map<String, String> ports(List<String> names, OpenParts reservations) throws IOException {
     var ports = new HashMap<String, String>();
     for (var name : names) {
-      int port = FreePorts.next();
-      FreePorts.letGo(port);
-      ports.put(name, String.valueOf(port));
+      ports.put(name, String.valueOf(reservations.keep(FreePorts.reserve()).port()));
     }
     return ports;
   }
