@@ -193,6 +193,15 @@ final class PracticeFolderTest {
     }
   }
 
+  @Test
+  void settingsMayFailOnlyIfTheServerHasGoneDown() throws IOException {
+    script("check", "test ! -e exited");
+    script("settings", "test $INDEX = 1");
+    expect(session().run("rehearse", "p.upg", "--list"), Exit.REFUSED, "`settings` on db-2", "whenever `check` does");
+    script("settings", "test $INDEX = 1 || { touch exited; false; }");
+    expect(session().run("rehearse", "p.upg", "--list"), Exit.FINE);
+  }
+
   /** A zombie counts as gone: a container may have no init to collect it. */
   private void assertCleanedUp() throws Exception {
     var work = pathIn("work");

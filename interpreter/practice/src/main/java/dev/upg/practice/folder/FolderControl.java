@@ -30,6 +30,7 @@ final class FolderControl implements ClusterControl {
   private static final Duration MIN_STARTUP = Duration.ofSeconds(30);
   /** A real server can fail a single check, for example during an election. */
   private static final Duration GRACE = Duration.ofSeconds(5);
+  private static final int SETTINGS_ATTEMPTS = 3;
 
   private final ScriptedCluster cluster;
   private final FolderDatabase folder;
@@ -140,18 +141,28 @@ final class FolderControl implements ClusterControl {
     var servers = new ArrayList<PracticeState.Server>();
     var settings = new HashMap<String, String>();
     for (var host : hosts.values()) {
-      servers.add(await(host.name(), GRACE));
-      if (folder.has("settings")) {
-        var result = script(host.name(), "settings");
-        if (result.succeeded()) {
-          result.out().lines().filter(line -> !line.isBlank()).map(line -> line.split("=", 2)).forEach(
-              pair -> settings.put(pair[0].strip() + " on " + host.name(), pair.length == 2 ? pair[1].strip() : "set"));
-        } else if (servers.getLast().running()) {
-          result.require("`settings` on " + host.name(), "It must succeed whenever `check` does.");
-        }
-      }
+      servers.add(folder.has("settings") ? withSettings(host.name(), settings) : await(host.name(), GRACE));
     }
     return new PracticeState(servers, settings, true, 0);
+  }
+
+  /** Checks the server and adds its settings. One that is shutting down, as after an abort, can exit between the two scripts. */
+  private PracticeState.Server withSettings(String name, Map<String, String> settings) throws IOException {
+    for (int attempt = 1;; attempt++) {
+      var server = await(name, GRACE);
+      var result = script(name, "settings");
+      if (result.succeeded()) {
+        result.out().lines().filter(line -> !line.isBlank()).map(line -> line.split("=", 2))
+            .forEach(pair -> settings.put(pair[0].strip() + " on " + name, pair.length == 2 ? pair[1].strip() : "set"));
+      }
+      if (result.succeeded() || !server.running()) {
+        return server;
+      }
+      if (folder.isModel() || attempt == SETTINGS_ATTEMPTS) {
+        result.require("`settings` on " + name, "It must succeed whenever `check` does.");
+      }
+      ScriptHost.pause();
+    }
   }
 
   @Override
