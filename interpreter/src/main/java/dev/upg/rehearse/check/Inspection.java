@@ -8,6 +8,7 @@ import dev.upg.rehearse.Violation;
 import dev.upg.rehearse.Violation.Invariant;
 import dev.upg.rehearse.plan.Baseline;
 import dev.upg.rehearse.plan.SourceMap;
+import dev.upg.rehearse.plan.Takedown;
 import dev.upg.rehearse.plan.Trace;
 import dev.upg.run.journal.Entry;
 import java.io.IOException;
@@ -54,16 +55,23 @@ public final class Inspection {
         .findFirst();
     if (excess.isPresent()) {
       var takedown = excess.get();
-      var others = takedown.others();
-      add(Invariant.AVAILABILITY, takedown.node() + " was taken down" + (others.isEmpty()
-          ? ""
-          : " while " + String.join(" and ", others) + (others.size() == 1 ? " was" : " were") + " not healthy") + ": "
-          + (others.size() + 1) + " down at once, " + baseline.maxDown() + " allowed",
+      add(Invariant.AVAILABILITY, takedown.node() + " was taken down" + circumstances(takedown) + ": "
+          + (takedown.others().size() + 1) + " down at once, " + baseline.maxDown() + " allowed",
           sources.statement(takedown.by().key()));
     } else if (exact && state.mostDown() > Math.max(baseline.after().mostDown(), baseline.maxDown())) {
       add(Invariant.AVAILABILITY, state.mostDown() + " servers were down at once, but only "
           + baseline.after().mostDown() + " in the undisturbed run");
     }
+  }
+
+  private static String circumstances(Takedown takedown) {
+    var down = takedown.others().stream().filter(other -> !takedown.unchecked().contains(other)).toList();
+    return (down.isEmpty()
+        ? ""
+        : " while " + String.join(" and ", down) + (down.size() == 1 ? " was" : " were") + " not healthy")
+        + (takedown.unchecked().isEmpty()
+            ? ""
+            : " before a `@gate` check had passed for " + String.join(" and ", takedown.unchecked()));
   }
 
   /** @param finished whether fewer restarts are wrong too */

@@ -9,6 +9,7 @@ import dev.upg.rehearse.plan.SourceMap;
 import dev.upg.rehearse.plan.Takedown;
 import dev.upg.rehearse.plan.Trace;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.History;
 import java.io.IOException;
@@ -34,6 +35,7 @@ public final class Monitor {
   private final ClusterControl cluster;
   private final Bound bound;
   private final SourceMap sources;
+  private final Marks marks;
   private final boolean simulated;
   private final Map<String, String> nodes;
   private final Map<String, PracticeState.Server> servers = new LinkedHashMap<>();
@@ -42,6 +44,8 @@ public final class Monitor {
   private final Set<String> batch = new HashSet<>();
   /** Nodes that were in progress when another one crashed. No playbook can notice that in time. */
   private final Set<String> excused = new HashSet<>();
+  /** Nodes that are out of service by the playbook's own marks: disrupted, with no health check since. */
+  private final Set<String> unchecked = new HashSet<>();
   private final List<Takedown> takedowns = new ArrayList<>();
   private final Map<String, Integer> stops = new HashMap<>();
   /** Nodes that the playbook left down and came back to, as in an offline upgrade. */
@@ -53,10 +57,11 @@ public final class Monitor {
   /** Whether a server that was down may be healthy by now. Checking one that is down can take long. */
   private boolean stale;
 
-  public Monitor(ClusterControl cluster, Bound bound, SourceMap sources, PracticeState before) {
+  public Monitor(ClusterControl cluster, Bound bound, SourceMap sources, Marks marks, PracticeState before) {
     this.cluster = cluster;
     this.bound = bound;
     this.sources = sources;
+    this.marks = marks;
     this.simulated = cluster.features().contains(ClusterControl.Feature.SIMULATION);
     this.nodes = cluster.nodes();
     before.servers().forEach(server -> servers.put(server.name(), server));
@@ -75,6 +80,18 @@ public final class Monitor {
       case Entry.Failed failed -> afterChange(intents.get(failed.key()), false);
       case Entry.Gate gate -> afterGate(gate);
       default -> {
+      }
+    }
+    if (marks.confirmsHealth(entry)) {
+      unchecked.clear();
+    }
+  }
+
+  /** At a {@code confirm}, a person checks the servers. */
+  public void on(RunEvent event) {
+    if (event instanceof RunEvent.Answered) {
+      synchronized (this) {
+        unchecked.clear();
       }
     }
   }
@@ -97,7 +114,7 @@ public final class Monitor {
   private void afterChange(Entry.Intent intent, boolean succeeded) throws IOException {
     var subject = subject(intent);
     var down = down();
-    if (!simulated && succeeded && sources.disrupts(intent) && servers.containsKey(subject)) {
+    if (!simulated && succeeded && marks.disrupts(intent) && servers.containsKey(subject)) {
       // The command may have restarted the server so quickly that no check would notice.
       update(List.of(new PracticeState.Server(subject, "", false, 1)));
     } else {
@@ -113,7 +130,7 @@ public final class Monitor {
   private void afterGate(Entry.Gate gate) throws IOException {
     observe(node -> false);
     var concerned = batch.isEmpty() ? down() : batch;
-    if (gate.condition().startsWith("not ")) {
+    if (Marks.isNegated(gate)) {
       concerned.forEach(node -> retired.put(node, lastChange.get(node)));
     } else {
       // Without a change that could have started the node, this check is about the rest of the cluster.
@@ -150,8 +167,15 @@ public final class Monitor {
     }
     for (var node : taken) {
       var others = down();
+      others.addAll(unchecked);
       others.removeIf(other -> other.equals(node) || !arePeers(node, other) || excused.contains(node));
-      takedowns.add(new Takedown(node, lastChange.get(node), others, Set.copyOf(batch)));
+      var up = new TreeSet<>(others);
+      up.removeAll(down());
+      takedowns.add(new Takedown(node, lastChange.get(node), others, up, Set.copyOf(batch)));
+      // A simulation knows when a server is back, so it needs no marks.
+      if (!simulated && marks.isDisruptive(lastChange.get(node))) {
+        unchecked.add(node);
+      }
     }
   }
 
@@ -166,6 +190,7 @@ public final class Monitor {
     excused.addAll(batch);
     for (var name : names) {
       servers.put(name, cluster.server(name));
+      unchecked.remove(nodes.get(name));
     }
   }
 

@@ -10,6 +10,7 @@ import dev.upg.practice.PracticeException;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.RehearsalRequest;
+import dev.upg.rehearse.check.Marks;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.FolderStore;
@@ -27,6 +28,7 @@ final class Stage implements AutoCloseable {
   private final Clock clock;
   private final RunStore store;
   private final Map<RehearsalRequest.Playbook, Bound> bound = new IdentityHashMap<>();
+  private final Map<RehearsalRequest.Playbook, Marks> marks = new IdentityHashMap<>();
 
   Stage(RehearsalRequest request) throws IOException {
     clock = request.database().isModel() ? Clock.leaping() : Clock.system();
@@ -87,6 +89,10 @@ final class Stage implements AutoCloseable {
 
   Bound bound(RehearsalRequest.Playbook playbook) {
     return bound.get(playbook);
+  }
+
+  Marks marks(RehearsalRequest.Playbook playbook) {
+    return marks.computeIfAbsent(playbook, any -> new Marks(playbook.program()));
   }
 
   @Override

@@ -72,7 +72,7 @@ final class Trial implements AutoCloseable {
     this.baseline = baseline;
     this.before = baseline.isPresent() ? baseline.get().before() : cluster.state();
     this.clock = new SkippingClock(stage.clock());
-    this.monitor = new Monitor(cluster, stage.bound(playbook), sources, before);
+    this.monitor = new Monitor(cluster, stage.bound(playbook), sources, stage.marks(playbook), before);
     this.servers = new Servers(cluster, monitor, story, scenario.flatMap(Scenario::event));
     this.injector = new Injector(scenario.map(one -> one.schedule().get()).orElse(Scenario.Schedule.NEVER),
         cluster.hosts(), cluster.scratch(), clock, servers);
@@ -107,8 +107,10 @@ final class Trial implements AutoCloseable {
       int strikes = story.strikes();
       var command = upg.hasStarted() ? mode.command() : "the run";
       var waits = new ConcurrentHashMap<Long, Integer>();
-      var exit = upg.invoke(mode, event -> followWaits(event, waits),
-          question -> story.intervened("the operator answers yes: " + question.replace('\n', ' ')));
+      var exit = upg.invoke(mode, event -> {
+        monitor.on(event);
+        followWaits(event, waits);
+      }, question -> story.intervened("the operator answers yes: " + question.replace('\n', ' ')));
       servers.throwFailure();
       if (exit.finished()) {
         story.add(command + " succeeds");

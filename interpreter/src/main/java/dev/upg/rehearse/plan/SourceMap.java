@@ -1,19 +1,11 @@
 package dev.upg.rehearse.plan;
 
-import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Block;
-import dev.upg.language.tree.Children;
-import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
-import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
-import dev.upg.language.type.Effect;
-import dev.upg.run.journal.Entry;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,38 +13,9 @@ import java.util.Set;
 /** Finds what the journal refers to in the sources. */
 public final class SourceMap {
   private final CheckedProgram program;
-  /** The {@code file:line} of each command that is the only one in a function marked {@code @disrupts}. */
-  private final Set<String> disrupting = new HashSet<>();
 
   public SourceMap(CheckedProgram program) {
     this.program = program;
-    collect(program.module(), new HashSet<>());
-  }
-
-  private void collect(CheckedModule module, Set<CheckedModule> seen) {
-    if (!seen.add(module)) {
-      return;
-    }
-    for (var function : module.functions().values()) {
-      if (function.declaration().doc().lines().anyMatch("@disrupts"::equals)) {
-        var changes = new ArrayList<Node>();
-        Children.walk(function.declaration(), node -> {
-          if (node instanceof Expression.RemoteCommand command && command.changes()
-              || node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION) {
-            changes.add(node);
-          }
-        });
-        if (changes.size() == 1) {
-          disrupting.add(changes.getFirst().span().file().name() + ":" + changes.getFirst().span().line());
-        }
-      }
-    }
-    module.uses().values().forEach(used -> collect(used, seen));
-  }
-
-  /** Whether the playbook says that this very command takes its node out of service. */
-  public boolean disrupts(Entry.Intent intent) {
-    return disrupting.contains(intent.where());
   }
 
   /** The innermost statement of the playbook itself that contains a place. */

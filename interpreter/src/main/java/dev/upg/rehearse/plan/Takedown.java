@@ -8,6 +8,7 @@ import java.util.Set;
  *
  * @param by the last change for that node
  * @param others the nodes of its groups that were down already
+ * @param unchecked those of them that are up again, but that the playbook hasn't checked since a {@code @disrupts} action
  * @param batch the nodes that the playbook was working on
  */
-public record Takedown(String node, Entry.Intent by, Set<String> others, Set<String> batch) {}
+public record Takedown(String node, Entry.Intent by, Set<String> others, Set<String> unchecked, Set<String> batch) {}

@@ -45,7 +45,10 @@ final class InvariantsTest {
   @Test
   void theSecondDisasterFindsAGateThatIsTrueTooEarly() throws IOException {
     var found = afterDisaster(
-        toy.run("foreach node in kv { restart(node); wait until status(node) != \"down\" 3 times timeout 1m }", 2),
+        toy.run("""
+            ## @gate node
+            probe up(node: node { home: path }) -> bool { return status(node) != "down" }
+            foreach node in kv { restart(node); wait until up(node) 3 times timeout 1m }""", 2),
         Invariant.AVAILABILITY, "was not healthy: 2 down at once, 1 allowed");
     assertEquals("restart(node)", found.at().orElseThrow().text());
   }
@@ -54,6 +57,32 @@ final class InvariantsTest {
   void aGateForOneNodeMissesAnotherOnesCrash() throws IOException {
     afterDisaster(toy.run(ROLL.replace("healthy(kv)", "healthy([node])"), 1, "crash:kv-3:kv-1"), Invariant.AVAILABILITY,
         "kv-2 was taken down while kv-3 was not healthy");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pause 1s", "wait until status(node) == \"ok\" timeout 1m",
+      "wait until not healthy([node]) timeout 1m",
+      "try { wait until healthy(kv) and status(node) == \"new\" every 1s timeout 5s } rescue e { say e }"})
+  void aDisruptedServerIsDownUntilAGatePasses(String after) throws IOException {
+    find(List.of(withALaxCheck(after).undisturbed()), Invariant.AVAILABILITY,
+        "kv-2 was taken down before a `@gate` check had passed for kv-1: 2 down at once, 1 allowed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"wait until healthy(kv) timeout 1m", "wait until all_well() timeout 1m", "await_leader(node)",
+      "require (probe node \"cat running\").code == 0", "confirm \"is it back?\""})
+  void everyKindOfGateCounts(String after) throws IOException {
+    assertEquals(List.of(), withALaxCheck(after).undisturbed().violations());
+  }
+
+  /** This cluster's check doesn't notice that a server is still catching up. */
+  private RehearsalResult withALaxCheck(String afterEachRestart) throws IOException {
+    Files.writeString(toy.file("check"), "#!/bin/sh\ncat running\n");
+    return toy.run("""
+        probe all_well() -> bool { return healthy(kv) }
+        ## @gate node
+        action await_leader(node: node { home: path }) { remote node "true" }
+        foreach node in kv { restart(node); %s }""".formatted(afterEachRestart), 0);
   }
 
   @Test
