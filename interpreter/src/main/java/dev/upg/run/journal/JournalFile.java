@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.CRC32C;
@@ -31,6 +32,8 @@ public final class JournalFile implements OpenJournal {
   private final RandomAccessFile file;
   /** Given back to a disk that is full, so that what is put back then is written all the same. */
   private final Path reserve;
+  /** The lines that were read so far. The file only grows, so each is decoded once. */
+  private final List<Entry> decoded = new ArrayList<>();
   private String last;
   private boolean broken;
 
@@ -160,7 +163,7 @@ public final class JournalFile implements OpenJournal {
 
   /** @throws DamagedJournal when it can't be relied upon; the message says where and why */
   public static Contents read(Path file) throws IOException {
-    return read(Files.readAllBytes(file), file);
+    return read(Files.readAllBytes(file), file, new ArrayList<>());
   }
 
   /** Whether the last line says that the run came to an end after which nothing is left to do: of many old runs, that is enough. */
@@ -188,24 +191,28 @@ public final class JournalFile implements OpenJournal {
     return bytes;
   }
 
-  private static Contents read(byte[] bytes, Path file) throws IOException {
+  private static Contents read(byte[] bytes, Path file, List<Entry> decoded) throws IOException {
     if (next(bytes, 0) < 0) {
       throw DamagedJournal.after(List.of(), file + " is empty: " + (isEmpty(file.resolveSibling(RunFiles.LOG))
           ? "the run died before its first change"
           : "see run.log in the same directory for what the run did"));
     }
-    return parse(bytes, file.toString(), "run.log in the same directory");
+    return parse(bytes, file.toString(), "run.log in the same directory", decoded);
   }
 
   /** Parses a journal from any source. {@code file} and {@code log} name it and the run's log in messages. */
   public static Contents parse(byte[] bytes, String file, String log) throws DamagedJournal {
+    return parse(bytes, file, log, new ArrayList<>());
+  }
+
+  private static Contents parse(byte[] bytes, String file, String log, List<Entry> decoded) throws DamagedJournal {
     var entries = new ArrayList<Entry>();
     var last = "";
     int start = 0;
     for (int end = next(bytes, start); end >= 0; end = next(bytes, start)) {
       var line = new String(bytes, start, end - start, StandardCharsets.UTF_8);
       var digits = line.length() > DIGITS && line.charAt(DIGITS) == ' ' ? line.substring(0, DIGITS) : "";
-      if (entries.isEmpty()) {
+      if (decoded.isEmpty()) {
         mustBeKnown(line, file);
       }
       if (digits.isEmpty() || !digits.equals(digits(last, line.substring(DIGITS + 1)))) {
@@ -217,7 +224,10 @@ public final class JournalFile implements OpenJournal {
             + " is corrupt. Check " + log + ", restore any temporary settings manually, then "
             + "start a new run");
       }
-      entries.add(entry(line.substring(DIGITS + 1), file, entries));
+      if (decoded.size() == entries.size()) {
+        decoded.add(entry(line.substring(DIGITS + 1), file, entries));
+      }
+      entries.add(decoded.get(entries.size()));
       last = digits;
       start = end + 1;
     }
@@ -298,7 +308,7 @@ public final class JournalFile implements OpenJournal {
   /** Read through the open file: to close another one would give the operating system's lock back. */
   @Override
   public synchronized List<Entry> entries() throws IOException {
-    return read(bytes(file), path).entries();
+    return read(bytes(file), path, decoded).entries();
   }
 
   @Override
@@ -319,6 +329,6 @@ public final class JournalFile implements OpenJournal {
   private static String digits(String before, String json) {
     var sum = new CRC32C();
     sum.update((before + json).getBytes(StandardCharsets.UTF_8));
-    return "%08x".formatted(sum.getValue());
+    return HexFormat.of().toHexDigits((int) sum.getValue());
   }
 }

@@ -60,6 +60,17 @@ final class JournalFileTest {
   }
 
   @Test
+  void anOpenJournalReadsWhatWasWrittenSinceItsLastRead() throws IOException {
+    try (var journal = JournalFile.append(file, JournalFile.read(file))) {
+      assertEquals(all(ENTRIES), journal.entries());
+      var later = new Entry.Ended(AT, "aborted", "");
+      journal.write(later);
+      assertEquals(all(ENTRIES).size() + 1, journal.entries().size());
+      assertEquals(later, journal.entries().getLast());
+    }
+  }
+
+  @Test
   void theLastLineTellsWhetherAnythingIsLeft() throws IOException {
     assertFalse(JournalFile.isOver(file));
     for (var outcome : List.of("succeeded", "aborted")) {
