@@ -121,8 +121,8 @@ public final class DirectHost implements AutoCloseable {
 
     private synchronized ProbeShell probes(ShellProfile profile) throws HostFailure {
       if (probes == null || probes.isClosed()) {
-        var channel = open("exec sh -s 2>/dev/null");
-        probes = new ProbeShell(name(), profile.shell(), channel, channel.process().getOutputStream(),
+        var channel = open("exec /bin/sh -s 2>/dev/null");
+        probes = new ProbeShell(name(), home(), profile.shell(), channel, channel.process().getOutputStream(),
             probeFiles.orElseThrow().resolve("stderr-" + channel.process().pid()));
       }
       return probes;

@@ -8,6 +8,7 @@ import dev.upg.machines.host.ShellQuote;
 import dev.upg.machines.shell.StartedCommand;
 import java.io.BufferedReader;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
@@ -15,17 +16,27 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
 
 /**
  * Runs short commands one after another, and starts a program with plain arguments without another shell. It is only for models without processes,
  * because a command that stayed in the background would write into the output of the next one. Thread-safe.
  */
 final class ProbeShell {
+  private static final Pattern PLAIN = Pattern.compile("(\\.?/[\\w./-]+)((?: [\\w./ -]*)?)");
+  /** What differs between a subshell and a shell of its own, and what could bring in more code. */
+  private static final Pattern OWN_PROCESS = Pattern
+      .compile("\\$\\{?[0$-]|PPID|BASH|\\b(eval|source)\\b|(^|[\\s;&|(])\\.\\s");
+  private static final int LONGEST_SOURCED = 16 * 1024;
+
   private final String host;
+  private final Path home;
   private final String shell;
   private final StartedCommand channel;
   private final OutputStream requests;
@@ -33,10 +44,13 @@ final class ProbeShell {
   private final Path errors;
   private final String end = "\n" + UUID.randomUUID();
   private final ReentrantLock busy = new ReentrantLock();
+  /** By the text of a script. */
+  private final Map<String, Boolean> sourceable = new HashMap<>();
 
   /** @param errors a scratch file, which saves a second reading thread */
-  ProbeShell(String host, String shell, StartedCommand channel, OutputStream requests, Path errors) {
+  ProbeShell(String host, Path home, String shell, StartedCommand channel, OutputStream requests, Path errors) {
     this.host = host;
+    this.home = home;
     this.shell = shell;
     this.channel = channel;
     this.requests = requests;
@@ -64,11 +78,9 @@ final class ProbeShell {
       return null;
     });
     try {
-      var text = command.text().matches("\\.?/[\\w./ -]+")
-          ? command.text()
-          : shell + " -o pipefail -c " + ShellQuote.word(command.text());
-      requests.write(("cd " + command.directory().map(ShellQuote::word).orElse("") + " && " + text + " </dev/null 2>"
-          + ShellQuote.word(errors.toString()) + "; echo \"" + end + "$?\"\n").getBytes(StandardCharsets.UTF_8));
+      requests.write(
+          ("cd " + command.directory().map(ShellQuote::word).orElse("") + " && " + text(command) + " </dev/null 2>"
+              + ShellQuote.word(errors.toString()) + "; echo \"" + end + "$?\"\n").getBytes(StandardCharsets.UTF_8));
       requests.flush();
       var stdout = readOutput();
       var stderr = Files.size(errors) == 0 ? "" : new String(Files.readAllBytes(errors), StandardCharsets.UTF_8);
@@ -84,6 +96,30 @@ final class ProbeShell {
     } finally {
       finished.complete(null);
       busy.unlock();
+    }
+  }
+
+  private String text(Command command) {
+    var plain = PLAIN.matcher(command.text());
+    if (!plain.matches()) {
+      return shell + " -o pipefail -c " + ShellQuote.word(command.text());
+    }
+    return canSource(command.directory().map(Path::of).orElse(home).resolve(plain.group(1)))
+        ? "(set -- " + plain.group(2) + "; . " + plain.group(1) + ")"
+        : command.text();
+  }
+
+  /** Starting a shell costs more than a model's script does, so a subshell runs it unless the script could tell the difference. */
+  private boolean canSource(Path script) {
+    // An interrupt would close a channel, so this uses a stream.
+    try (var in = new FileInputStream(script.toFile())) {
+      var text = new String(in.readNBytes(LONGEST_SOURCED), StandardCharsets.ISO_8859_1);
+      return Files.isExecutable(script) && sourceable.computeIfAbsent(text,
+          any -> text.startsWith("#!/bin/sh\n") && text.length() < LONGEST_SOURCED
+              && !OWN_PROCESS.matcher(text).find());
+    } catch (IOException e) {
+      // The shell has the better message.
+      return false;
     }
   }
 
