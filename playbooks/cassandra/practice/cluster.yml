@@ -18,4 +18,5 @@ software:
 needs:
   openjdk-17-jdk-headless: javac -version | grep -Eq '^javac (11|17)\b'
   bash: command -v bash
+  python3: command -v python3
 timeout: 10m

@@ -22,3 +22,4 @@ software:
 needs:
   default-jdk-headless: javac --release 17 -version
   bash: command -v bash
+  python3: command -v python3

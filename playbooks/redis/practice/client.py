@@ -5,11 +5,15 @@ import socket
 
 class Connection:
     def __init__(self, address, port):
-        self.stream = socket.create_connection((address, int(port)), timeout=30).makefile("rwb")
+        self.socket = socket.create_connection((address, int(port)), timeout=30)
+        self.stream = self.socket.makefile("rwb")
 
-    def call(self, command):
+    def send(self, command):
         self.stream.write(command.encode() + b"\r\n")
         self.stream.flush()
+
+    def call(self, command):
+        self.send(command)
         return self._reply()
 
     def info(self):
