@@ -15,7 +15,8 @@ public class Client {
             .withPort(Integer.parseInt(System.getenv("CQL_PORT")))
             .withProtocolVersion(ProtocolVersion.V4)
             .withQueryOptions(new QueryOptions().setConsistencyLevel(ConsistencyLevel.QUORUM).setMetadataEnabled(false))
-            .withSocketOptions(new SocketOptions().setReadTimeoutMillis(60_000))
+            .withSocketOptions(new SocketOptions().setConnectTimeoutMillis(60_000).setReadTimeoutMillis(60_000))
+            .withMaxSchemaAgreementWaitSeconds(120)
             .withReconnectionPolicy(new ConstantReconnectionPolicy(1000))
             .withoutMetrics()
             .build()) {
