@@ -64,6 +64,7 @@ public final class Catalog {
         .forEach(takedown -> addServerEvents(takedown, peers));
     addRepeated(Kind.KILLS, "upg is killed", List.of(Strike.KILL_BEFORE, Strike.KILL_AFTER, Strike.KILL_DURING));
     addRepeated(Kind.DROPS, "the connection drops", List.of(Strike.DROP_BEFORE, Strike.DROP_DURING, Strike.DROP_AFTER));
+    addKillsWithDrops();
   }
 
   public int size() {
@@ -197,9 +198,7 @@ public final class Catalog {
   private void addRepeated(Kind kind, String what, List<Strike> strikes) {
     for (var strike : strikes) {
       var when = strike.name().substring(strike.name().indexOf('_') + 1).toLowerCase(Locale.ROOT);
-      var shares = baseline.points().stream().filter(point -> strikes(point).contains(strike))
-          .collect(Collectors.groupingBy(point -> new SplittableRandom(point.name().hashCode()).nextInt(STRIDE) + 1));
-      shares.forEach((share, points) -> scenarios.put(new Scenario(disaster(kind, when + "-" + share,
+      shares(strike).forEach((share, points) -> scenarios.put(new Scenario(disaster(kind, when + "-" + share,
           what + " " + when + " one in " + STRIDE
               + (points.getFirst().type().isEntry() ? " journal entries" : " commands"),
           ""),
@@ -208,6 +207,25 @@ public final class Catalog {
     IntStream.rangeClosed(1, RANDOM_RUNS).forEach(number -> scenarios.put(new Scenario(
         disaster(kind, "random-" + number, what + " at random points, also during recovery", ""),
         () -> atRandom(number, strikes), Optional.empty()), Priority.OTHER));
+  }
+
+  /** Recovery from one disaster must survive another. */
+  private void addKillsWithDrops() {
+    var changes = baseline.points().stream().filter(point -> point.type() == Point.Type.CHANGE).toList();
+    shares(Strike.KILL_AFTER).forEach((share,
+        entries) -> scenarios.put(new Scenario(disaster(Kind.KILLS, "with-drops:" + share,
+            "upg is killed at one in " + STRIDE + " journal entries, and the connection drops at every change", ""),
+            () -> {
+              var kills = onceAt(entries, share % 2 == 0 ? Strike.KILL_BEFORE : Strike.KILL_AFTER);
+              var drops = onceAt(changes, share <= STRIDE / 2 ? Strike.DROP_BEFORE : Strike.DROP_AFTER);
+              return point -> kills.at(point).or(() -> drops.at(point));
+            }, Optional.empty()), Priority.OTHER));
+  }
+
+  /** Deals out the points that can have this strike to runs numbered from 1. */
+  private Map<Integer, List<Point>> shares(Strike strike) {
+    return baseline.points().stream().filter(point -> strikes(point).contains(strike))
+        .collect(Collectors.groupingBy(point -> new SplittableRandom(point.name().hashCode()).nextInt(STRIDE) + 1));
   }
 
   private static Scenario.Schedule onceAt(List<Point> points, Strike strike) {

@@ -3,7 +3,6 @@ package dev.upg.tests.crash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.execute.Run;
 import dev.upg.run.journal.History;
@@ -13,18 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Three nodes that are folders of this machine, and a playbook of every kind of statement that the journal knows. */
+/** Three nodes that are folders of this machine, and a playbook of every kind of statement that the journal knows. {@link RehearsalsTest} cuts it at each entry. */
 @Execution(ExecutionMode.CONCURRENT)
 final class CrashTest {
   @TempDir
@@ -46,70 +40,6 @@ final class CrashTest {
       assertEquals(Outcome.SUCCEEDED, state.run.run(journal, machines, History.none(), 1, false));
     }
     state.assertUpgraded();
-  }
-
-  /** One point in so many is tried; {@code -Dcrash.step=1} tries all. */
-  private static final int STEP = Integer.getInteger("crash.step", 12);
-  private static final int FIRST = new Random(FolderRun.SEED).nextInt(STEP);
-
-  @Test
-  void cutSomewhereItGoesOnOrCanBeAborted() throws IOException {
-    var random = new Random(FolderRun.SEED);
-    int at = 2 + random.nextInt(entries() - 1);
-    System.out.println("crash test: entry " + at + ", -Dcrash.seed=" + FolderRun.SEED);
-    cutAndGoOn(at, random.nextBoolean());
-    cutAndAbort(at);
-  }
-
-  /** Two disasters in one run, which a rehearsal never combines: a kill, then a resume that loses its connection at every change. */
-  @Thorough
-  @TestFactory
-  Stream<DynamicTest> cutAnywhereItGoesOn() throws IOException {
-    int entries = entries();
-    return IntStream.rangeClosed(2, entries).filter(at -> at % STEP == FIRST).boxed()
-        .flatMap(at -> Stream.of(true, false)
-            .map(written -> DynamicTest.dynamicTest("entry " + at + (written ? " written" : " not written"),
-                () -> cutAndGoOn(at, written))));
-  }
-
-  @Thorough
-  @TestFactory
-  Stream<DynamicTest> cutAnywhereItCanBeAborted() throws IOException {
-    int entries = entries();
-    return IntStream.rangeClosed(2, entries).filter(at -> at % (2 * STEP) == FIRST).boxed()
-        .map(at -> DynamicTest.dynamicTest("entry " + at, () -> cutAndAbort(at)));
-  }
-
-  private int entries() throws IOException {
-    var state = new State(Files.createDirectories(folder.resolve("count")));
-    try (var journal = state.run.begin(); var machines = FolderRun.machines()) {
-      state.run.run(journal, machines, History.none(), 1, false);
-    }
-    return JournalFile.read(state.run.journal()).entries().size() - 1;
-  }
-
-  private void cutAndGoOn(int at, boolean written) throws IOException {
-    var state = new State(Files.createDirectories(folder.resolve("cut-" + at + written)));
-    state.run.runAndDie(at, written);
-    var contents = JournalFile.read(state.run.journal());
-    try (var journal = JournalFile.append(state.run.journal(), contents);
-        var machines = new LosingConnections(FolderRun.machines())) {
-      assertEquals(Outcome.SUCCEEDED, state.run.run(journal, machines, History.of(contents.entries()), 2, false));
-    }
-    state.assertUpgraded();
-  }
-
-  private void cutAndAbort(int at) throws IOException {
-    var state = new State(Files.createDirectories(folder.resolve("abort-" + at)));
-    state.run.runAndDie(at, true);
-    var changes = state.changes();
-    var contents = JournalFile.read(state.run.journal());
-    try (var journal = JournalFile.append(state.run.journal(), contents); var machines = FolderRun.machines()) {
-      state.run.run(journal, machines, History.of(contents.entries()), 2, true);
-    }
-    state.assertPutBack();
-    assertEquals(changes, state.changes(), "an abort does nothing new");
-    state.run.assertNoJobs();
   }
 
   /** A scope is entered and a change is cut: whoever is stopped before he has found out about the change has put nothing back. */
@@ -154,19 +84,6 @@ final class CrashTest {
         assertEquals(List.of(), node.problems());
       }
       run.assertNoJobs();
-    }
-
-    /** All that was done on the nodes but putting back. */
-    List<String> changes() throws IOException {
-      return logs().lines().filter(line -> !line.isEmpty() && !line.equals("leave")).toList();
-    }
-
-    String logs() throws IOException {
-      var logs = new StringBuilder();
-      for (var node : nodes) {
-        logs.append(node.name()).append('\n').append(node.read("log")).append('\n');
-      }
-      return logs.toString();
     }
 
     void assertPutBack() throws IOException {
