@@ -33,6 +33,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class RehearsalsTest {
   /** After these, a shipped playbook needs nothing but {@code upg resume} or {@code upg abort}. */
   private static final Set<String> UNATTENDED = Set.of("kill", "kills", "abort", "drop", "drops");
+  /**
+   * The one exception. OpenMLDB's leaders can't move back to a stopped tablet, and an abort starts no server. The
+   * simulated operator may try once more before it starts the tablet; the next abort must succeed.
+   */
+  private static final Pattern TABLET_STARTED = Pattern.compile("""
+      upg is killed .*
+      (?:`upg abort` fails: (tablet-\\d) is stopped: run `bash bin/start\\.sh start tablet` in \\S+ on its host, \
+      then run `upg resume` or `upg abort`
+      ){1,2}the operator starts \\1
+      `upg abort` succeeds""");
 
   @Test
   void everyPlaybookIsListed() throws IOException {
@@ -100,6 +110,12 @@ final class RehearsalsTest {
 
   private static boolean isBad(JsonNode run) {
     return !run.get("violations").isEmpty()
-        || UNATTENDED.contains(run.path("kind").asText()) && run.get("interventions").asInt() > 0;
+        || UNATTENDED.contains(run.path("kind").asText()) && run.get("interventions").asInt() > 0
+            && !onlyNeededItsTablet(run);
+  }
+
+  private static boolean onlyNeededItsTablet(JsonNode run) {
+    return run.get("kind").asText().equals("abort") && TABLET_STARTED
+        .matcher(run.get("steps").valueStream().map(JsonNode::asText).collect(Collectors.joining("\n"))).matches();
   }
 }

@@ -104,7 +104,7 @@ class OpenmldbFaultsTest {
     var end = neverRegisters.get();
     assertFailed(end,
         "timed out after 2m waiting for tablet tablet-2 to come up: the nameserver reports it as kOffline");
-    assertTrue(end.run().note("NOT put back").startsWith("cluster.leaders_away"), end.run()::toString);
+    assertSaid(end, "left in place because the block failed after a change: cluster.leaders_away");
   }
 
   @Test
@@ -136,7 +136,8 @@ class OpenmldbFaultsTest {
   @Test
   void withoutAutoFailoverTheRunRecoversTheTablet() throws Exception {
     assertDone(failoverOff.get());
-    assertTrue(failoverOff.get().run().changes().stream().anyMatch(command -> command.contains("recoverdata")));
+    assertTrue(failoverOff.get().run().changes().stream()
+        .anyMatch(command -> command.contains("updatetablealive user_single")));
   }
 
   @Test

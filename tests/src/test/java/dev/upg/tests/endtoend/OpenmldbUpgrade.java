@@ -1,6 +1,7 @@
 package dev.upg.tests.endtoend;
 
 import dev.upg.machines.clock.Clock;
+import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
 import dev.upg.practice.PracticeState;
@@ -10,7 +11,9 @@ import dev.upg.practice.openmldb.OpenmldbSnapshot;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
 
+import dev.upg.run.state.Recording;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +27,12 @@ final class OpenmldbUpgrade implements AutoCloseable {
 
   private final Clock clock = Clock.leaping();
   private final OpenmldbPractice cluster;
+  private final ClusterControl control;
 
   OpenmldbUpgrade(String... faults) throws IOException {
     cluster = new OpenmldbPractice(OpenmldbLayout.of(PracticeShape.USUAL),
         new PracticeOptions(clock, List.of(faults)));
+    control = cluster.control();
   }
 
   Upgrade.Result run(String playbook, Map<String, Object> settings) throws IOException {
@@ -43,6 +48,24 @@ final class OpenmldbUpgrade implements AutoCloseable {
   Upgrade.Result runAttended(String playbook, Map<String, Object> settings, Confirmation confirmation)
       throws IOException {
     return Upgrade.run(cluster, clock, PLAYBOOKS.resolve(playbook), settings, event -> false, confirmation);
+  }
+
+  /** @param recording what earlier processes left, and where this one writes */
+  Upgrade.Result run(String playbook, Map<String, Object> settings, Predicate<RunEvent> stopAt, Recording recording)
+      throws IOException {
+    return Upgrade.run(cluster, clock, PLAYBOOKS.resolve(playbook), settings, stopAt, question -> false, recording);
+  }
+
+  void crash(String component) {
+    try {
+      control.crash(component);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  void start(String component) throws IOException, InterruptedException {
+    control.start(List.of(component));
   }
 
   OpenmldbSnapshot now() {
