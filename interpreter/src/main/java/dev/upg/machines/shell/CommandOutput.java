@@ -19,7 +19,7 @@ final class CommandOutput {
   private final Object oneAtATime = new Object();
   private final AtomicLong bytes = new AtomicLong();
   private volatile boolean isCut;
-  private final AtomicReference<RuntimeException> listenerFailure = new AtomicReference<>();
+  private final AtomicReference<Throwable> listenerFailure = new AtomicReference<>();
   private final Preamble stdoutPreamble = new Preamble(1);
   private final Preamble stderrPreamble;
   private final StreamText stdout = new StreamText(CommandResult.KEPT_CHARACTERS, lines(Stream.STDOUT));
@@ -69,11 +69,14 @@ final class CommandOutput {
         took);
   }
 
-  /** @throws RuntimeException what the listener threw first */
+  /** Throws what the listener threw first. */
   void throwListenerFailure() {
     var failure = listenerFailure.get();
-    if (failure != null) {
-      throw failure;
+    if (failure instanceof Error error) {
+      throw error;
+    }
+    if (failure instanceof RuntimeException exception) {
+      throw exception;
     }
   }
 
@@ -128,7 +131,7 @@ final class CommandOutput {
       if (listenerFailure.get() == null) {
         try {
           what.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
           listenerFailure.set(e);
         }
       }

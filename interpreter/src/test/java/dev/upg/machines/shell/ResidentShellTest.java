@@ -290,6 +290,18 @@ final class ResidentShellTest {
     }
   }
 
+  @Test
+  void anErrorInTheListenerEndsTheRequest() throws Exception {
+    try (var machine = new ProcessMachine(home, "dash")) {
+      var runner = machine.runner();
+      assertThrows(StackOverflowError.class,
+          () -> runner.execute(Command.of("echo one", LONG).asJob("a"), (stream, line) -> {
+            throw new StackOverflowError();
+          }));
+      assertEquals("two\n", run(runner, "b", "echo two"));
+    }
+  }
+
   private static Future<CommandResult> started(ProcessMachine machine, CommandRunner runner, String job)
       throws InterruptedException {
     var printed = new CountDownLatch(1);
