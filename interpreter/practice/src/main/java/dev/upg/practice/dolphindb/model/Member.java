@@ -36,7 +36,6 @@ public final class Member {
     since = now;
     ready = now.plus(untilReady);
     starts++;
-    recoverySuspended = false;
   }
 
   void stop(Instant now, Duration untilGone) {
@@ -53,6 +52,8 @@ public final class Member {
   void down(Instant now) {
     state = State.DOWN;
     since = now;
+    // The setting is only in the process's memory.
+    recoverySuspended = false;
   }
 
   void suspendRecovery(boolean suspended) {

@@ -94,7 +94,7 @@ class DolphindbModelTest {
   }
 
   @Test
-  void suspendedRecoveryWaitsAndAStartForgetsThatItIsSuspended() {
+  void suspendedRecoveryWaitsAndAnExitForgetsThatItIsSuspended() {
     assertTrue(write());
     model.of(Mode.CONTROLLER).forEach(controller -> model.suspendRecovery(controller, true));
     stop("node43");
@@ -106,6 +106,7 @@ class DolphindbModelTest {
     after(10);
     assertTrue(model.storage().tasks().stream().noneMatch(RecoveryTask::isOpen));
     stop("HActl43");
+    assertFalse(model.member("HActl43").recoverySuspended());
     model.started("HActl43", OLD);
     assertFalse(model.member("HActl43").recoverySuspended());
   }
