@@ -41,6 +41,8 @@ final class Trial implements AutoCloseable {
   private static final int SPARE_POLLS = 4;
   /** A slow server gets longer, so that a gate has the chance to pass too early. */
   private static final int SLOW_FACTOR = 3;
+  /** Without a limit, a run that can't be finished would poll through a timeout of hours. */
+  private static final int LAST_FACTOR = 30;
 
   /** What the operator tries after each failure, in order. */
   private enum Remedy {
@@ -155,14 +157,14 @@ final class Trial implements AutoCloseable {
     }
   }
 
-  /** An early timeout only makes the run stop safely. The last attempt gets the full time, so it can't cause a violation. */
+  /** An early timeout only makes the run stop safely. The last attempt gets far longer, because its timeout is a violation. */
   private void followWaits(RunEvent event, Map<Long, Integer> waits) {
     if (event instanceof RunEvent.WaitPolled poll) {
       int count = waits.merge(poll.id(), 1, Integer::sum);
       polls.merge(poll.condition(), count, Math::max);
-      if (disaster.isPresent() && !is(TRANSPARENT) && remedy != Remedy.REPAIR_DATA
+      if (disaster.isPresent() && !is(TRANSPARENT)
           && count > (baseline().polls().getOrDefault(poll.condition(), 0) + SPARE_POLLS)
-              * (is(Set.of(Kind.SLOW)) ? SLOW_FACTOR : 1)) {
+              * (remedy == Remedy.REPAIR_DATA ? LAST_FACTOR : is(Set.of(Kind.SLOW)) ? SLOW_FACTOR : 1)) {
         servers.noticeFault();
         if (story.strikes() > 0) {
           clock.skip(poll.left());
