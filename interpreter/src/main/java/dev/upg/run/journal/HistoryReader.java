@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -232,9 +233,16 @@ final class HistoryReader {
     reopen(place);
   }
 
-  /** Whether what was said later was said in the same work, or around it: loops that came between have done theirs. */
-  private static boolean dependsOn(String later, String place) {
-    return History.isUnder(later, place) || History.isUnder(History.branch(place), History.branch(later));
+  /** Whether a later entry belongs to the work on the same node, or to a block around the place. Other nodes' work is not affected. */
+  private boolean dependsOn(String later, String place) {
+    return History.isUnder(later, place) || History.isUnder(History.branch(place), History.branch(later))
+        || nodeItem(place).isPresent() && nodeItem(place).equals(nodeItem(later));
+  }
+
+  /** The item of the innermost loop over nodes around a place. */
+  private Optional<String> nodeItem(String place) {
+    return History.items(place).reversed().stream()
+        .filter(item -> history.planned.containsKey(item.substring(0, item.lastIndexOf('[')))).findFirst();
   }
 
   private void comeBackTo(String place) {

@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -60,6 +61,18 @@ final class ChangingWorldTest {
   Stream<DynamicTest> noSuccessIsToldOfANodeThatIsNotAsWanted() {
     System.out.println("changing worlds: -Dcrash.seed=" + FolderRun.SEED);
     return IntStream.range(0, WORLDS).mapToObj(world -> DynamicTest.dynamicTest("world " + world, () -> live(world)));
+  }
+
+  @Test
+  void aRerunRepeatsAStartThatWasNotNeededTheFirstTime() throws IOException {
+    var node = Files.createDirectories(folder.resolve("n1"));
+    write(node, "runs", "1");
+    write(node, "respawns", "");
+    var run = new FolderRun(folder, Programs.RESOURCES.resolve("crash/inner-loops.upg"), List.of("n1"));
+    assertEquals(Optional.of(Outcome.FAILED), run.runAndDie(MOST_ENTRIES, true));
+    Files.delete(node.resolve("respawns"));
+    assertEquals(Outcome.SUCCEEDED, run.goOn(2, true));
+    assertEquals("2", read(node, "runs"));
   }
 
   private void live(int world) throws IOException {
