@@ -37,6 +37,7 @@ public final class DirectHost implements AutoCloseable {
 
   private final SshHost host;
   private final Map<String, String> variables;
+  private final ModelLock lock;
   private Connection connection = new Connection();
   /** For the cluster's own scripts, which no disaster may cut off. */
   private final Connection console = new Connection();
@@ -45,6 +46,7 @@ public final class DirectHost implements AutoCloseable {
   public DirectHost(SshHost host, Map<String, String> variables) {
     this.host = host;
     this.variables = variables;
+    this.lock = new ModelLock(host.folder());
   }
 
   public String name() {
@@ -71,7 +73,7 @@ public final class DirectHost implements AutoCloseable {
     return connection;
   }
 
-  /** From now on probes share a {@link ProbeShell}, which keeps its files in this directory. */
+  /** From now on probes share a {@link ProbeShell}, which keeps its files in this directory, and a {@link ModelLock} answers lock requests. */
   public void shareProbeShell(Path directory) {
     probeFiles = Optional.of(directory);
   }
@@ -109,6 +111,13 @@ public final class DirectHost implements AutoCloseable {
       } finally {
         connecting.unlock();
       }
+    }
+
+    /** Runs a change or one of upg's own commands. */
+    public CommandResult execute(Command command, OutputListener output) throws HostFailure, InterruptedException {
+      return probeFiles.isPresent() && ModelLock.canRun(command)
+          ? lock.run(command)
+          : runner().execute(command, output);
     }
 
     /** Runs a read-only command in the cheapest way that this host allows. */

@@ -45,7 +45,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
     var point = point(command);
     Call<CommandResult> call = link -> point.type() == Point.Type.PROBE
         ? link.probe(command, output)
-        : link.runner().execute(command, output);
+        : link.execute(command, output);
     var strike = injector.strike(point);
     if (strike.isEmpty()) {
       return send(call);
