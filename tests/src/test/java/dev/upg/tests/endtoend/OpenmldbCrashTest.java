@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -54,6 +55,10 @@ class OpenmldbCrashTest {
         }
         return false;
       }));
+      if (step.equals("move leaders away")) {
+        // The scope has ended, so the resume may find tablet-3's own leaders failed over, and leave them there.
+        night.mayFailOver = Set.of("events_hdd.0", "JOB_INFO.0");
+      }
       night.cluster.start("tablet-3");
       night.assertRestored(night.resume());
     }
@@ -121,6 +126,7 @@ class OpenmldbCrashTest {
     private final Map<String, Object> parameters = new HashMap<>(OpenmldbUpgrade.SECOND_TABLET);
     private final ListJournal journal = new ListJournal();
     private int processes;
+    private Set<String> mayFailOver = Set.of();
 
     Night(Map<String, Object> settings, String... faults) throws IOException {
       cluster = new OpenmldbUpgrade(
@@ -160,7 +166,9 @@ class OpenmldbCrashTest {
       assertEquals(Map.of(), journal.history().enteredScopes());
       assertTrue(cluster.state().healthy());
       assertEquals(settingsBefore, cluster.state().settings());
-      assertEquals(before.leaders(), cluster.now().leaders());
+      var leaders = new HashMap<>(cluster.now().leaders());
+      mayFailOver.forEach(partition -> leaders.replace(partition, before.leaders().get(partition)));
+      assertEquals(before.leaders(), leaders);
       assertEquals(before.replicas(), cluster.now().replicas());
     }
 

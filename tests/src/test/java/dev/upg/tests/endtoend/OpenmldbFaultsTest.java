@@ -8,6 +8,9 @@ import dev.upg.practice.PracticeState;
 import dev.upg.practice.openmldb.OpenmldbSnapshot;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
+import dev.upg.run.journal.History;
+import dev.upg.run.state.Recording;
+import dev.upg.tests.run.ListJournal;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -56,12 +59,12 @@ class OpenmldbFaultsTest {
   @BeforeAll
   void runs() {
     threads = Executors.newFixedThreadPool(2);
+    rolledBack = threads.submit(() -> run(Map.of("start_timeout", "2m", "roll_back", "yes"), "never-starts"));
     operationFails = threads.submit(() -> run(Map.of(), "op-fails=kAddReplicaOP"));
     recoveryFails = threads.submit(() -> run(Map.of(), "op-fails"));
     lags = threads.submit(() -> run(Map.of(), "lags"));
     snapshots = threads.submit(() -> run(Map.of(), "makes-snapshots"));
     neverRegisters = threads.submit(() -> run(Map.of("start_timeout", "2m"), "never-registers"));
-    rolledBack = threads.submit(() -> run(Map.of("start_timeout", "2m", "roll_back", "yes"), "never-starts"));
     failover = threads.submit(() -> run(Map.of(), "nameserver-failover"));
     revived = threads.submit(() -> run(Map.of(), "mon-revives"));
     stalePid = threads.submit(() -> run(Map.of("single", "accept"), "stale-pid"));
@@ -193,7 +196,10 @@ class OpenmldbFaultsTest {
       var before = upgrade.now();
       var all = new HashMap<>(OpenmldbUpgrade.SECOND_TABLET);
       all.putAll(settings);
-      var run = upgrade.run("tablets.upg", all, stopAt);
+      // Only a journal shows that the rolled-back tablet was checked, and may get its leaders back.
+      var run = upgrade.run("tablets.upg", all, stopAt, settings.containsKey("roll_back")
+          ? new Recording(new ListJournal(), History.none(), "faults-1", false)
+          : Recording.none());
       return new End(run, before, upgrade.now(), upgrade.state());
     }
   }
