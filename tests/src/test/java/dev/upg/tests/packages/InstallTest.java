@@ -173,8 +173,12 @@ class InstallTest {
     var copy = folder.resolve("copy of upg");
     var shell = new Shell(copy, Map.of("PATH", PATH));
     shell.output("find", ".", "-exec", "touch", "-c", "-d", "2001-01-01", "{}", "+");
+    // Whether the build machine has a working shellcheck must not matter either.
+    var tools = Files.createDirectory(folder.resolve("other tools"));
+    assertTrue(Files.writeString(tools.resolve("shellcheck"), "#!/bin/sh\nexit 3\n").toFile().setExecutable(true));
     // The runtime is made once: making it takes longer than all the rest.
-    build(copy, folder.resolve("again"), Map.of("UPG_RUNTIME", bundled.resolve("lib/upg/runtime").toString()));
+    build(copy, folder.resolve("again"), Map.of("UPG_RUNTIME", bundled.resolve("lib/upg/runtime").toString(), "PATH",
+        tools + ":" + StandInMaven.folder(folder) + ":" + PATH));
     assertEquals(Files.readString(packages.resolve("SHA256SUMS")),
         Files.readString(folder.resolve("again/SHA256SUMS")));
     new Shell(packages, Map.of("PATH", PATH)).output("sha256sum", "-c", "SHA256SUMS");
