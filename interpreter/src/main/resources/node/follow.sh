@@ -8,7 +8,7 @@ printf '\1upg %s\n' "$upg_pid" >&2
 printf '\1upg\n'
 exec 3<out 4<err 5>&2 2>/dev/null
 while ! upg_finished && upg_alive "$1" "$upg_pid"; do
-  ! upg_over_limit && upg_copy_some || exit 255
+  ! upg_over_limit && upg_copy_some out <&3 && upg_copy_some err <&4 >&5 || exit 255
   sleep 1
 done
 upg_copy_rest && upg_finished && [ "$upg_outcome" = end ] && exit "$upg_code"

@@ -11,10 +11,10 @@ upg_over_limit() {
   [ -n "$(find "$upg_dir/out" "$upg_dir/err" -size +2097152 2>/dev/null)" ]
 }
 
+# upg_copy_some FILE, which is open as stdin
 # Copies at most 16 MiB, so that the limit is checked even if the command prints faster than the network can send.
 upg_copy_some() {
-  upg_is_empty out || dd bs=65536 count=256 <&3 || return
-  upg_is_empty err || dd bs=65536 count=256 <&4 >&5
+  upg_is_empty "$1" || dd bs=65536 count=256
 }
 
 upg_copy_rest() {

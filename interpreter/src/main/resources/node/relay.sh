@@ -1,12 +1,12 @@
 # The only writer to the SSH channel, so marks and output never interleave. Reads events from stdin:
-#   say TEXT         the job wasn't started, and why
-#   open ID          its files exist
-#   pid PID          its keeper is running
-#   tick             a second has passed
-#   over CODE REST   it has finished
-#   lock TOKEN REST  a lock request, which resident.sh handles
-#   eof              no more ticks will come, because upg has disconnected
-#   quit             no more events will come
+#   say TEXT             the job wasn't started, and why
+#   open ID              its files exist
+#   pid PID              its keeper is running
+#   tick                 a second has passed
+#   over CODE REST       it has finished
+#   request TOKEN REST   a request other than a job, which resident.sh handles
+#   eof                  no more ticks will come, because upg has disconnected
+#   quit                 no more events will come
 . ./output.sh
 
 # Closes the channel without a result. The job keeps running, and upg checks it with status.sh.
@@ -21,19 +21,44 @@ upg_check_disk() {
   { printf %16384s "" >"$upg_dir/more" && true >"$upg_dir/more"; } || true >"$upg_dir/full"
 }
 
+# upg_read_offset PID DESCRIPTOR
+# The first line of fdinfo is `pos:` and the file offset (see proc_pid_fdinfo(5)). Fails without Linux's /proc.
+# shellcheck disable=SC2034
+upg_read_offset() {
+  [ -r "/proc/$1/fdinfo/$2" ] && read -r upg_line upg_offset <"/proc/$1/fdinfo/$2"
+}
+
+# upg_is_copied FILE READER WRITER
+# Whether the file has nothing new, going by the offsets of this shell's descriptor and the keeper's. Only the timestamp shows what a
+# command writes after it has opened /dev/stdout itself.
+upg_is_copied() {
+  upg_is_empty "$1" && return
+  # shellcheck disable=SC3013 # POSIX has -nt since 2024. A shell without it always copies.
+  [ "$upg_dir/seen" -nt "$upg_dir/$1" ] && upg_read_offset "$upg_running" "$3" || return
+  upg_written=$upg_offset
+  upg_read_offset self "$2" && [ "$upg_offset" -ge "$upg_written" ]
+}
+
+# After a copy, a small offset proves that the file is far below the limit.
+upg_is_small() {
+  upg_read_offset self "$1" && [ "$upg_offset" -lt 1048576 ]
+}
+
+# New output costs one process. The shell's own `read` can't copy it: that drops NUL bytes, and in dash nothing limits the length of a line.
 upg_tick() {
   kill -0 $$ || return
   # Before the marks are sent, upg would discard output as text from the login shell.
   [ -n "$upg_running" ] || return 0
   upg_check_disk
-  upg_is_empty out && upg_is_empty err && return
-  # A quiet job costs no process. Timestamps can mislead, so every tenth tick ignores them.
-  upg_quiet=$(((upg_quiet + 1) % 10))
-  # shellcheck disable=SC3013 # POSIX has -nt since 2024. A shell without it always copies.
-  [ $upg_quiet -ne 0 ] && [ "$upg_dir/seen" -nt "$upg_dir/out" ] && [ "$upg_dir/seen" -nt "$upg_dir/err" ] && return
+  upg_new_out=1 upg_new_err=1
+  upg_is_copied out 3 8 && upg_new_out=
+  upg_is_copied err 4 9 && upg_new_err=
+  [ -n "$upg_new_out$upg_new_err" ] || return 0
   true >"$upg_dir/seen"
   upg_copied=1
-  ! upg_over_limit && upg_copy_some
+  [ -z "$upg_new_out" ] || upg_copy_some out <&3 || return
+  [ -z "$upg_new_err" ] || upg_copy_some err <&4 >&5 || return
+  { upg_is_small 3 && upg_is_small 4; } || ! upg_over_limit
 }
 
 upg_open() {
@@ -45,12 +70,11 @@ upg_drain() {
   [ -z "$upg_running" ] || upg_copy_rest || upg_hang_up
 }
 
-# Relays events until `over` or `lock`, which it leaves in upg_event, upg_value and upg_rest. Fails at the end of the events.
+# Relays events until `over` or `request`, which it leaves in upg_event, upg_value and upg_rest. Fails at the end of the events.
 # shellcheck disable=SC2034 # resident.sh reads upg_copied.
 upg_relay() {
   upg_running=
   upg_copied=
-  upg_quiet=0
   upg_alone=
   while TMOUT="" read -r upg_event upg_value upg_rest; do
     case $upg_event in
@@ -58,7 +82,7 @@ upg_relay() {
       open) upg_open "$upg_value" ;;
       pid) upg_running=$upg_value; printf '\1upg %s\n' "$upg_value" >&5; printf '\1upg\n' ;;
       tick) upg_tick || upg_hang_up ;;
-      over|lock) return 0 ;;
+      over|request) return 0 ;;
       eof) upg_alone=1 ;;
       quit) upg_hang_up ;;
     esac

@@ -8,11 +8,13 @@
 #   upg-request TOKEN run ARGUMENTS_OF_upg_start...[;export upg_u=SCRIPT]     a script with secrets travels in the environment
 #   upg-request TOKEN forget ID...
 #   upg-request TOKEN lock COMMANDS     the commands set the arguments and environment of lock.sh
+#   upg-request TOKEN environment       prints this shell's environment, for comparison with that of recheck.sh
 # The response ends with a line `\1upg-end TOKEN CODE fresh|stale` on both stdout and stderr.
 # On stdout, anything after a line `\1upg-err TOKEN` belongs to stderr.
 . ./start.sh
 . ./relay.sh
 . ./remove.sh
+. ./environment.sh
 . ./prefix/newline.sh
 
 # `read` fails on a line without its newline, so a request that was cut off never runs.
@@ -20,7 +22,7 @@ upg_dispatch() {
   while IFS="" TMOUT="" read -r upg_line; do
     case ${upg_line#* * } in
       "") echo tick >&3 ;;
-      lock*) printf 'lock %s\n' "${upg_line#* }" >&3 ;;
+      lock*) printf 'request %s\n' "${upg_line#* }" >&3 ;;
       *) printf '%s\n' "$upg_line" ;;
     esac || return
   done
@@ -45,7 +47,11 @@ upg_serve() {
     eval "set -- $upg_line"
     upg_token=$2 upg_action=$3 upg_login=fresh
     shift 3
-    if [ "$upg_action" = run ]; then
+    if [ "$upg_action" = environment ]; then
+      # Taking this route proves that all three processes are alive.
+      echo request "$upg_token" environment
+      continue
+    elif [ "$upg_action" = run ]; then
       upg_start "$@" && ! upg_login_changed || upg_login=stale
     else
       upg_remove "$@" </dev/null
@@ -90,8 +96,14 @@ upg_respond() {
   exec 5>&2 2>/dev/null
   trap upg_hang_up EXIT
   while upg_relay; do
-    if [ "$upg_event" = lock ]; then
-      upg_run_lock </dev/null 2>&5
+    if [ "$upg_event" = request ]; then
+      if [ "$upg_rest" = environment ]; then
+        # This shell is old, so the clock may have been set. Other runs judge a lock by its time.
+        upg_first_time=
+        upg_print_environment
+      else
+        upg_run_lock </dev/null 2>&5
+      fi
       set -- "$upg_value" $? fresh
       upg_end "$@" >&5
       upg_end "$@"

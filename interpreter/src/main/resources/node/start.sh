@@ -2,7 +2,8 @@
 #
 # The directory is ~/.upg/jobs/ID. Every release must be able to resume the jobs of earlier ones, so these files keep their format:
 #   user        the user that sudo runs the command as, or -
-#   start       the start time in seconds, by this host's clock
+#   start       the start time in seconds, by this host's clock. It is off if the clock was set after the resident shell started
+#   uptime      the host's uptime at the start, in hundredths of a second. Missing without /proc, and in jobs of release 0.1.0
 #   pid         the process id of keeper.sh. Creating this file is what starts a job. It holds 0 if status.sh canceled the job first
 #   out, err    the command's output
 #   code        the exit status, then `end` or `cut` (the disk was full). Invalid without the word
@@ -23,17 +24,24 @@ upg_abandon() {
   upg_refuse "$@"
 }
 
-# mkdir is atomic, so only one of several attempts to start the same job gets past this.
+# recheck.sh, status.sh or another attempt to start this job may have created the directory already.
 upg_create() {
   [ -n "${HOME-}" ] || upg_refuse "HOME is not set" || return
-  # shellcheck disable=SC2174 # Only `jobs` has to be private.
-  [ -d "$HOME/.upg/jobs" ] || mkdir -p -m 700 "$HOME/.upg/jobs"
-  mkdir -m 700 "$upg_dir" && return
-  if ! [ -d "$upg_dir" ]; then
-    # Capturing the error takes another process, so only this second attempt does.
-    # shellcheck disable=SC2174
-    upg_error=$({ mkdir -p -m 700 "$HOME/.upg/jobs" && mkdir -m 700 "$upg_dir"; } 2>&1) && return
-    [ -d "$upg_dir" ] || upg_refuse "$upg_error" || return
+  # shellcheck disable=SC2174 # Only `jobs` and the job's directory have to be private.
+  [ -d "$HOME/.upg/jobs" ] || mkdir -p -m 700 "$HOME/.upg/jobs" "$upg_dir"
+  [ -d "$upg_dir" ] || mkdir -m 700 "$upg_dir" || [ -d "$upg_dir" ] && return
+  # Capturing the error takes another process, so only this second attempt does.
+  # shellcheck disable=SC2174
+  upg_error=$(mkdir -p -m 700 "$HOME/.upg/jobs" "$upg_dir" 2>&1) || upg_refuse "$upg_error"
+}
+
+# Enters the directory. With noclobber, only one of several attempts to start the same job can create `user`.
+upg_claim() {
+  if cd "$upg_dir" && ! [ -e pid ]; then
+    set -C
+    true >user && set +C && return
+    set +C
+    [ -e user ] || upg_abandon "cannot write to $upg_dir" || return
   fi
   echo say exists
   return 1
@@ -66,13 +74,14 @@ upg_open_input() {
 }
 
 upg_prepare_and_run() {
-  upg_create || return 255
-  cd "$upg_dir" && echo "$2" >user && [ -s user ] && true >out && true >err && printf %16384s "" >room ||
+  upg_create && upg_claim || return 255
+  echo "$2" >user && [ -s user ] && true >out && true >err && printf %16384s "" >room ||
     upg_abandon "cannot write to $upg_dir" || return 255
   upg_open_input "$3" "$4" || return 255
   shift 4
   echo open "$upg_id"
   upg_read_clock && echo "$upg_now" >start
+  upg_read_uptime && echo "$upg_uptime" >./uptime
   upg_setsid=setsid
   command -v setsid >/dev/null || { upg_setsid=; set -m; }
   # This must stay in the foreground: a background process ignores INT and QUIT, and the command would inherit that.

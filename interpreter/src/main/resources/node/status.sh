@@ -3,6 +3,7 @@
 #   closed DIRECTORY                   no access, so the status is unknown
 #   running|much|lost PID/AGE/USER     `much`: over the output limit. PID is 0 and AGE is empty if unknown
 #   end|torn|cut CODE/USER             see `code` in start.sh
+. ./clock.sh
 . ./output.sh
 . ./progress.sh
 
@@ -44,7 +45,11 @@ upg_state=running
 upg_over_limit && upg_state=much
 
 if ! upg_finished; then
-  upg_alive "$1" "$upg_pid" && upg_report $upg_state "$upg_pid/$upg_age/$upg_user"
+  if upg_alive "$1" "$upg_pid"; then
+    # A job must not time out because someone has set the clock.
+    { read -r upg_started <uptime; } 2>/dev/null && upg_read_uptime && upg_age=$(((upg_uptime - upg_started) / 100))
+    upg_report $upg_state "$upg_pid/$upg_age/$upg_user"
+  fi
   # It may have finished between the two checks.
   upg_finished || upg_report lost "$upg_pid/$upg_age/$upg_user"
 fi

@@ -11,12 +11,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /** Runs commands on one machine by the rules of this package. Thread-safe. */
 public final class CommandRunner {
-  /** An older shell gets no new command: its login environment may be outdated, and its connection may have died unnoticed. */
-  private static final Duration MAX_SHELL_AGE = Duration.ofSeconds(15);
   /** The files that {@code resident.sh} watches. It misses an uploaded one, which is older than its job. */
   private static final Pattern LOGIN_FILE = Pattern.compile("shrc|zshenv|profile|environment|\\.fish");
 
@@ -37,16 +36,16 @@ public final class CommandRunner {
    * @param threads must not be bounded: a command takes two or three
    */
   public static CommandRunner on(Machine machine, Executor threads) throws HostFailure, InterruptedException {
-    return on(machine, threads, MAX_SHELL_AGE);
+    return on(machine, threads, System::nanoTime);
   }
 
-  static CommandRunner on(Machine machine, Executor threads, Duration maxShellAge)
+  static CommandRunner on(Machine machine, Executor threads, LongSupplier nanos)
       throws HostFailure, InterruptedException {
     try {
-      var residents = ResidentShells.connect(machine, threads, maxShellAge);
+      var residents = ResidentShells.connect(machine, threads, nanos);
       var profile = residents.profile();
       return new CommandRunner(new CommandSupervisor(machine, profile, threads,
-          new ShellPool(machine, profile, threads, maxShellAge), residents));
+          new ShellPool(machine, profile, threads, ResidentShells.MAX_AGE), residents));
     } catch (IOException e) {
       throw new HostFailure.ConnectionLost(machine.name(),
           "The connection to `" + machine.name() + "` was lost while detecting its shell", e);

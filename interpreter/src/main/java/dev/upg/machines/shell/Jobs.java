@@ -39,6 +39,9 @@ record Jobs(CommandSupervisor supervisor) {
   private JobAnswer start(Command command, String job, Duration left, OutputListener listener)
       throws HostFailure, InterruptedException {
     var launch = JobLaunch.starting(name(), command, job, supervisor.profile());
+    if (launch.request().isPresent()) {
+      supervisor.residents().recheckFor(job);
+    }
     var ended = supervisor.supervise(
         new CommandSupervisor.Task(launch, command.user(), Optional.empty(), command.timeout(), left,
             Optional.of(() -> ending(job))),
@@ -109,6 +112,10 @@ record Jobs(CommandSupervisor supervisor) {
       case JobState.Cut cut -> new JobAnswer.Finished(ended.cut(cut.code()).result(name(), user));
       case JobState.Running running -> throw unwatched();
       case JobState.TooMuch much -> throw end(much);
+      // The caller can then start it as a new job.
+      case JobState.Never never when mayNotHaveBegun && !hasBegun(ended)
+          && ended.ending() instanceof Ending.Signalled ->
+        throw lost("killed the shell that was to start the command", null);
       case JobState.Never never when mayNotHaveBegun && !hasBegun(ended) -> new JobAnswer.NeverStarted();
       case JobState.Never never -> new JobAnswer.Unknown("Its job directory on the host was removed while it ran.");
       case JobState.Closed closed -> throw closed(closed);

@@ -15,7 +15,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,18 +30,21 @@ final class ResidentShell {
   private enum State { IDLE, BUSY, RETIRED }
 
   private final StartedCommand channel;
-  private final BooleanSupplier mayStay;
+  private final Predicate<ResidentShell> mayStay;
   private final BlockingQueue<byte[]> lines = new LinkedBlockingQueue<>();
   private State state = State.BUSY;
   private volatile boolean isExpired;
+  private volatile long checkedAt;
 
   /**
    * The new shell is reserved for the caller.
    *
    * @param mayStay whether it may take another request; once that is false it exits as soon as it is idle
    */
-  ResidentShell(StartedCommand channel, byte[] firstInput, BooleanSupplier mayStay, Executor threads) {
+  ResidentShell(StartedCommand channel, byte[] firstInput, long nanos, Predicate<ResidentShell> mayStay,
+      Executor threads) {
     this.channel = channel;
+    this.checkedAt = nanos;
     this.mayStay = mayStay;
     threads.execute(() -> send(firstInput));
   }
@@ -77,6 +80,35 @@ final class ResidentShell {
     return answer.toString(StandardCharsets.UTF_8);
   }
 
+  /** When its environment was last known to be that of a new login shell. */
+  long checkedAt() {
+    return checkedAt;
+  }
+
+  /**
+   * Ends the caller's reservation. The shell exits unless it has this environment.
+   *
+   * @param nanos when a new login shell had it
+   */
+  void check(LoginEnvironment current, long nanos, Executor threads) throws InterruptedException {
+    try (var response = request("environment", this::expire)) {
+      var answer = new FutureTask<>(() -> {
+        var text = new String(response.stdout().readAllBytes(), StandardCharsets.UTF_8);
+        response.stderr().readAllBytes();
+        return LoginEnvironment.of(text);
+      });
+      threads.execute(answer);
+      if (answer.get(CommandEnding.ANSWER_SECONDS, TimeUnit.SECONDS).equals(Optional.of(current))) {
+        checkedAt = nanos;
+      } else {
+        expire();
+      }
+    } catch (ExecutionException | TimeoutException e) {
+      // Starting its replacement reports what is wrong with the connection.
+      retire();
+    }
+  }
+
   /** It takes no further request, and exits as soon as it is idle. */
   void expire() {
     isExpired = true;
@@ -89,11 +121,15 @@ final class ResidentShell {
 
   /** @return whether the caller may, and must, make the next request */
   synchronized boolean reserve() {
-    if (isRetired() || state == State.BUSY) {
+    if (!isIdle()) {
       return false;
     }
     state = State.BUSY;
     return true;
+  }
+
+  synchronized boolean isIdle() {
+    return !isRetired() && state == State.IDLE;
   }
 
   synchronized boolean isRetired() {
@@ -103,7 +139,7 @@ final class ResidentShell {
 
   private void retireIfDue() {
     if (state == State.IDLE
-        && (isExpired || !mayStay.getAsBoolean() || channel.ending().isPresent() || channel.ended().isDone())) {
+        && (isExpired || !mayStay.test(this) || channel.ending().isPresent() || channel.ended().isDone())) {
       retire();
     }
   }

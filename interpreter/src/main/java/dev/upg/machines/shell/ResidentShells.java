@@ -9,42 +9,46 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /** Keeps a {@link ResidentShell} for each concurrent job on a machine. That only saves work: a request that none can take uses a channel of its own. Thread-safe. */
 final class ResidentShells {
+  /** A shell gets no command after this long without a check: its login environment may be outdated, and its connection may have died unnoticed. */
+  static final Duration MAX_AGE = Duration.ofSeconds(15);
   private static final Duration POLL = Duration.ofMillis(5);
 
   private final Machine machine;
   private final ShellProfile profile;
   private final Executor threads;
-  private final Duration maxAge;
+  private final LongSupplier nanos;
   /** Fair, so that jobs get their shells in order. */
   private final ReentrantLock reserving = new ReentrantLock(true);
   private final List<ResidentShell> shells = new CopyOnWriteArrayList<>();
 
-  private ResidentShells(Machine machine, ShellProfile profile, Executor threads, Duration maxAge) {
+  private ResidentShells(Machine machine, ShellProfile profile, Executor threads, LongSupplier nanos) {
     this.machine = machine;
     this.profile = profile;
     this.threads = threads;
-    this.maxAge = maxAge;
+    this.nanos = nanos;
   }
 
   /**
    * Detects the machine's shell. On a remote machine, the channel that does so becomes the first resident shell.
    *
-   * @param maxAge how long after its start a shell accepts requests
+   * @param nanos a monotonic clock
    */
-  static ResidentShells connect(Machine machine, Executor threads, Duration maxAge)
+  static ResidentShells connect(Machine machine, Executor threads, LongSupplier nanos)
       throws HostFailure, IOException, InterruptedException {
     if (!machine.isFar()) {
       return new ResidentShells(machine, profile(machine, CommandEnding.answer(machine, ShellProfile.PLAIN,
-          Launch.line(NodeScript.DETECT.text()), threads, Machine.Purpose.WORK)), threads, maxAge);
+          Launch.line(NodeScript.DETECT.text()), threads, Machine.Purpose.WORK)), threads, nanos);
     }
     // Because of the braces, a line that was cut off doesn't run.
     var script = "{ " + NodeScript.CONNECT.with(List.of(NodeScript.RESIDENT.text(), NodeScript.KEEPER.text())) + "}";
-    var shell = start(machine, "exec sh -s", Launch.line(script), threads, maxAge);
+    var shell = start(machine, "exec sh -s", Launch.line(script), true, threads, nanos);
     try {
-      var residents = new ResidentShells(machine, profile(machine, shell.awaitDetection(threads)), threads, maxAge);
+      var residents = new ResidentShells(machine, profile(machine, shell.awaitDetection(threads)), threads, nanos);
       residents.shells.add(shell);
       if (!residents.isPossible()) {
         shell.expire();
@@ -60,14 +64,18 @@ final class ResidentShells {
     return ShellProfile.of(answer).orElseThrow(() -> FinishedCommand.noShell(machine.name(), answer));
   }
 
-  private static ResidentShell start(Machine machine, String commandLine, byte[] input, Executor threads,
-      Duration maxAge) throws HostFailure, InterruptedException {
+  /** @param isKept whether it stays for the whole connection. Any other shell exits when it is due for a check */
+  private static ResidentShell start(Machine machine, String commandLine, byte[] input, boolean isKept,
+      Executor threads,
+      LongSupplier nanos) throws HostFailure, InterruptedException {
     var channel = machine.start(commandLine, Machine.Purpose.WORK);
-    long start = System.nanoTime();
-    return new ResidentShell(channel, input,
-        () -> !machine.isShortOfSessions() && machine.freeSessions() >= 0
-            && System.nanoTime() - start < maxAge.toNanos(),
+    return new ResidentShell(channel, input, nanos.getAsLong(),
+        shell -> !machine.isShortOfSessions() && machine.freeSessions() >= 0 && (isKept || isCurrent(shell, nanos)),
         threads);
+  }
+
+  private static boolean isCurrent(ResidentShell shell, LongSupplier nanos) {
+    return nanos.getAsLong() - shell.checkedAt() < MAX_AGE.toNanos();
   }
 
   ShellProfile profile() {
@@ -82,13 +90,39 @@ final class ResidentShells {
   /** Closes an idle shell if another command would have to wait for its session. */
   void freeSession() {
     if (machine.freeSessions() <= 0) {
-      reserveIdle().ifPresent(ResidentShell::retire);
+      reserveIdle(any -> true).ifPresent(ResidentShell::retire);
+    }
+  }
+
+  /** If the only idle shell is due for a check, compares it with a new login shell. That is cheaper than replacing it. */
+  void recheckFor(String job) throws HostFailure, InterruptedException {
+    var idle = shells.stream().filter(ResidentShell::isIdle).toList();
+    if (idle.isEmpty() || idle.stream().anyMatch(shell -> isCurrent(shell, nanos))) {
+      return;
+    }
+    long now = nanos.getAsLong();
+    // The shell isn't reserved yet, so that it can still give up its session to this login.
+    var current = machine.freeSessions() > 0 ? newLogin(job) : Optional.<LoginEnvironment>empty();
+    if (current.isEmpty()) {
+      idle.forEach(ResidentShell::expire);
+    } else if (idle.getFirst().reserve()) {
+      idle.getFirst().check(current.get(), now, threads);
+    }
+  }
+
+  private Optional<LoginEnvironment> newLogin(String job) throws HostFailure, InterruptedException {
+    try {
+      return LoginEnvironment.of(CommandEnding.answer(machine, ShellProfile.PLAIN,
+          JobLaunch.asking(NodeScript.RECHECK, job), threads, Machine.Purpose.WORK));
+    } catch (IOException e) {
+      // Starting a new resident shell reports what is wrong with the connection.
+      return Optional.empty();
     }
   }
 
   /** @return empty, with nothing sent, unless a shell is running and idle */
   Optional<StartedCommand> requestIfRunning(String words) {
-    return reserveIdle().map(shell -> shell.request(words, this::expire));
+    return reserveCurrent().map(shell -> shell.request(words, this::expire));
   }
 
   /** The same, but starts a shell if there is none. A job also gets one if all are busy; a lock request must not wait behind jobs. */
@@ -102,7 +136,8 @@ final class ResidentShells {
     var shell = awaitTurn();
     if (shell.isEmpty() && isPossible()) {
       var launch = JobLaunch.resident(profile);
-      shell = Optional.of(start(machine, launch.commandLine(), launch.stdin(), threads, maxAge));
+      shell = Optional.of(
+          start(machine, launch.commandLine(), launch.stdin(), machine.isFar() && shells.isEmpty(), threads, nanos));
       shells.add(shell.get());
     }
     return shell.map(reserved -> reserved.request(words, this::expire));
@@ -113,10 +148,11 @@ final class ResidentShells {
     reserving.lockInterruptibly();
     try {
       while (true) {
-        var shell = reserveIdle();
+        var shell = reserveCurrent();
         if (shell.isPresent() || shells.isEmpty() || machine.freeSessions() > 0) {
           return shell;
         }
+        reserveIdle(idle -> !isCurrent(idle, nanos)).ifPresent(ResidentShell::retire);
         Thread.sleep(POLL);
       }
     } finally {
@@ -124,9 +160,13 @@ final class ResidentShells {
     }
   }
 
-  private Optional<ResidentShell> reserveIdle() {
+  private Optional<ResidentShell> reserveCurrent() {
+    return reserveIdle(shell -> isCurrent(shell, nanos));
+  }
+
+  private Optional<ResidentShell> reserveIdle(Predicate<ResidentShell> isWanted) {
     shells.removeIf(ResidentShell::isRetired);
-    return shells.stream().filter(ResidentShell::reserve).findFirst();
+    return shells.stream().filter(isWanted).filter(ResidentShell::reserve).findFirst();
   }
 
   private boolean isPossible() {

@@ -55,6 +55,10 @@ final class ProcessCountTest {
           () -> new Command("echo out", Optional.of("db"), Optional.empty(), Map.of("A", "b"),
               Optional.of("select 1;\n"),
               Optional.empty(), LONG, Optional.of(UUID.randomUUID().toString())));
+      assertAtMost(3, runner, () -> {
+        machine.pause();
+        return change("echo out; echo err >&2", Map.of("A", "b"));
+      });
       // The program takes the place of the command's shell.
       assertAtMost(2, runner, () -> change("sleep 0", Map.of()));
     }

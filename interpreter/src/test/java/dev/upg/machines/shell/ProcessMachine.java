@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -22,6 +22,8 @@ final class ProcessMachine implements Machine, AutoCloseable {
   volatile boolean isShortOfSessions;
   /** What reads each command line. */
   volatile List<String> login = List.of("/bin/sh");
+  volatile boolean isFar = true;
+  private final AtomicLong nanos = new AtomicLong();
   private final Path home;
   private final List<String> wrapper;
 
@@ -42,7 +44,12 @@ final class ProcessMachine implements Machine, AutoCloseable {
   }
 
   CommandRunner runner() throws HostFailure, InterruptedException {
-    return CommandRunner.on(this, threads, Duration.ofHours(1));
+    return CommandRunner.on(this, threads, nanos::get);
+  }
+
+  /** Lets so much time pass that every shell is due for a check. */
+  void pause() {
+    nanos.addAndGet(ResidentShells.MAX_AGE.toNanos());
   }
 
   @Override
@@ -52,7 +59,7 @@ final class ProcessMachine implements Machine, AutoCloseable {
 
   @Override
   public boolean isFar() {
-    return true;
+    return isFar;
   }
 
   @Override

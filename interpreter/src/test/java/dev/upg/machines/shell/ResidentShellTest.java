@@ -205,16 +205,6 @@ final class ResidentShellTest {
   }
 
   @Test
-  void exitsWhenItIsOld() throws Exception {
-    try (var machine = new ProcessMachine(home, "dash")) {
-      var runner = CommandRunner.on(machine, machine.threads, Duration.ZERO);
-      run(runner, "a", ":");
-      assertEquals(0, machine.sessions.getLast().waitFor());
-      assertEquals("next\n", run(runner, "b", "echo next"));
-    }
-  }
-
-  @Test
   void givesUpItsSessionWhenTheServerIsShortOfThem() throws Exception {
     try (var machine = new ProcessMachine(home, "dash")) {
       var runner = machine.runner();

@@ -236,12 +236,23 @@ abstract class JobContract {
     var running = started("echo begun; sleep 312; :");
     cut();
     assertThrows(ExecutionException.class, running::get);
-    await(jobFolder().resolve("start"));
+    await(jobFolder().resolve("uptime"));
+    Files.delete(jobFolder().resolve("uptime"));
     Files.writeString(jobFolder().resolve("start"), System.currentTimeMillis() / 1000 - 3600 + "\n");
     var failure = assertThrows(HostFailure.TimedOut.class,
         () -> host().attach(job, Duration.ofMinutes(59), OutputListener.NONE));
     assertEquals(Duration.ofMinutes(59), failure.timeout());
     assertFalse(HostContract.isAlive(pid("pid")));
+  }
+
+  @Test
+  void doesNotTimeOutBecauseTheClockWasSet() throws Exception {
+    var gate = folder.resolve("gate");
+    var running = started("echo begun; " + waitFor(gate));
+    cut();
+    assertThrows(ExecutionException.class, running::get);
+    Files.writeString(jobFolder().resolve("start"), "1000000000\n");
+    assertEquals(0, finished(host().attach(job, LONG, (stream, line) -> create(gate))).code());
   }
 
   @Test
