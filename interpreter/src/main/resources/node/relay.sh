@@ -5,6 +5,7 @@
 #   tick                 a second has passed
 #   over CODE REST       it has finished
 #   request TOKEN REST   a request other than a job, which resident.sh handles
+#   old                  the clock may have been set since clock.sh read it, so locks must run `date` themselves
 #   eof                  no more ticks will come, because upg has disconnected
 #   quit                 no more events will come
 . ./output.sh
@@ -34,9 +35,14 @@ upg_read_offset() {
 upg_is_copied() {
   upg_is_empty "$1" && return
   # shellcheck disable=SC3013 # POSIX has -nt since 2024. A shell without it always copies.
-  [ "$upg_dir/seen" -nt "$upg_dir/$1" ] && upg_read_offset "$upg_running" "$3" || return
-  upg_written=$upg_offset
-  upg_read_offset self "$2" && [ "$upg_offset" -ge "$upg_written" ]
+  [ "$upg_dir/seen" -nt "$upg_dir/$1" ] || return
+  if upg_read_offset "$upg_running" "$3"; then
+    upg_written=$upg_offset
+    upg_read_offset self "$2" && [ "$upg_offset" -ge "$upg_written" ]
+  else
+    # There is no /proc, or ksh has moved the descriptor. Timestamps can mislead, so every tenth tick ignores them.
+    [ $((upg_ticks % 10)) -ne 0 ]
+  fi
 }
 
 # After a copy, a small offset proves that the file is far below the limit.
@@ -50,7 +56,7 @@ upg_tick() {
   # Before the marks are sent, upg would discard output as text from the login shell.
   [ -n "$upg_running" ] || return 0
   upg_check_disk
-  upg_new_out=1 upg_new_err=1
+  upg_ticks=$((upg_ticks + 1)) upg_new_out=1 upg_new_err=1
   upg_is_copied out 3 8 && upg_new_out=
   upg_is_copied err 4 9 && upg_new_err=
   [ -n "$upg_new_out$upg_new_err" ] || return 0
@@ -71,10 +77,11 @@ upg_drain() {
 }
 
 # Relays events until `over` or `request`, which it leaves in upg_event, upg_value and upg_rest. Fails at the end of the events.
-# shellcheck disable=SC2034 # resident.sh reads upg_copied.
+# shellcheck disable=SC2034 # resident.sh reads upg_copied, and clock.sh reads upg_first_time.
 upg_relay() {
   upg_running=
   upg_copied=
+  upg_ticks=0
   upg_alone=
   while TMOUT="" read -r upg_event upg_value upg_rest; do
     case $upg_event in
@@ -83,6 +90,7 @@ upg_relay() {
       pid) upg_running=$upg_value; printf '\1upg %s\n' "$upg_value" >&5; printf '\1upg\n' ;;
       tick) upg_tick || upg_hang_up ;;
       over|request) return 0 ;;
+      old) upg_first_time= ;;
       eof) upg_alone=1 ;;
       quit) upg_hang_up ;;
     esac

@@ -4,7 +4,7 @@
 #   upg -> upg_dispatch -> upg_serve -> upg_respond -> upg
 #               `------ ticks, locks ------^
 #
-# upg sends an empty line every second while it waits. Any other line is a request:
+# upg sends an empty line every second while it waits, and `old` before each request once this shell is 15 seconds old. Any other line is a request:
 #   upg-request TOKEN run ARGUMENTS_OF_upg_start...[;export upg_u=SCRIPT]     a script with secrets travels in the environment
 #   upg-request TOKEN forget ID...
 #   upg-request TOKEN lock COMMANDS     the commands set the arguments and environment of lock.sh
@@ -22,6 +22,7 @@ upg_dispatch() {
   while IFS="" TMOUT="" read -r upg_line; do
     case ${upg_line#* * } in
       "") echo tick >&3 ;;
+      old) echo old >&3 ;;
       lock*) printf 'request %s\n' "${upg_line#* }" >&3 ;;
       *) printf '%s\n' "$upg_line" ;;
     esac || return
@@ -98,8 +99,6 @@ upg_respond() {
   while upg_relay; do
     if [ "$upg_event" = request ]; then
       if [ "$upg_rest" = environment ]; then
-        # This shell is old, so the clock may have been set. Other runs judge a lock by its time.
-        upg_first_time=
         upg_print_environment
       else
         upg_run_lock </dev/null 2>&5

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
@@ -15,13 +16,17 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** One running {@code resident.sh}, which describes the protocol. To its caller, each request looks like a command on a channel of its own. Thread-safe. */
 final class ResidentShell {
+  /** After this long, the login environment may be outdated, and a silent connection may have died unnoticed. */
+  static final Duration MAX_AGE = Duration.ofSeconds(15);
   private static final byte[] TICK = {'\n'};
+  private static final byte[] OLD = Launch.line("old");
   private static final Pattern TRAILER = Pattern.compile("(\\d{1,3}) (fresh|stale)");
   /** The exit status of the resident shell itself must never be taken for a job's. */
   private static final Ending NO_RESULT = new Ending.Signalled("HUP");
@@ -30,21 +35,26 @@ final class ResidentShell {
   private enum State { IDLE, BUSY, RETIRED }
 
   private final StartedCommand channel;
+  private final LongSupplier nanos;
+  private final long startedAt;
   private final Predicate<ResidentShell> mayStay;
   private final BlockingQueue<byte[]> lines = new LinkedBlockingQueue<>();
   private State state = State.BUSY;
   private volatile boolean isExpired;
   private volatile long checkedAt;
+  private volatile long respondedAt;
 
   /**
    * The new shell is reserved for the caller.
    *
    * @param mayStay whether it may take another request; once that is false it exits as soon as it is idle
    */
-  ResidentShell(StartedCommand channel, byte[] firstInput, long nanos, Predicate<ResidentShell> mayStay,
+  ResidentShell(StartedCommand channel, byte[] firstInput, LongSupplier nanos, Predicate<ResidentShell> mayStay,
       Executor threads) {
     this.channel = channel;
-    this.checkedAt = nanos;
+    this.nanos = nanos;
+    this.startedAt = nanos.getAsLong();
+    this.checkedAt = startedAt;
     this.mayStay = mayStay;
     threads.execute(() -> send(firstInput));
   }
@@ -80,17 +90,26 @@ final class ResidentShell {
     return answer.toString(StandardCharsets.UTF_8);
   }
 
-  /** When its environment was last known to be that of a new login shell. */
-  long checkedAt() {
-    return checkedAt;
+  /** Whether its environment was that of a new login shell a short time ago. A job needs that. */
+  boolean isCurrent() {
+    return isRecent(checkedAt);
+  }
+
+  /** Whether its connection worked a short time ago. That is enough for any other request. */
+  boolean isResponsive() {
+    return isRecent(respondedAt);
+  }
+
+  private boolean isRecent(long time) {
+    return nanos.getAsLong() - time < MAX_AGE.toNanos();
   }
 
   /**
    * Ends the caller's reservation. The shell exits unless it has this environment.
    *
-   * @param nanos when a new login shell had it
+   * @param seenAt when a new login shell had it
    */
-  void check(LoginEnvironment current, long nanos, Executor threads) throws InterruptedException {
+  void check(LoginEnvironment current, long seenAt, Executor threads) throws InterruptedException {
     try (var response = request("environment", this::expire)) {
       var answer = new FutureTask<>(() -> {
         var text = new String(response.stdout().readAllBytes(), StandardCharsets.UTF_8);
@@ -99,7 +118,7 @@ final class ResidentShell {
       });
       threads.execute(answer);
       if (answer.get(CommandEnding.ANSWER_SECONDS, TimeUnit.SECONDS).equals(Optional.of(current))) {
-        checkedAt = nanos;
+        checkedAt = seenAt;
       } else {
         expire();
       }
@@ -149,6 +168,9 @@ final class ResidentShell {
    * @param loginChanged is called if the request may have changed the login environment
    */
   StartedCommand request(String words, Runnable loginChanged) {
+    if (!isRecent(startedAt)) {
+      lines.add(OLD);
+    }
     // A shell reads a request one byte at a time, so the token is short.
     var token = Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX);
     lines.add(Launch.line("upg-request " + token + " " + Launch.withoutNewlines(words)));
@@ -158,6 +180,7 @@ final class ResidentShell {
   private synchronized void release() {
     if (state == State.BUSY) {
       state = State.IDLE;
+      respondedAt = nanos.getAsLong();
       // A command may be waiting for this session.
       retireIfDue();
     }

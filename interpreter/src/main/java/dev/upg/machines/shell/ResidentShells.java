@@ -14,8 +14,6 @@ import java.util.function.Predicate;
 
 /** Keeps a {@link ResidentShell} for each concurrent job on a machine. That only saves work: a request that none can take uses a channel of its own. Thread-safe. */
 final class ResidentShells {
-  /** A shell gets no command after this long without a check: its login environment may be outdated, and its connection may have died unnoticed. */
-  static final Duration MAX_AGE = Duration.ofSeconds(15);
   private static final Duration POLL = Duration.ofMillis(5);
 
   private final Machine machine;
@@ -69,13 +67,9 @@ final class ResidentShells {
       Executor threads,
       LongSupplier nanos) throws HostFailure, InterruptedException {
     var channel = machine.start(commandLine, Machine.Purpose.WORK);
-    return new ResidentShell(channel, input, nanos.getAsLong(),
-        shell -> !machine.isShortOfSessions() && machine.freeSessions() >= 0 && (isKept || isCurrent(shell, nanos)),
+    return new ResidentShell(channel, input, nanos,
+        shell -> !machine.isShortOfSessions() && machine.freeSessions() >= 0 && (isKept || shell.isCurrent()),
         threads);
-  }
-
-  private static boolean isCurrent(ResidentShell shell, LongSupplier nanos) {
-    return nanos.getAsLong() - shell.checkedAt() < MAX_AGE.toNanos();
   }
 
   ShellProfile profile() {
@@ -97,7 +91,7 @@ final class ResidentShells {
   /** If the only idle shell is due for a check, compares it with a new login shell. That is cheaper than replacing it. */
   void recheckFor(String job) throws HostFailure, InterruptedException {
     var idle = shells.stream().filter(ResidentShell::isIdle).toList();
-    if (idle.isEmpty() || idle.stream().anyMatch(shell -> isCurrent(shell, nanos))) {
+    if (idle.isEmpty() || idle.stream().anyMatch(ResidentShell::isCurrent)) {
       return;
     }
     long now = nanos.getAsLong();
@@ -122,7 +116,7 @@ final class ResidentShells {
 
   /** @return empty, with nothing sent, unless a shell is running and idle */
   Optional<StartedCommand> requestIfRunning(String words) {
-    return reserveCurrent().map(shell -> shell.request(words, this::expire));
+    return reserveIdle(ResidentShell::isResponsive).map(shell -> shell.request(words, this::expire));
   }
 
   /** The same, but starts a shell if there is none. A job also gets one if all are busy; a lock request must not wait behind jobs. */
@@ -148,20 +142,16 @@ final class ResidentShells {
     reserving.lockInterruptibly();
     try {
       while (true) {
-        var shell = reserveCurrent();
+        var shell = reserveIdle(ResidentShell::isCurrent);
         if (shell.isPresent() || shells.isEmpty() || machine.freeSessions() > 0) {
           return shell;
         }
-        reserveIdle(idle -> !isCurrent(idle, nanos)).ifPresent(ResidentShell::retire);
+        reserveIdle(idle -> !idle.isCurrent()).ifPresent(ResidentShell::retire);
         Thread.sleep(POLL);
       }
     } finally {
       reserving.unlock();
     }
-  }
-
-  private Optional<ResidentShell> reserveCurrent() {
-    return reserveIdle(shell -> isCurrent(shell, nanos));
   }
 
   private Optional<ResidentShell> reserveIdle(Predicate<ResidentShell> isWanted) {

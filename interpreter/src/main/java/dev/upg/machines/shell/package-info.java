@@ -40,11 +40,12 @@
  * Input over 4 KiB needs a file, which adds one {@code rm}. A job with input over 8 KiB gets a channel of its own.
  * <li>Jobs can share a channel because their output goes to files. Other commands can't: a process that one leaves in the background would write
  * into the output of the next.
- * <li>The login environment of a command is at most 15 seconds old. A job that edits one of the usual shell startup files retires the resident
- * shell at once.
+ * <li>The login environment of a command is at most 15 seconds old. After that, a new login shell runs {@code recheck.sh} before the next job,
+ * and takes the place of its {@code mkdir}. The resident shell is replaced only if the two differ in their variables, umask, limits or directory.
+ * A job that edits one of the usual shell startup files retires it at once.
  * <li>Its processes are in a session of their own where there is setsid, so neither a broken connection nor the death of
  * upg ends them. systemd-logind with {@code KillUserProcesses=yes} does: then its end is unknown.
- * <li>It begins by making two things that only one can make: its folder, then the file of its process id. A folder without
+ * <li>It begins by creating two files that only one attempt can create: {@code user}, then {@code pid}. A folder without
  * the second one is a job that hasn't begun; checking its status creates that file, so it never can.
  * No folder means never started: whoever wipes the home folder, or has it in memory over a restart, loses this.
  * <li>Its output goes to files of the folder and is passed on each second and at the end. So what it starts in the

@@ -3,9 +3,14 @@ package dev.upg.machines.shell;
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.Upload;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,6 +18,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -31,9 +37,7 @@ final class ProcessCountTest {
   @ParameterizedTest
   @ValueSource(strings = {"dash", "bash", "busybox", "ksh"})
   void staysWithinTheBudget(String shell) throws Exception {
-    // strace stops a forked shell at every system call until it makes a traced one. Tracing `close` ends that early.
-    try (var machine = new ProcessMachine(home, shell, ProcessMachine.installed("strace").toString(), "--seccomp-bpf",
-        "-ff", "-qq", "-e", "trace=execve,close", "-o", traces.resolve("process").toString())) {
+    try (var machine = traced(shell)) {
       var runner = machine.runner();
       runner.execute(change(":", Map.of()), OutputListener.NONE);
       assertAtMost(0, runner, () -> Command.of("echo probe", LONG));
@@ -62,6 +66,46 @@ final class ProcessCountTest {
       // The program takes the place of the command's shell.
       assertAtMost(2, runner, () -> change("sleep 0", Map.of()));
     }
+  }
+
+  /** The test sends the ticks itself, so no time has to pass. In ksh, every tenth one copies. */
+  @ParameterizedTest
+  @CsvSource({"dash, 30", "bash, 30", "busybox, 30", "ksh, 9"})
+  void aRunningChangeStartsProcessesOnlyForNewOutput(String shell, int ticks) throws Exception {
+    try (var machine = traced(shell)) {
+      assertEquals(0, new ProcessBuilder("mkfifo", home.resolve("gate").toString()).start().waitFor());
+      machine.start(JobLaunch.resident(machine.runner().profile()).commandLine(), Machine.Purpose.WORK);
+      var session = machine.sessions.getLast();
+      try (var requests = new PrintStream(session.getOutputStream(), true, StandardCharsets.UTF_8)) {
+        requests.println("upg-request t run a - none 0 sh -c 'echo one >&9; echo two; echo >printed; read line <gate'");
+        var job = home.resolve(".upg/jobs/a");
+        var output = session.inputReader(StandardCharsets.UTF_8);
+        assertEquals(Launch.MARK, output.readLine());
+        while (Files.notExists(home.resolve("printed"))) {
+          Thread.sleep(5);
+        }
+        // Output with the same timestamp as the last copy would count as new.
+        for (var file : List.of("out", "err")) {
+          Files.setLastModifiedTime(job.resolve(file), FileTime.fromMillis(0));
+        }
+        int before = traces.toFile().list().length;
+        requests.print("\n".repeat(ticks));
+        // Its response shows that all ticks have been handled.
+        requests.println("upg-request u lock 'exec true'");
+        assertEquals("two", output.readLine());
+        assertEquals(Launch.MARK, output.readLine());
+        assertTrue(output.readLine().contains("upg-end u"));
+        assertEquals(2 + 1, traces.toFile().list().length - before, "one for each stream, and one for the lock");
+      } finally {
+        Files.writeString(home.resolve("gate"), "\n");
+      }
+    }
+  }
+
+  /** strace stops a forked shell at every system call until it makes a traced one. Tracing {@code close} ends that early. */
+  private ProcessMachine traced(String shell) throws IOException {
+    return new ProcessMachine(home, shell, ProcessMachine.installed("strace").toString(), "--seccomp-bpf", "-ff", "-qq",
+        "-e", "trace=execve,close", "-o", traces.resolve("process").toString());
   }
 
   /** Tries again because a change that takes over a second, as it may on a busy machine, also has its output checked and copied. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -49,7 +50,11 @@ final class ProcessMachine implements Machine, AutoCloseable {
 
   /** Lets so much time pass that every shell is due for a check. */
   void pause() {
-    nanos.addAndGet(ResidentShells.MAX_AGE.toNanos());
+    pause(ResidentShell.MAX_AGE);
+  }
+
+  void pause(Duration time) {
+    nanos.addAndGet(time.toNanos());
   }
 
   @Override

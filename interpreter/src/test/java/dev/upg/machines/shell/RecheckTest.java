@@ -73,21 +73,25 @@ final class RecheckTest {
   }
 
   @Test
-  void aLockGetsTheCurrentTimeFromAnOldShell() throws Exception {
+  void renewalsUseTheShellUnlessItHasBeenSilent() throws Exception {
     try (var machine = new ProcessMachine(home, "dash")) {
       assertTrue(Files.writeString(home.resolve("bin/date"), "#!/bin/sh\ncat ~/time").toFile().setExecutable(true));
       Files.writeString(home.resolve("time"), "1000000000");
       var runner = machine.runner();
-      run(runner, "a", "echo 2000000000 >time");
-      machine.pause();
-      run(runner, "b", ":");
-      int sessions = machine.sessions.size();
-      runner.execute(new Command(NodeScript.LOCK.with(List.of("hold", "key", "", "ann", "", "run=ann\n")),
+      var renewal = new Command(NodeScript.LOCK.with(List.of("hold", "key", "", "ann", "", "run=ann\n")),
           Optional.empty(), Optional.empty(), Map.of("UPG_LOCK_DIR", home.toString()), Optional.empty(),
           Optional.empty(),
-          LONG, Optional.empty()), OutputListener.NONE);
+          LONG, Optional.empty());
+      run(runner, "a", "echo 2000000000 >time");
+      for (int i = 0; i < 3; i++) {
+        machine.pause(Duration.ofSeconds(10));
+        runner.execute(renewal, OutputListener.NONE);
+      }
       assertEquals("run=ann\nrenewed=2000000000\n", Files.readString(home.resolve("upg-lock/key")));
-      assertEquals(sessions, machine.sessions.size());
+      assertEquals(1, machine.sessions.size());
+      machine.pause();
+      assertEquals("ours\n", runner.execute(renewal, OutputListener.NONE).stdout());
+      assertEquals(2, machine.sessions.size());
     }
   }
 
