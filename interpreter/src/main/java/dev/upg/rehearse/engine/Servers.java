@@ -16,7 +16,6 @@ import java.util.Set;
 /** Does to the servers of a trial what the disaster and the operator do. Thread-safe. */
 final class Servers implements Injector.Observer {
   private final ClusterControl cluster;
-
   private final Monitor monitor;
   private final Story story;
   private final Scenario.ServerEvent event;
@@ -29,7 +28,6 @@ final class Servers implements Injector.Observer {
   Servers(ClusterControl cluster, Monitor monitor, Story story, Optional<Scenario.ServerEvent> event)
       throws IOException {
     this.cluster = cluster;
-
     this.monitor = monitor;
     this.story = story;
     this.event = event.orElse(null);
@@ -70,7 +68,8 @@ final class Servers implements Injector.Observer {
       if (pending && event instanceof Scenario.Crash(var server, var other)
           && monitor.takedowns().stream().anyMatch(one -> one.node().equals(other))) {
         pending = false;
-        if (crash(server)) {
+        // The playbook may have this one down too. If not, it can still be unhealthy, like a replica during a switchover.
+        if ((!monitor.isDown(server) || cluster.server(server).running()) && crash(server)) {
           happened(server + " crashes while " + other + " is down");
         }
       }
@@ -87,10 +86,9 @@ final class Servers implements Injector.Observer {
   }
 
   private boolean crash(String server) throws IOException {
-    boolean wasRunning = cluster.server(server).running();
     cluster.crash(server);
     monitor.changedExternally(List.of(server));
-    return wasRunning && monitor.isDown(server);
+    return monitor.isDown(server);
   }
 
   @Override
@@ -130,7 +128,13 @@ final class Servers implements Injector.Observer {
     var server = drift.server();
     boolean changed = true;
     switch (drift.change()) {
-      case CRASH -> changed = crash(server);
+      case CRASH -> {
+        boolean wasRunning = cluster.server(server).running();
+        changed = crash(server) && wasRunning;
+        if (!wasRunning) {
+          story.add(server + " is already down or unhealthy, and any remaining process is killed");
+        }
+      }
       case START -> {
         changed = !cluster.server(server).running();
         start(List.of(server));

@@ -90,6 +90,16 @@ final class RehearserTest {
     assertEquals(TrialResult.Verdict.NOT_TRIGGERED, toy.run(ROLL, 1, "crash").trials().getFirst().verdict());
   }
 
+  /** Like a replica during a switchover, kv-3 is unhealthy while kv-1 restarts. */
+  @Test
+  void theCrashOfAServerThatIsBrieflyUnhealthyCounts() throws IOException {
+    Files.writeString(toy.file("check"), Files.readString(toy.file("check")).replace("#!/bin/sh\n",
+        "#!/bin/sh\nif [ \"$HOST\" = kv-3 ]; then grep -qx 0 ../kv-1/lag || exit; fi\n"));
+    var trial = toy.run(ROLL, 1, "crash:kv-3:kv-1").trials().getFirst();
+    assertEquals(TrialResult.Verdict.PASSED, trial.verdict(), trial::toString);
+    assertEquals("kv-3 crashes while kv-1 is down", trial.story().getFirst());
+  }
+
   @Test
   void aFaultWithoutEffectDoesNotPass() throws IOException {
     Files.writeString(toy.file("faults/never-starts"), "#!/bin/sh\n");
