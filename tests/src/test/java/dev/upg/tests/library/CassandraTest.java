@@ -1,6 +1,7 @@
 package dev.upg.tests.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
 import dev.upg.tests.check.Programs;
@@ -49,6 +50,33 @@ class CassandraTest {
     Files.writeString(home.resolve("output"), pattern == null ? output : output.replaceFirst(pattern, replacement));
     Files.writeString(home.resolve("nodetool"), "cat output");
     assertEquals(List.of(expected), MACHINE.said(home, "say cassandra.ring_findings(host[0], 2).join(\"; \")"));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(delimiter = '|', textBlock = """
+      started before the install | sh start; echo $VERSION > installed | 4.1.7 4.1.7 5.0.2 | upgraded
+      nothing was installed      | true                                | 4.1.7 4.1.7 4.1.7 | but not with 5.0.2
+      """)
+  void aNodeThatComesBackWithTheOldVersionIsRestartedOnce(String name, String install, String starts, String outcome)
+      throws IOException {
+    Files.copy(Programs.RESOURCES.resolve("stdlib/cassandra/mixed-4.1.7.txt"), home.resolve("output"));
+    Files.writeString(home.resolve("nodetool"), """
+        case $3 in
+          version) echo "ReleaseVersion: $(tail -n 1 starts)" ;;
+          statusbinary) echo running ;;
+          describecluster) cat output ;;
+        esac
+        """);
+    StandInServer.install(home, "4.1.7", "service.CassandraDaemon");
+    var machine = new OnThisMachine(
+        MACHINE.playbook().replace("start_command: string?", "start_command: string = \"sh start\""));
+    var said = machine.said(home, """
+        cassandra.process(host[0]).start()
+        cassandra.upgrade(host + host, host[0], service.Release(version: version("5.0.2"), command: "%s"), limit: 1m)
+        say "upgraded"
+        """.formatted(install));
+    assertTrue(said.getLast().contains(outcome), said::toString);
+    assertEquals(starts, StandInServer.starts(home));
   }
 
   @Test

@@ -11,8 +11,12 @@ import dev.upg.tests.check.Programs;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -86,6 +90,30 @@ class KafkaTest {
         """));
     tool("metadata-quorum", replay("quorum-one-down-4.1.0"));
     assertEquals("host-1 has not caught up with the metadata log", run(UNREADY));
+  }
+
+  /** The server is a shell with the jar in its arguments, and the test owns its port. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(delimiter = '|', textBlock = """
+      started before the install | sh start; echo $VERSION > installed | 3.9.1 3.9.1 4.1.0 | upgraded
+      nothing was installed      | true                                | 3.9.1 3.9.1 3.9.1 | but not with 4.1.0
+      """)
+  void aServerThatComesBackWithTheOldVersionIsRestartedOnce(String name, String install, String starts, String outcome)
+      throws IOException {
+    tool("topics", "");
+    tool("metadata-quorum", replay("quorum-3.9.1"));
+    StandInServer.install(home, "3.9.1", "libs/kafka_2.13-$(cat installed).jar kafka.Kafka");
+    try (var port = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+      var machine = new OnThisMachine(MACHINE.playbook().replace("9092", String.valueOf(port.getLocalPort()))
+          .replace("use kafka", "use kafka\nuse service").replace("address: string?", "address: string = \"127.0.0.1\"")
+          .replace("start_command: string?", "start_command: string = \"sh start\""));
+      assertContains(outcome, machine.said(home, """
+          kafka.process(via).start()
+          of(via, "1 2 3").upgrade(via, service.Release(version: version("4.1.0"), command: "%s"), limit: 1m)
+          say "upgraded"
+          """.formatted(install)).getLast());
+    }
+    assertEquals(starts, StandInServer.starts(home));
   }
 
   @Test

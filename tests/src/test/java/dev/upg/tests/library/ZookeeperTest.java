@@ -3,7 +3,6 @@ package dev.upg.tests.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.practice.script.ScriptFiles;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,13 +42,7 @@ class ZookeeperTest {
       """)
   void aServerThatComesBackWithTheOldVersionIsRestartedOnce(String name, String install, String starts, String outcome)
       throws IOException {
-    ScriptFiles.run("cp", "/bin/sh", home.resolve("java").toString());
-    Files.writeString(home.resolve("installed"), "3.8.4\n");
-    Files.writeString(home.resolve("start"), """
-        cat installed >> starts
-        setsid ./java -c 'while [ -e start ]; do sleep 1; done' zookeeper.QuorumPeerMain > /dev/null 2>&1 < /dev/null &
-        until grep -qx java /proc/$!/comm; do sleep 0.1; done
-        """);
+    StandInServer.install(home, "3.8.4", "zookeeper.QuorumPeerMain");
     try (var port = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
       Thread.ofPlatform().daemon().start(() -> respond(port));
       var said = new OnThisMachine(PLAYBOOK.replace("PORT", String.valueOf(port.getLocalPort()))).said(home, """
@@ -59,7 +52,7 @@ class ZookeeperTest {
           """.formatted(install));
       assertTrue(said.getLast().contains(outcome), said::toString);
     }
-    assertEquals(starts, String.join(" ", Files.readAllLines(home.resolve("starts"))));
+    assertEquals(starts, StandInServer.starts(home));
   }
 
   private void respond(ServerSocket port) {
