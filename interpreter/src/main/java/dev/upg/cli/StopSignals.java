@@ -2,6 +2,10 @@ package dev.upg.cli;
 
 import dev.upg.run.effect.Stoppable;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,15 +16,21 @@ import java.util.Optional;
 final class StopSignals implements AutoCloseable {
   private static final Map<String, String> WORDS = Map.of("INT", "Ctrl-C", "TERM", "SIGTERM", "HUP",
       "the terminal was closed");
+  /** GNU timeout sends each signal twice: to its child, then to the process group (coreutils 9.1, timeout.c). */
+  private static final Duration DUPLICATE = Duration.ofMillis(100);
 
   private final Signals signals = new Signals();
+  private final InstantSource clock;
+  private final Map<String, Instant> firstReceived = new HashMap<>();
   private Optional<Stoppable> run = Optional.empty();
   private int received;
 
-  private StopSignals() {}
+  StopSignals(InstantSource clock) {
+    this.clock = clock;
+  }
 
   static StopSignals listen() {
-    var signals = new StopSignals();
+    var signals = new StopSignals(InstantSource.system());
     WORDS.keySet().forEach(name -> signals.signals.on(name, () -> signals.receive(name)));
     return signals;
   }
@@ -46,12 +56,17 @@ final class StopSignals implements AutoCloseable {
     signals.close();
   }
 
-  private void receive(String name) {
+  void receive(String name) {
     Optional<Stoppable> target;
     int count;
     synchronized (this) {
       if (name.equals("HUP") && received > 0) {
         // A terminal closes once, but the kernel, the shell and systemd each tell of it: it isn't a second wish.
+        return;
+      }
+      var now = clock.instant();
+      var first = firstReceived.putIfAbsent(name, now);
+      if (first != null && Duration.between(first, now).abs().compareTo(DUPLICATE) < 0) {
         return;
       }
       target = run;

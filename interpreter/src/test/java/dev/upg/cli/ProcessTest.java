@@ -54,7 +54,7 @@ class ProcessTest {
   void theSecondSignalEndsTheCommandAndStillPutsBack() throws Exception {
     playbook("sleep 600; echo finished");
     try (var process = Child.start(folder, "run", "a.upg", "-i", "hosts.ini", "-vv")) {
-      process.readUntil("begun").signal("INT").readUntil("stopping (Ctrl-C)").signal("INT");
+      process.readUntil("begun").signal("INT").readUntil("stopping (Ctrl-C)").signal("TERM");
       assertEquals(Exit.STOPPED, process.end(), process.seen());
       assertFalse(process.seen().contains("│ here  finished"), process.seen());
       assertTrue(Files.exists(folder.resolve("put-back")), process.seen());
