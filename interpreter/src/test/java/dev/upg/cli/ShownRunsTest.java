@@ -287,7 +287,7 @@ final class ShownRunsTest extends CommandsInFolder {
 
   private static Entry.Intent intent(String key) {
     return new Entry.Intent(AT, key, Optional.of("web-1"), "./kv restart", "a.upg:3", Optional.empty(), List.of("0"),
-        60_000, "ask", Optional.empty());
+        60_000, "ask", Optional.empty(), Optional.empty());
   }
 
   private RunFolder onlyRun() throws IOException {

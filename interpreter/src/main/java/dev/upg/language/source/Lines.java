@@ -1,10 +1,18 @@
 package dev.upg.language.source;
 
+import java.util.Optional;
+
 /** Source text as it is quoted in messages and journals. */
 public final class Lines {
   private Lines() {}
 
   public static String oneLine(String text) {
     return text.strip().replaceAll("\\s+", " ");
+  }
+
+  /** The comment that a script begins with, which is its title. */
+  public static Optional<String> openingComment(String script) {
+    return script.lines().map(String::strip).filter(line -> !line.isEmpty()).findFirst()
+        .filter(line -> line.startsWith("# ")).map(line -> line.substring(2));
   }
 }

@@ -73,7 +73,8 @@ public final class LiveEffects implements Effects {
     stopping.checkpoint(site);
     var key = ledger.key(site.place());
     var node = effect.node();
-    var what = Lines.oneLine(typed(effect) + reporter.hideSecrets(effect.text()));
+    var text = reporter.hideSecrets(effect.text());
+    var what = Lines.oneLine(typed(effect) + text);
     var known = ledger.known(key, node.name(), what).flatMap(effect::value);
     if (known.isPresent()) {
       return known.get();
@@ -88,7 +89,8 @@ public final class LiveEffects implements Effects {
     var attempt = new Attempt(ledger, key, run.hosts().address(node), isCommand, job -> {
       beforeChange.accept(node, at);
       writeIntent(now -> new Entry.Intent(now, key, Optional.of(node.name()), what, at.file().name() + ":" + at.line(),
-          job, accept, effect.timeout().toMillis(), onResume.name().toLowerCase(Locale.ROOT), site.place().within()),
+          job, accept, effect.timeout().toMillis(), onResume.name().toLowerCase(Locale.ROOT), site.place().within(),
+          Lines.openingComment(text)),
           key, node, site, at);
     });
     var answer = send(effect, Optional.of(attempt), site, at);

@@ -178,7 +178,8 @@ final class InterruptedChanges {
   }
 
   private static String notKnown(Entry.Intent intent) {
-    return "Can't tell whether this ran" + intent.node().map(node -> " on " + node).orElse("") + ": " + intent.what();
+    return "Can't tell whether this ran" + intent.node().map(node -> " on " + node).orElse("") + ": " + intent.title()
+        + (intent.comment().isPresent() ? " (" + intent.where() + ")" : "");
   }
 
   private void ask(Entry.Intent intent, String known) {
@@ -205,7 +206,7 @@ final class InterruptedChanges {
   private Diagnostic told(Entry.Intent intent, String known) {
     var told = Diagnostic.failed(Code.UNSETTLED, "Can't tell whether a change was applied",
         bound.program().unit().title().orElseThrow().span(), "this run was interrupted")
-        .with(new Note("command", intent.what())).with(new Note("written in", intent.where()));
+        .with(new Note("command", intent.title())).with(new Note("written in", intent.where()));
     told = intent.node().isPresent() ? told.with(new Note("node", intent.node().get())) : told;
     return known.isEmpty() ? told : told.with(new Note("known", known));
   }

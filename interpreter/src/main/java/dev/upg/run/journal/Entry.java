@@ -58,13 +58,14 @@ public sealed interface Entry {
    * @param accept the exit codes that aren't failures
    * @param onResume what the playbook says about a change that was cut: {@code rerun}, {@code skip} or {@code ask}
    * @param within the place of the innermost wait or ensure, which settles it by running again
+   * @param comment the comment that a script begins with, which {@code what} runs together with the rest
    */
   record Intent(Instant at, String key, Optional<String> node, String what, String where, Optional<String> job,
-      List<String> accept, long timeoutMillis, String onResume, Optional<String> within) implements Entry {
+      List<String> accept, long timeoutMillis, String onResume, Optional<String> within,
+      Optional<String> comment) implements Entry {
     /** In one line: the comment that a script begins with, else all of it. */
     public String title() {
-      var first = what.lines().map(String::strip).filter(line -> !line.isEmpty()).findFirst().orElse("");
-      return first.startsWith("# ") ? first.substring(2) : what.strip().replaceAll("\\s+", " ");
+      return comment.orElse(what);
     }
   }
 

@@ -158,7 +158,7 @@ public record Renumbering(Map<String, String> places, Collection<String> again, 
   private static Entry moved(Entry entry, UnaryOperator<String> to) {
     return switch (entry) {
       case Entry.Intent e -> new Entry.Intent(e.at(), to.apply(e.key()), e.node(), e.what(), e.where(), e.job(),
-          e.accept(), e.timeoutMillis(), e.onResume(), e.within().map(to));
+          e.accept(), e.timeoutMillis(), e.onResume(), e.within().map(to), e.comment());
       case Entry.Result e -> new Entry.Result(e.at(), to.apply(e.key()), e.answer());
       case Entry.Failed e -> new Entry.Failed(e.at(), to.apply(e.key()), e.why());
       case Entry.Skipped e -> new Entry.Skipped(e.at(), to.apply(e.key()), e.what(), e.why());

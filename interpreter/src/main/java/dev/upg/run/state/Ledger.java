@@ -339,7 +339,7 @@ public final class Ledger {
       keep(now -> new Entry.Intent(now, key, from.node(), from.what(), from.where(), Optional.empty(), from.accept(),
           from
               .timeoutMillis(),
-          from.onResume(), Optional.empty()));
+          from.onResume(), Optional.empty(), from.comment()));
       keep(now -> new Entry.Result(now, key, said));
       settle(now -> new Entry.Dropped(now, from.key(), Entry.Dropped.MOVED));
     });

@@ -1,6 +1,7 @@
 package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.source.Lines;
 import dev.upg.run.event.RunEvent;
 
 import java.util.Optional;
@@ -18,10 +19,9 @@ final class CommandText {
   }
 
   static String of(String command, Optional<String> input, Screen screen) {
-    var title = command.lines().map(String::strip).filter(line -> !line.isEmpty()).findFirst()
-        .filter(line -> line.startsWith("# "));
+    var title = Lines.openingComment(command);
     if (title.isPresent()) {
-      return Cells.cut(Cells.oneLine(title.get().substring(2)), LONGEST, screen.ellipsis());
+      return Cells.cut(Cells.oneLine(title.get()), LONGEST, screen.ellipsis());
     }
     var lines = command.lines().map(String::strip)
         .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.matches("set -\\S+")).toList();

@@ -93,8 +93,7 @@ public final class RunPage {
     halfDone.forEach(this::changes);
     record.cut().stream().filter(intent -> halfDone.stream().noneMatch(node -> last(node).stream().anyMatch(
         change -> change.intent().equals(intent)))).forEach(intent -> row(isRunning() ? "running" : "unknown",
-            intent.node().map(node -> node + ": ").orElse("") + shown(intent
-                .what())));
+            intent.node().map(node -> node + ": ").orElse("") + shown(intent.title())));
     rows("answered", record.answers().stream().map(answer -> CLOCK.format(answer.at().atZone(zone)) + " " + shown(answer
         .text())).toList());
     record.skipped().forEach(skip -> row("skipped", History.item(skip.key()).map(node -> node + ": ").orElse("")
@@ -108,7 +107,7 @@ public final class RunPage {
   private void changes(NodeRecord node) {
     var changes = last(node);
     changes.forEach(change -> row(change == changes.getFirst() ? "last changes" : "", CLOCK.format(change.at().atZone(
-        zone)) + " " + node.name() + ": " + where(node, change.intent()) + shown(change.intent().what())
+        zone)) + " " + node.name() + ": " + where(node, change.intent()) + shown(change.intent().title())
         + switch (change.fate()) {
           case MADE -> ": done";
           case FAILED -> ": " + Reasons.describe(change.why());

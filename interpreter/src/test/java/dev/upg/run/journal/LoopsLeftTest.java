@@ -77,7 +77,7 @@ final class LoopsLeftTest {
     var key = loop + "[" + node + "]/0#0";
     entries.add(
         new Entry.Intent(AT, key, Optional.of(node), "true", "a.upg:1", Optional.empty(), List.of("0"), 1000, "ask",
-            Optional.empty()));
+            Optional.empty(), Optional.empty()));
     entries.add(new Entry.Result(AT, key, new Answer.OfCommand(0, "", "", false)));
     entries.add(new Entry.Done(AT, loop + "[" + node + "]"));
     entries.add(new Entry.Node(AT, node, Entry.Node.State.DONE));

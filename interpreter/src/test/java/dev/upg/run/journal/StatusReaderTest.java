@@ -122,7 +122,7 @@ class StatusReaderTest {
 
   private void change(String key, String node) {
     entries.add(new Entry.Intent(AT, key, Optional.of(node), "restart", "a.upg:1", Optional.empty(), List.of("0"), 1000,
-        "ask", Optional.empty()));
+        "ask", Optional.empty(), Optional.empty()));
   }
 
   private ClusterStatus status() {

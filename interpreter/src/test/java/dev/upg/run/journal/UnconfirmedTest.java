@@ -95,7 +95,7 @@ final class UnconfirmedTest {
   private void changed(String key) {
     entries.add(
         new Entry.Intent(AT, key, Optional.of("a"), "./start", "a.upg:1", Optional.empty(), List.of("0"), 1000, "ask",
-            Optional.empty()));
+            Optional.empty(), Optional.empty()));
     entries.add(new Entry.Result(AT, key, new Answer.OfCommand(0, "", "", false)));
   }
 
@@ -121,7 +121,7 @@ final class UnconfirmedTest {
     changed("0/0#0");
     entries.add(
         new Entry.Intent(AT, "0/1#0", Optional.of("a"), "./install", "a.upg:1", Optional.of("job"), List.of("0"), 1000,
-            "ask", Optional.empty()));
+            "ask", Optional.empty(), Optional.empty()));
     entries.add(new Entry.Dropped(AT, "0", Entry.Dropped.UNDONE));
     var history = History.of(entries);
     assertEquals(1, history.open().size());

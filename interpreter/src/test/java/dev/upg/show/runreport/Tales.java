@@ -148,7 +148,7 @@ final class Tales {
       var key = "3[" + node + "]/0#0";
       entries
           .add(new Entry.Intent(at(2), key, Optional.of(node), "./kv restart", "kv.upg:4", Optional.empty(), List.of(),
-              1000, "ask", Optional.empty()));
+              1000, "ask", Optional.empty(), Optional.empty()));
     }
   }
 

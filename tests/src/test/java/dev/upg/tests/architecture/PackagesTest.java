@@ -81,7 +81,7 @@ final class PackagesTest {
           worstcase: bind check effect eval source tree type value
           session: bind check clock compile diagnostic effect eval event execute host journal library lock plan revision source state store tree value worstcase
           practice: clock diagnostic dolphindb host local parse shell source
-          view: clock diagnostic event host journal plan session
+          view: clock diagnostic event host journal plan session source
           evidence: event host journal json
           report: diagnostic json source
           runreport: clock diagnostic evidence journal json report

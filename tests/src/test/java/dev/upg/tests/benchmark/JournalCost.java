@@ -58,7 +58,8 @@ final class JournalCost {
       for (int i = 0; i < EFFECTS; i++) {
         var key = "3/body[replica-1]/0#" + i;
         journal.keep(new Entry.Intent(Instant.now(), key, Optional.of("replica-1"), "./run.sh stop replica", "a.upg:12",
-            Optional.of("20261121-140211-1f2e-1-" + i), List.of("0"), 60_000, "ask", Optional.empty()));
+            Optional.of("20261121-140211-1f2e-1-" + i), List.of("0"), 60_000, "ask", Optional.empty(),
+            Optional.empty()));
         journal.keep(new Entry.Result(Instant.now(), key, new Answer.OfCommand(0, "stopped\n", "", false)));
       }
       return (System.nanoTime() - start) / 1e3 / EFFECTS;

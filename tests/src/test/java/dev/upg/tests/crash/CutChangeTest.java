@@ -202,6 +202,16 @@ class CutChangeTest {
   }
 
   @Test
+  void theQuestionNamesAScriptByItsTitle() throws IOException {
+    playbook = PLAYBOOK.replace("\"restart\"", "\"# restart the server\\nstop\\nstart\"");
+    run.dieAfter(entry -> entry instanceof Entry.Started && ran.size() == 2, process(false));
+    answers.add(true);
+    goOn(false);
+    assertEquals("Can't tell whether this ran on web-2: restart the server (cut.upg:11)",
+        asked.getFirst().lines().findFirst().orElseThrow());
+  }
+
+  @Test
   void aPersonMaySayThatItWasCarriedOut() throws IOException {
     dieAfter(Entry.Started.class);
     answers.addAll(List.of(false, true));
