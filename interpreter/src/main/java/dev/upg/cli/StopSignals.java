@@ -17,7 +17,7 @@ final class StopSignals implements AutoCloseable {
   private static final Map<String, String> WORDS = Map.of("INT", "Ctrl-C", "TERM", "SIGTERM", "HUP",
       "the terminal was closed");
   /** GNU timeout sends each signal twice: to its child, then to the process group (coreutils 9.1, timeout.c). */
-  private static final Duration DUPLICATE = Duration.ofMillis(100);
+  static final Duration DUPLICATE = Duration.ofMillis(100);
 
   private final Signals signals = new Signals();
   private final InstantSource clock;

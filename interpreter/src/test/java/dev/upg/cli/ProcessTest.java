@@ -54,7 +54,10 @@ class ProcessTest {
   void theSecondSignalEndsTheCommandAndStillPutsBack() throws Exception {
     playbook("sleep 600; echo finished");
     try (var process = Child.start(folder, "run", "a.upg", "-i", "hosts.ini", "-vv")) {
-      process.readUntil("begun").signal("INT").readUntil("stopping (Ctrl-C)").signal("TERM");
+      process.readUntil("begun").signal("INT").readUntil("stopping (Ctrl-C)");
+      // The child has its own clock, and would take an earlier signal for a duplicate.
+      Thread.sleep(StopSignals.DUPLICATE.multipliedBy(2));
+      process.signal("INT");
       assertEquals(Exit.STOPPED, process.end(), process.seen());
       assertFalse(process.seen().contains("│ here  finished"), process.seen());
       assertTrue(Files.exists(folder.resolve("put-back")), process.seen());
