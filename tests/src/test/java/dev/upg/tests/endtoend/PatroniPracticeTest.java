@@ -33,9 +33,8 @@ final class PatroniPracticeTest {
   void aMemberIsHealthyOnlyIfPatroniSaysSo(@TempDir Path folder) throws IOException {
     var context = new PracticeFolders.Context(folder, name -> Optional.ofNullable(System.getenv(name)),
         System.out::println);
-    var shape = new PracticeShape(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     try (var cluster = PracticeClusters.in(Programs.ROOT.resolve("playbooks/patroni/practice"), context)
-        .plan(new PracticeOptions(Clock.system(), List.of(), shape, CommandWatcher.NONE, true)).start()) {
+        .plan(new PracticeOptions(Clock.system(), List.of(), PracticeShape.USUAL, CommandWatcher.NONE, true)).start()) {
       var control = cluster.control();
       assertTrue(control.server("pg-2").running());
       var patroni = ProcessHandle.allProcesses().filter(process -> isPatroni(process, cluster.homes().get("pg-2")))
