@@ -58,7 +58,7 @@ public sealed interface Entry {
    * @param accept the exit codes that aren't failures
    * @param onResume what the playbook says about a change that was cut: {@code rerun}, {@code skip} or {@code ask}
    * @param within the place of the innermost wait or ensure, which settles it by running again
-   * @param comment the comment that a script begins with, which {@code what} runs together with the rest
+   * @param comment the script's opening comment. {@code what} is one line, so it doesn't show where the comment ends
    */
   record Intent(Instant at, String key, Optional<String> node, String what, String where, Optional<String> job,
       List<String> accept, long timeoutMillis, String onResume, Optional<String> within,
