@@ -10,7 +10,7 @@ public interface Clock {
   /** Returns after {@code duration} of this clock, or at once when it isn't positive. */
   void sleep(Duration duration) throws InterruptedException;
 
-  /** Does the work each {@code interval} of this clock, on a thread of its own, until the alarm is closed. */
+  /** Does the work each {@code interval} of this clock, on a thread of its own that is {@link #atWork at work}, until the alarm is closed. */
   default Alarm every(Duration interval, Runnable work) {
     return new Ticking(this, interval, work);
   }
@@ -19,7 +19,7 @@ public interface Clock {
    * A thread is at work, or waits for a command that is. A clock that runs faster than the machine's goes no faster than that meanwhile, so
    * that no time limit runs out because the machine is slow.
    *
-   * @param more 1 when it begins; -1 when it is over, or waits for this clock itself
+   * @param more 1 when it begins, -1 when it is over. To wait meanwhile, use {@link #sleepAtWork} or a {@link WorkLatch}.
    */
   default void atWork(int more) {
     // This clock waits for nobody.

@@ -3,6 +3,7 @@ package dev.upg.machines.clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -56,6 +57,16 @@ final class LeapingClock implements Clock {
 
   @Override
   public void sleep(Duration duration) throws InterruptedException {
+    sleep(duration, 0);
+  }
+
+  @Override
+  public void sleepAtWork(Duration duration) throws InterruptedException {
+    sleep(duration, 1);
+  }
+
+  /** Work turns into waiting, and back, under one lock. Between the two, another thread could leap past this one. */
+  private void sleep(Duration duration, int pausedWork) throws InterruptedException {
     if (!duration.isPositive()) {
       return;
     }
@@ -63,29 +74,39 @@ final class LeapingClock implements Clock {
     try {
       Long end = passed() + duration.toNanos();
       ends.add(end);
+      atWork(-pausedWork);
       try {
-        for (long left = end - passed(); left > 0; left = end - passed()) {
-          if (working > 0) {
-            changed.awaitNanos(left);
-          } else if (leaping) {
-            changed.await();
-          } else {
-            leaping = true;
-            try {
-              leap();
-            } finally {
-              leaping = false;
-              changed.signalAll();
-            }
-          }
-        }
+        await(end);
       } finally {
         ends.remove(end);
-        changed.signalAll();
+        atWork(pausedWork);
       }
     } finally {
       lock.unlock();
     }
+  }
+
+  private void await(long end) throws InterruptedException {
+    for (long left = end - passed(); left > 0; left = end - passed()) {
+      if (working > 0) {
+        changed.awaitNanos(left);
+      } else if (leaping || untilFirstEnd() == 0) {
+        changed.await();
+      } else {
+        leaping = true;
+        try {
+          leap();
+        } finally {
+          leaping = false;
+          changed.signalAll();
+        }
+      }
+    }
+  }
+
+  /** Zero while somebody whose time has come hasn't got the lock yet. */
+  private long untilFirstEnd() {
+    return Math.max(0, Collections.min(ends) - passed);
   }
 
   private void leap() throws InterruptedException {
@@ -98,9 +119,7 @@ final class LeapingClock implements Clock {
       lock.lock();
     }
     if (working <= 0) {
-      // Somebody whose time has come may not have got the lock yet.
-      long first = Math.max(passed, ends.stream().mapToLong(Long::longValue).min().orElse(passed));
-      pass(Math.min(LONGEST_LEAP, first - passed));
+      pass(Math.min(LONGEST_LEAP, untilFirstEnd()));
     }
   }
 

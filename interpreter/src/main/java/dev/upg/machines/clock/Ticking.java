@@ -14,17 +14,20 @@ final class Ticking implements Clock.Alarm {
     this.clock = clock;
     this.interval = interval;
     this.work = work;
+    clock.atWork(1);
     this.thread = Thread.ofVirtual().name("upg-alarm").start(this::run);
   }
 
   private void run() {
     try {
       while (!closed) {
-        clock.sleep(interval);
+        clock.sleepAtWork(interval);
         work.run();
       }
     } catch (InterruptedException over) {
       closed = true;
+    } finally {
+      clock.atWork(-1);
     }
   }
 

@@ -14,7 +14,6 @@ import dev.upg.rehearse.inject.KillSwitch;
 import dev.upg.rehearse.plan.Baseline;
 import dev.upg.rehearse.plan.Scenario;
 import dev.upg.run.effect.Stoppable;
-import dev.upg.run.effect.Stopping;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -149,12 +148,23 @@ public final class Rehearser implements Stoppable {
             }
           }
         })).toList();
-    Stopping.join(threads, cancellation::kill);
+    threads.forEach(this::join);
     return switch (failure.get()) {
       case null -> values;
       case IOException e -> throw e;
       case Throwable bug -> throw new IllegalStateException(bug);
     };
+  }
+
+  /** An interrupt stops the workers, which still have to shut down their clusters. */
+  private void join(Thread worker) {
+    while (worker.isAlive()) {
+      try {
+        worker.join();
+      } catch (InterruptedException e) {
+        cancellation.kill();
+      }
+    }
   }
 
   private static List<String> unsupported(ClusterControl cluster, Baseline baseline) {

@@ -37,10 +37,20 @@ public final class SkippingClock implements Clock {
 
   @Override
   public void sleep(Duration duration) throws InterruptedException {
+    requireAlive();
+    cluster.sleep(duration);
+  }
+
+  @Override
+  public void sleepAtWork(Duration duration) throws InterruptedException {
+    requireAlive();
+    cluster.sleepAtWork(duration);
+  }
+
+  private void requireAlive() throws InterruptedException {
     if (process.isKilled()) {
       throw new InterruptedException();
     }
-    cluster.sleep(duration);
   }
 
   @Override

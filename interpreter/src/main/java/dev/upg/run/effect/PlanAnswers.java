@@ -1,14 +1,12 @@
 package dev.upg.run.effect;
 
 import dev.upg.machines.clock.Clock;
+import dev.upg.machines.clock.WorkLatch;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
@@ -19,7 +17,7 @@ import java.util.function.Supplier;
 public final class PlanAnswers {
   private final Clock clock;
   private final Semaphore atOnce;
-  private final Map<Asked, CompletableFuture<Object>> answers = new ConcurrentHashMap<>();
+  private final Map<Asked, Answer> answers = new ConcurrentHashMap<>();
 
   /** @param time 1 for the first time that it is asked for an item */
   private record Asked(Object question, int time) {}
@@ -42,12 +40,12 @@ public final class PlanAnswers {
     public Object ask(Object question, Supplier<Object> live) {
       var asked = new Asked(question, times.merge(question, 1, Integer::sum));
       while (true) {
-        var own = new CompletableFuture<Object>();
+        var own = new Answer();
         var other = answers.putIfAbsent(asked, own);
         if (other == null) {
           return askNow(asked, own, live);
         }
-        var answer = await(other);
+        var answer = other.await();
         if (answer.isPresent()) {
           return answer.get();
         }
@@ -57,11 +55,9 @@ public final class PlanAnswers {
     @Override
     public Optional<Object> known(Object question) {
       var answer = answers.get(new Asked(question, times.getOrDefault(question, 0) + 1));
-      if (answer == null || !answer.isDone() || answer.isCompletedExceptionally()) {
-        return Optional.empty();
-      }
-      heard(question, answer.join());
-      return Optional.of(answer.join());
+      var known = answer == null ? Optional.empty() : answer.value;
+      known.ifPresent(value -> heard(question, value));
+      return known;
     }
 
     @Override
@@ -75,40 +71,38 @@ public final class PlanAnswers {
     }
   }
 
-  private Object askNow(Asked asked, CompletableFuture<Object> own, Supplier<Object> live) {
+  private Object askNow(Asked asked, Answer own, Supplier<Object> live) {
     try {
       atOnce.acquire();
       try {
-        own.complete(live.get());
+        own.value = Optional.of(live.get());
       } finally {
         atOnce.release();
       }
-      return own.join();
+      return own.value.orElseThrow();
     } catch (InterruptedException e) {
       throw new Stopped();
     } finally {
-      if (!own.isDone()) {
+      if (own.value.isEmpty()) {
         // Nobody wants to know here any more; who waits for it elsewhere asks again.
         answers.remove(asked, own);
-        own.cancel(false);
       }
+      own.ended.countDown();
     }
   }
 
-  /** Empty when who asked was stopped. */
-  private Optional<Object> await(CompletableFuture<Object> answer) {
-    if (answer.isDone() && !answer.isCancelled()) {
-      return Optional.of(answer.join());
-    }
-    clock.atWork(-1);
-    try {
-      return Optional.of(answer.get());
-    } catch (CancellationException | ExecutionException e) {
-      return Optional.empty();
-    } catch (InterruptedException e) {
-      throw new Stopped();
-    } finally {
-      clock.atWork(1);
+  private final class Answer {
+    private final WorkLatch ended = new WorkLatch(clock, 1);
+    private volatile Optional<Object> value = Optional.empty();
+
+    /** Empty when who asked was stopped. */
+    private Optional<Object> await() {
+      try {
+        ended.await();
+      } catch (InterruptedException e) {
+        throw new Stopped();
+      }
+      return value;
     }
   }
 }

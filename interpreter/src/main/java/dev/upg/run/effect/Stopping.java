@@ -6,7 +6,6 @@ import dev.upg.run.state.Place;
 
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -139,6 +138,19 @@ public final class Stopping {
     shielded(thread);
   }
 
+  /** For a thread that is at work already: a stop interrupts this work, unless it puts things back. */
+  public void interruptibly(Site site, Runnable work) {
+    var thread = Thread.currentThread();
+    if (!site.shielded()) {
+      exposed(thread);
+    }
+    try {
+      work.run();
+    } finally {
+      shielded(thread);
+    }
+  }
+
   /**
    * @throws Stopped when the run, or this node's batch, is to end before its next statement
    * @throws Failure when a guard around this was broken
@@ -205,27 +217,5 @@ public final class Stopping {
     }
     goesLive(site);
     return false;
-  }
-
-  /**
-   * Waits for the end of all, whatever comes.
-   *
-   * @param cancel is called when this thread is interrupted meanwhile
-   * @return whether it was
-   */
-  public static boolean join(List<Thread> threads, Runnable cancel) {
-    boolean interrupted = false;
-    for (var thread : threads) {
-      while (thread.isAlive()) {
-        try {
-          thread.join();
-        } catch (InterruptedException e) {
-          // The threads of the batch were interrupted too; they leave their scopes before they end.
-          interrupted = true;
-          cancel.run();
-        }
-      }
-    }
-    return interrupted;
   }
 }

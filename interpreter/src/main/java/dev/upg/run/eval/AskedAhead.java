@@ -3,11 +3,10 @@ package dev.upg.run.eval;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.value.Value;
+import dev.upg.machines.clock.WorkLatch;
 import dev.upg.run.effect.Asking;
 import dev.upg.run.effect.Limits;
 import dev.upg.run.effect.PlanAnswers;
-import dev.upg.run.effect.Stopped;
-import dev.upg.run.effect.Stopping;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -40,6 +39,7 @@ public final class AskedAhead implements AutoCloseable {
   private final AtomicInteger next = new AtomicInteger();
   private final List<Thread> threads = new ArrayList<>();
   private List<ItemAnswers> answers = List.of();
+  private WorkLatch running;
   private int first;
   /** The item to which a function of a list has come. */
   private int current;
@@ -48,6 +48,7 @@ public final class AskedAhead implements AutoCloseable {
     this.plan = frame.asking().flatMap(Asking::plan);
     this.items = items;
     this.work = work;
+    this.running = new WorkLatch(frame.clock(), 0);
     // What puts things back is never cut short.
     this.frame = frame.stopping().isUndisturbed() ? frame.shield() : frame;
   }
@@ -109,22 +110,7 @@ public final class AskedAhead implements AutoCloseable {
     if (threads.isEmpty() || current < first) {
       return true;
     }
-    return awaitEnd(answers.get(current), Duration.between(frame.clock().now(), end));
-  }
-
-  private boolean awaitEnd(ItemAnswers item, Duration limit) {
-    if (item.hasEnded()) {
-      return true;
-    }
-    var clock = frame.clock();
-    clock.atWork(-1);
-    try {
-      return item.awaitEnd(limit);
-    } catch (InterruptedException e) {
-      throw new Stopped();
-    } finally {
-      clock.atWork(1);
-    }
+    return answers.get(current).awaitEnd(Duration.between(frame.clock().now(), end));
   }
 
   /** The questions about an item, of the thread that goes through them. */
@@ -157,7 +143,7 @@ public final class AskedAhead implements AutoCloseable {
       if (threads.isEmpty() || index < first) {
         return Optional.empty();
       }
-      awaitEnd(answers.get(index), Limits.FOR_EVER);
+      answers.get(index).awaitEnd(Limits.FOR_EVER);
       var answer = answers.get(index).take(question);
       answer.ifPresent(found -> heard(question, found));
       return answer;
@@ -179,10 +165,13 @@ public final class AskedAhead implements AutoCloseable {
     if (!threads.isEmpty() || index >= items.size() - 1 || frame.program().sideBySide().most() == 1) {
       return;
     }
-    answers = items.stream().map(item -> new ItemAnswers(frame.program().sideBySide().free(), plan)).toList();
+    answers = items.stream().map(item -> new ItemAnswers(frame.clock(), frame.program().sideBySide().free(), plan))
+        .toList();
     first = index;
     next.set(index);
-    for (int i = 0; i < Math.min(frame.program().sideBySide().most(), items.size() - index); i++) {
+    int count = Math.min(frame.program().sideBySide().most(), items.size() - index);
+    running = new WorkLatch(frame.clock(), count);
+    for (int i = 0; i < count; i++) {
       threads.add(Thread.ofVirtual().name("upg-ahead").unstarted(this::askAhead));
     }
     // Before this thread begins to wait: somebody is always at work.
@@ -201,6 +190,7 @@ public final class AskedAhead implements AutoCloseable {
         answers.get(i).end();
       }
     } finally {
+      running.countDown();
       frame.clock().atWork(-1);
     }
   }
@@ -221,15 +211,9 @@ public final class AskedAhead implements AutoCloseable {
   @Override
   public void close() {
     over.set(true);
-    if (threads.stream().noneMatch(Thread::isAlive)) {
-      return;
-    }
     threads.forEach(Thread::interrupt);
-    frame.clock().atWork(-1);
     // Their questions are interrupted already.
-    boolean interrupted = Stopping.join(threads, () -> {});
-    frame.clock().atWork(1);
-    if (interrupted) {
+    if (running.awaitUninterruptibly(() -> {})) {
       Thread.currentThread().interrupt();
     }
   }

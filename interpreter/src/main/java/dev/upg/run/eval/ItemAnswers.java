@@ -1,5 +1,7 @@
 package dev.upg.run.eval;
 
+import dev.upg.machines.clock.Clock;
+import dev.upg.machines.clock.WorkLatch;
 import dev.upg.run.effect.Asking;
 import dev.upg.run.effect.PlanAnswers;
 import dev.upg.run.effect.Stopped;
@@ -8,16 +10,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** What one thread asked ahead for an item, and what came back. When it has ended, another thread takes the answers. */
 final class ItemAnswers implements Asking {
   private final Semaphore atOnce;
   private final Optional<Asking> planned;
-  private final CountDownLatch ended = new CountDownLatch(1);
+  private final WorkLatch ended;
   private final List<Heard> all = new ArrayList<>();
 
   private record Heard(Object question, Object answer) {}
@@ -26,7 +26,8 @@ final class ItemAnswers implements Asking {
    * @param atOnce lets so many ask at the same time
    * @param plan the answers that are known in a plan
    */
-  ItemAnswers(Semaphore atOnce, Optional<PlanAnswers> plan) {
+  ItemAnswers(Clock clock, Semaphore atOnce, Optional<PlanAnswers> plan) {
+    this.ended = new WorkLatch(clock, 1);
     this.atOnce = atOnce;
     this.planned = plan.map(PlanAnswers::item);
   }
@@ -71,13 +72,13 @@ final class ItemAnswers implements Asking {
     ended.countDown();
   }
 
-  boolean hasEnded() {
-    return ended.getCount() == 0;
-  }
-
   /** @return false when it hasn't ended within the limit */
-  boolean awaitEnd(Duration limit) throws InterruptedException {
-    return ended.await(limit.toNanos(), TimeUnit.NANOSECONDS);
+  boolean awaitEnd(Duration limit) {
+    try {
+      return ended.await(limit);
+    } catch (InterruptedException e) {
+      throw new Stopped();
+    }
   }
 
   /** The first answer to the question that nobody has taken yet. */

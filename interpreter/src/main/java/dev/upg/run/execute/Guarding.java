@@ -108,16 +108,13 @@ final class Guarding implements Site.Guard {
     if (over.get() || breach().isPresent()) {
       return;
     }
-    stopping.entered(Thread.currentThread(), frame.shielded());
     try {
-      look(frame.cancelledBy(over));
+      stopping.interruptibly(frame, () -> look(frame.cancelledBy(over)));
     } catch (Stopped stopped) {
       // The run stops, or the block is over: nobody waits for this answer.
       over.set(true);
     } catch (RuntimeException | Error unexpected) {
       cannotBeAsked("this is a bug in upg: " + unexpected, "this is a bug in upg");
-    } finally {
-      stopping.left(Thread.currentThread());
     }
   }
 

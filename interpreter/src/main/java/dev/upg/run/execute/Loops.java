@@ -11,6 +11,7 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.type.Effect;
 import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
+import dev.upg.machines.clock.WorkLatch;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Hosts;
 import dev.upg.run.effect.RunServices;
@@ -284,7 +285,7 @@ final class Loops {
     // By place in the batch: which failure comes first in the report doesn't depend on chance.
     var outcomes = new ConcurrentSkipListMap<Integer, RuntimeException>();
     var results = new ConcurrentHashMap<Integer, Value>();
-    var threads = new ArrayList<Thread>();
+    var running = new WorkLatch(clock, batch.size());
     for (int i = 0; i < batch.size(); i++) {
       int at = i;
       var thread = Thread.ofVirtual().name("upg-" + batch.get(i).show()).unstarted(() -> {
@@ -300,17 +301,16 @@ final class Loops {
           cancelled.set(true);
           outcomes.put(at, new IllegalStateException(bug));
         } finally {
+          running.countDown();
           stopping.left(Thread.currentThread());
         }
       });
-      threads.add(thread);
       // Before this thread begins to wait: somebody is always at work.
       stopping.entered(thread, work.frame.shielded());
       thread.start();
     }
-    clock.atWork(-1);
-    boolean interrupted = Stopping.join(threads, () -> cancelled.set(true));
-    clock.atWork(1);
+    // After an interrupt, the threads of the batch still have to leave their scopes.
+    boolean interrupted = running.awaitUninterruptibly(() -> cancelled.set(true));
     var returned = settle(outcomes, results, batch);
     if (interrupted) {
       throw new Stopped();

@@ -81,11 +81,13 @@ final class HandClock implements Clock {
     }
 
     private void start() {
+      atWork(1);
       running = Thread.ofVirtual().start(work);
     }
 
     private void finish() {
       join(running);
+      atWork(-1);
       synchronized (HandClock.this) {
         running = null;
         next = now.plus(interval);
