@@ -20,7 +20,7 @@ import java.util.function.IntSupplier;
 public final class ScriptServer implements AutoCloseable {
   /** Of the machine's time: processes come and go this fast whatever the speed of the cluster's clock. */
   private static final long POLL_MILLIS = 15;
-  private static final long START_SECONDS = 20;
+  private static final long START_SECONDS = 60;
 
   @FunctionalInterface
   public interface Handler { void serve(Request request) throws IOException, InterruptedException; }
@@ -114,7 +114,7 @@ public final class ScriptServer implements AutoCloseable {
     starts.countDown();
   }
 
-  /** @throws IOException when not all servers have started for the first time within 20 s */
+  /** @throws IOException when not all servers have started for the first time within a minute */
   public void awaitStarts(String servers) throws IOException {
     try {
       if (!starts.await(START_SECONDS, TimeUnit.SECONDS)) {

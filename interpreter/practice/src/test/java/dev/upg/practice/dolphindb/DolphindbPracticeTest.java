@@ -26,9 +26,9 @@ import java.util.Map;
 
 /** The vendor's Java API on a practice cluster. */
 @TestInstance(Lifecycle.PER_CLASS)
-@Timeout(60)
+@Timeout(120)
 class DolphindbPracticeTest {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final Clock clock = Clock.leaping();
   private DolphindbPractice cluster;

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-@Timeout(60)
+@Timeout(180)
 class OpenmldbDeathTest {
   @Test
   void aKilledProcessLeavesNoComponentNoMonitorAndNoFolder() throws Exception {

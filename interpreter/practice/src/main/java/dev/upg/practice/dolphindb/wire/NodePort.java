@@ -11,6 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The port of a node: a session for each connection. Closing it cuts them. */
 public final class NodePort implements AutoCloseable {
+  /** Generated before the first port opens. On a busy machine that can take seconds, which must not count against a login's timeout. */
+  private static final LoginKey KEY = new LoginKey();
+
   private final ServerSocket socket;
   private final Node node;
   private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
@@ -38,7 +41,7 @@ public final class NodePort implements AutoCloseable {
   private void serve(Socket connection) {
     try (connection) {
       connection.setTcpNoDelay(true);
-      new Session(connection.getInputStream(), connection.getOutputStream(), node).serve();
+      new Session(connection.getInputStream(), connection.getOutputStream(), node, KEY).serve();
     } catch (IOException e) {
       // The client has gone, or the node; nobody is left to be told.
     } catch (InterruptedException e) {

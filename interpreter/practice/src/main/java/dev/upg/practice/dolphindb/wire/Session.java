@@ -9,14 +9,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import javax.crypto.Cipher;
 
 /** One client's connection: frames in, answers out, until the client goes. */
 final class Session {
@@ -26,12 +21,14 @@ final class Session {
   private final DataInputStream in;
   private final OutputStream out;
   private final Node node;
+  private final LoginKey key;
   private Optional<String> user = Optional.empty();
 
-  Session(InputStream in, OutputStream out, Node node) {
+  Session(InputStream in, OutputStream out, Node node, LoginKey key) {
     this.in = new DataInputStream(new BufferedInputStream(in));
     this.out = out;
     this.node = node;
+    this.key = key;
   }
 
   void serve() throws IOException, InterruptedException {
@@ -69,7 +66,7 @@ final class Session {
       arguments.add(scalar());
     }
     switch (words[1]) {
-      case "getDynamicPublicKey" -> value(Optional.of(Keys.publicPem()));
+      case "getDynamicPublicKey" -> value(Optional.of(key.publicPem()));
       case "login" -> login(arguments);
       case "isNodeInitialized" -> value(Optional.of(node.isInitialized()));
       default -> throw new Refused("Can't recognize function name " + words[1]);
@@ -79,8 +76,8 @@ final class Session {
   /** {@code login(user, password[, encrypted])}. */
   private void login(List<Object> arguments) throws IOException, Refused {
     boolean encrypted = arguments.size() > 2 && (Boolean) arguments.get(2);
-    var name = encrypted ? Keys.decrypted(arguments.get(0).toString()) : arguments.get(0).toString();
-    var password = encrypted ? Keys.decrypted(arguments.get(1).toString()) : arguments.get(1).toString();
+    var name = encrypted ? key.decrypted(arguments.get(0).toString()) : arguments.get(0).toString();
+    var password = encrypted ? key.decrypted(arguments.get(1).toString()) : arguments.get(1).toString();
     if (!node.knows(name, password)) {
       throw new Refused("The user name or password is incorrect.");
     }
@@ -123,38 +120,5 @@ final class Session {
       bytes.write(one);
     }
     return bytes.toString(StandardCharsets.UTF_8);
-  }
-
-  /** The RSA key by which clients encrypt logins: one for this process, made when first asked for. */
-  private static final class Keys {
-    private static final KeyPair PAIR = generated();
-
-    private Keys() {}
-
-    private static KeyPair generated() {
-      try {
-        var generator = KeyPairGenerator.getInstance("RSA");
-        // Small, as each of many logins takes its time: what it hides is known, and stays on this machine.
-        generator.initialize(1024);
-        return generator.generateKeyPair();
-      } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("this JDK has no RSA", e);
-      }
-    }
-
-    static String publicPem() {
-      var lines = Base64.getMimeEncoder(64, new byte[]{'\n'}).encodeToString(PAIR.getPublic().getEncoded());
-      return "-----BEGIN PUBLIC KEY-----\n" + lines + "\n-----END PUBLIC KEY-----\n";
-    }
-
-    static String decrypted(String base64) throws Node.Refused {
-      try {
-        var cipher = Cipher.getInstance("RSA/ECB/PKCS1Padding");
-        cipher.init(Cipher.DECRYPT_MODE, PAIR.getPrivate());
-        return new String(cipher.doFinal(Base64.getMimeDecoder().decode(base64)), StandardCharsets.UTF_8);
-      } catch (GeneralSecurityException | IllegalArgumentException e) {
-        throw new Node.Refused("The user name or password is incorrect.");
-      }
-    }
   }
 }
