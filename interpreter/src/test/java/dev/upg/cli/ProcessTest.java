@@ -21,11 +21,15 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** What only a process of its own shows: signals, the exit status, and which classes are loaded. */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
 class ProcessTest {
+  private static final Map<String, String> REASONS = Map.of("INT", "Ctrl-C", "TERM", "SIGTERM", "HUP",
+      "the terminal was closed");
+
   @TempDir
   private Path folder;
 
@@ -37,10 +41,11 @@ class ProcessTest {
   @ParameterizedTest
   @MethodSource("signals")
   void aSignalFinishesTheStatementPutsBackAndExitsWithThree(String signal) throws Exception {
-    playbook("sleep 2; echo finished");
+    playbook(finishOnGo());
     String seen;
     try (var process = Child.start(folder, "run", "a.upg", "-i", "hosts.ini", "-vv")) {
-      process.readUntil("begun").signal(signal);
+      process.readUntil("begun").signal(signal).readUntil("stopping (" + REASONS.get(signal) + ")");
+      Files.createFile(folder.resolve("go"));
       assertEquals(Exit.STOPPED, process.end(), process.seen());
       seen = process.seen();
     }
@@ -67,9 +72,10 @@ class ProcessTest {
   /** The kernel, the shell and systemd each tell of a terminal that is closed: together they are one wish. */
   @Test
   void aTerminalThatClosesTwiceIsOneStop() throws Exception {
-    playbook("sleep 2; echo finished");
+    playbook(finishOnGo());
     try (var process = Child.start(folder, "run", "a.upg", "-i", "hosts.ini", "-vv")) {
       process.readUntil("begun").signal("HUP").readUntil("stopping (the terminal was closed)").signal("HUP");
+      Files.createFile(folder.resolve("go"));
       assertEquals(Exit.STOPPED, process.end(), process.seen());
       assertTrue(process.seen().contains("│ here  finished"), process.seen());
     }
@@ -102,6 +108,11 @@ class ProcessTest {
     var file = Path.of(result.toString().replaceAll("(?s).*Details are in (\\S+)\\. Please.*", "$1"));
     assertTrue(Files.readString(file).contains("aBugIsReportedWithoutATrace"));
     Files.delete(file);
+  }
+
+  /** The last second gives a signal time to do harm. */
+  private String finishOnGo() {
+    return "while test -d %1$s -a ! -e %1$s/go; do sleep 0.1; done; sleep 1; echo finished".formatted(folder);
   }
 
   private void playbook(String command) throws IOException {

@@ -257,13 +257,11 @@ abstract class HostContract {
   @Test
   void endsTheWholeProcessTreeAfterTheTimeout() throws Exception {
     var pids = folder.resolve("pids");
-    var text = "sleep 300 & echo $! >" + pids + "; (sleep 301 & echo $! >>" + pids
-        + "; wait) & timeout 303 sh -c 'echo $$ >>"
-        + pids + "; sleep 302; :'; wait";
-    var failure = assertThrows(HostFailure.TimedOut.class,
-        () -> host().execute(Command.of(text, Duration.ofSeconds(1)), OutputListener.NONE));
+    var text = "cd " + folder + "; sleep 300 & echo $! >pids; (sleep 301 & echo $! >>pids; wait) &"
+        + " timeout 303 sh -c 'echo $$ >>pids; until [ $(wc -l <pids) = 3 ]; do sleep 0.05; done; : >ready; sleep 302; :';"
+        + " wait";
+    var failure = ShortTimeout.after(folder.resolve("ready"), host(), timeout -> Command.of(text, timeout));
     assertTrue(failure.getMessage().contains("was killed"), failure.getMessage());
-    assertEquals(Duration.ofSeconds(1), failure.timeout());
     var started = Files.readAllLines(pids);
     assertEquals(3, started.size());
     assertTrue(started.stream().noneMatch(HostContract::isAlive), "some of " + started + " live on");
@@ -274,8 +272,7 @@ abstract class HostContract {
   void killsWhatDoesNotObeyTheTimeout() throws Exception {
     var pid = folder.resolve("pid");
     var text = "trap '' TERM; echo $$ >" + pid + "; while :; do sleep 0.2; done";
-    var failure = assertThrows(HostFailure.TimedOut.class,
-        () -> host().execute(Command.of(text, SHORT), OutputListener.NONE));
+    var failure = ShortTimeout.after(pid, host(), timeout -> Command.of(text, timeout));
     assertTrue(failure.getMessage().contains("was killed"), failure.getMessage());
     assertFalse(isAlive(Files.readString(pid).strip()));
   }

@@ -257,8 +257,8 @@ abstract class JobContract {
 
   @Test
   void leavesItsExitStatusWhenItWasEnded() throws Exception {
-    var command = Command.of("sleep 313; :", Duration.ofSeconds(1)).asJob(job);
-    assertThrows(HostFailure.TimedOut.class, () -> host().execute(command, OutputListener.NONE));
+    var ready = folder.resolve("ready");
+    ShortTimeout.after(ready, host(), timeout -> Command.of(": >" + ready + "; sleep 313; :", timeout).asJob(job));
     assertEquals(143, finished(host().attach(job, LONG, OutputListener.NONE)).code());
   }
 

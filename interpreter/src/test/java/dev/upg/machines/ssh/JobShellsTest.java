@@ -88,8 +88,8 @@ final class JobShellsTest {
           Optional.empty(),
           Optional.of(new Upload(file, folder + "/sent")), LONG, Optional.of("e"));
       assertEquals("500000\n", host.execute(upload, OutputListener.NONE).stdout());
-      assertThrows(HostFailure.TimedOut.class,
-          () -> execute(host, Command.of("sleep 320; :", Duration.ofSeconds(1)).asJob("f")));
+      var ready = folder.resolve("ready");
+      ShortTimeout.after(ready, host, timeout -> Command.of(": >" + ready + "; sleep 320; :", timeout).asJob("f"));
       assertEquals(143, attached(host, "f").result().code());
       var gate = folder.resolve("gate");
       var begun = new CountDownLatch(1);
@@ -211,7 +211,8 @@ final class JobShellsTest {
       assertEquals("true 3", later.truncated() + " " + later.code());
       assertTrue(host.forget(List.of("full")));
       assertFalse(host.execute(Command.of("echo all", LONG).asJob("small"), OutputListener.NONE).truncated());
-      var freed = "dd if=/dev/zero of=" + ShellQuote.word(home + "/fill") + " 2>/dev/null; sleep 2.5; rm "
+      var freed = "dd if=/dev/zero of=" + ShellQuote.word(home + "/fill") + " 2>/dev/null; until [ -e "
+          + ShellQuote.word(home + "/.upg/jobs/freed/full") + " ]; do sleep 1; done; rm "
           + ShellQuote.word(home + "/fill") + "; echo end";
       assertTrue(host.execute(Command.of(freed, LONG).asJob("freed"), OutputListener.NONE).truncated());
     } finally {

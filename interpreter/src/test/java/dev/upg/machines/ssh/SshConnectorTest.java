@@ -244,7 +244,7 @@ final class SshConnectorTest {
     var begun = new CountDownLatch(1);
     try (var connector = new SshConnector(files.options()); var threads = Executors.newSingleThreadExecutor()) {
       var host = connector.host(SshFiles.address(server.port()));
-      var running = threads.submit(() -> host.execute(Command.of("echo begun; exec sleep 5", Duration.ofSeconds(30)),
+      var running = threads.submit(() -> host.execute(Command.of("echo begun; exec sleep 25", Duration.ofSeconds(30)),
           (stream, line) -> begun.countDown()));
       begun.await();
       server.cut();

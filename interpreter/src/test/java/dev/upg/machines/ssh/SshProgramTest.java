@@ -178,10 +178,12 @@ final class SshProgramTest {
   void asksThePersonAndTellsHim() throws Exception {
     files.key("locked", "-t", "ed25519", "-N", "open sésame");
     var asked = new ArrayList<String>();
+    var touched = folder.resolve("touched");
     try (var server = new OpenSshServer(folder.resolve("server"), List.of(files.publicKey("locked")))) {
       files.know(server.port(), server.publicHostKey("ed25519"));
       files.configure("IdentityFile " + files.ssh("locked"),
-          "ProxyCommand env SSH_ASKPASS_PROMPT=none $SSH_ASKPASS 'Touch it' & sleep 0.2; kill $!;"
+          "ProxyCommand env SSH_ASKPASS_PROMPT=none $SSH_ASKPASS 'Touch it' &"
+              + " until [ -e " + touched + " ]; do sleep 0.05; done; kill $!;"
               + " exec bash -c 'exec 3<>/dev/tcp/%h/%p; cat <&3 & exec cat >&3'");
       var options = new OpenSshOptions("ssh", Optional.of(files.ssh("config")), new Questions() {
         @Override
@@ -198,6 +200,7 @@ final class SshProgramTest {
         @Override
         public void tell(String text) {
           asked.add(text);
+          assertTrue(touched.toFile().mkdir());
         }
       }, Duration.ofSeconds(10));
       try (var connector = new OpenSshConnector(options)) {

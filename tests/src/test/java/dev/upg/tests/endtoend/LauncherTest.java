@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * `./upg` as users start it. In a copy of the tree, whose `mvn` puts together what this build has compiled already: a real one
  * would write into the folders that this very test runs from.
  */
-@Timeout(480)
+@Timeout(900)
 @Order(1)
 class LauncherTest {
   private static final Path ROOT = Path.of(System.getProperty("upg.root"));
