@@ -110,7 +110,7 @@ class ProcessTest {
     Files.delete(file);
   }
 
-  /** The last second gives a signal time to do harm. */
+  /** The final sleep leaves time for a signal that wrongly kills the command to show. */
   private String finishOnGo() {
     return "while test -d %1$s -a ! -e %1$s/go; do sleep 0.1; done; sleep 1; echo finished".formatted(folder);
   }

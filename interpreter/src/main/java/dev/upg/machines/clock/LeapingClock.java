@@ -65,7 +65,7 @@ final class LeapingClock implements Clock {
     sleep(duration, 1);
   }
 
-  /** Work turns into waiting, and back, under one lock. Between the two, another thread could leap past this one. */
+  /** Switches from working to waiting, and back, atomically. Otherwise the clock could leap past this thread in between. */
   private void sleep(Duration duration, int pausedWork) throws InterruptedException {
     if (!duration.isPositive()) {
       return;
@@ -104,7 +104,7 @@ final class LeapingClock implements Clock {
     }
   }
 
-  /** Zero while somebody whose time has come hasn't got the lock yet. */
+  /** Returns zero while a thread whose wait is over has yet to wake up. */
   private long untilFirstEnd() {
     return Math.max(0, Collections.min(ends) - passed);
   }

@@ -14,7 +14,7 @@ final class LoginKey {
   private static KeyPair generated() {
     try {
       var generator = KeyPairGenerator.getInstance("RSA");
-      // Small, as each of many logins takes its time: what it hides is known, and stays on this machine.
+      // A short key keeps logins fast. The practice password is public and never leaves this machine.
       generator.initialize(1024);
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
