@@ -84,9 +84,7 @@ public final class Parser {
   /** Parses a file that may have syntax errors, leaving out the statements that have them. Empty without a header line. */
   public static Optional<SourceUnit> recover(SourceFile file, Diagnostics diagnostics) {
     var parser = new Parser(file, new StringLexer(file.text()));
-    var unit = parser.file(false).map(Whole::unit);
-    parser.problems.found().sorted().forEach(diagnostics::add);
-    return unit;
+    return parser.reported(parser.file(false).map(Whole::unit), diagnostics);
   }
 
   /** The statements of one block of a file. */
@@ -117,8 +115,16 @@ public final class Parser {
   }
 
   private <T> Optional<T> told(Optional<T> result, Diagnostics diagnostics) {
+    return reported(result, diagnostics).filter(tree -> !problems.found().hasErrors());
+  }
+
+  private <T> Optional<T> reported(Optional<T> result, Diagnostics diagnostics) {
+    // Without this check, a lost error would make `upg lint` pass a file that it couldn't parse.
+    if (result.isEmpty() && !problems.found().hasErrors()) {
+      throw new IllegalStateException("no tree and no error: " + spans.file().name());
+    }
     problems.found().sorted().forEach(diagnostics::add);
-    return problems.found().hasErrors() ? Optional.empty() : result;
+    return result;
   }
 
   /** The tokens as the grammar gets them. */

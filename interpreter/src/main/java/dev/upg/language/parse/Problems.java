@@ -35,6 +35,7 @@ final class Problems {
   /** Something that makes all else that is found in this file worthless. */
   void only(Diagnostic diagnostic) {
     found = new Diagnostics();
+    isClosed = false;
     last(diagnostic);
   }
 
