@@ -42,8 +42,9 @@
     <tests.named/>
     <!-- Whether tests of many things of one kind try them all. -->
     <tests.whole>false</tests.whole>
-    <!-- Of a thorough run: which tests come first, and when no more begin, in seconds since 1970. -->
-    <thorough.seed>1</thorough.seed>
+    <!-- The seed of all random test input, and of the order of the long tests. -->
+    <seed>1</seed>
+    <!-- When no more long tests begin, in seconds since 1970. -->
     <thorough.until/>
   </properties>
 
@@ -150,6 +151,7 @@
               <golden.update>${golden.update}</golden.update>
               <upg.root>${maven.multiModuleProjectDirectory}</upg.root>
               <thorough.until>${thorough.until}</thorough.until>
+              <seed>${seed}</seed>
               <sample.all>${tests.whole}</sample.all>
             </systemPropertyVariables>
           </configuration>
@@ -211,7 +213,7 @@
                   <configurationParameters>
                     junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$Random
                     junit.jupiter.testmethod.order.default = org.junit.jupiter.api.MethodOrderer$Random
-                    junit.jupiter.execution.order.random.seed = ${thorough.seed}
+                    junit.jupiter.execution.order.random.seed = ${seed}
                   </configurationParameters>
                 </properties>
               </configuration>

@@ -6,10 +6,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** A few of many things, chosen by a seed that is printed. */
+/** A few of many things, chosen by the {@link Seed}. */
 public final class Sample {
   private static final boolean ALL = Boolean.getBoolean("sample.all");
-  private static final long SEED = Long.getLong("sample.seed", System.nanoTime());
 
   private Sample() {}
 
@@ -19,8 +18,7 @@ public final class Sample {
     if (ALL || size >= chosen.size()) {
       return chosen;
     }
-    System.out.println(size + " of " + chosen.size() + ": -Dsample.seed=" + SEED);
-    Collections.shuffle(chosen, new Random(SEED));
+    Collections.shuffle(chosen, new Random(Seed.VALUE));
     return List.copyOf(chosen.subList(0, size));
   }
 }

@@ -3,6 +3,7 @@ package dev.upg.tests.crash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Seed;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.journal.Entry;
 import dev.upg.tests.check.Programs;
@@ -59,7 +60,6 @@ final class ChangingWorldTest {
 
   @TestFactory
   Stream<DynamicTest> noSuccessIsToldOfANodeThatIsNotAsWanted() {
-    System.out.println("changing worlds: -Dcrash.seed=" + FolderRun.SEED);
     return IntStream.range(0, WORLDS).mapToObj(world -> DynamicTest.dynamicTest("world " + world, () -> live(world)));
   }
 
@@ -76,7 +76,7 @@ final class ChangingWorldTest {
   }
 
   private void live(int world) throws IOException {
-    var random = new Random(FolderRun.SEED + world);
+    var random = new Random(Seed.VALUE * WORLDS + world);
     var place = Files.createDirectories(folder.resolve("world-" + world));
     for (var name : NODES) {
       var node = Files.createDirectories(place.resolve(name));
@@ -84,7 +84,7 @@ final class ChangingWorldTest {
       write(node, "runs", "1");
       write(node, "weight", "100");
     }
-    var story = new StringBuilder("-Dcrash.seed=" + FolderRun.SEED + ", world " + world + ":");
+    var story = new StringBuilder("-Dseed=" + Seed.VALUE + ", world " + world + ":");
     var cause = place.resolve(any(NODES, random)).resolve(random.nextBoolean() ? "refused" : "dies");
     if (random.nextInt(3) > 0) {
       Files.createFile(cause);

@@ -36,8 +36,6 @@ import java.util.Optional;
 
 /** A run inside of this process, over nodes that are folders of this machine, and its journal. */
 final class FolderRun {
-  static final long SEED = Long.getLong("crash.seed", System.nanoTime());
-
   private final Path folder;
   private final Path journal;
   private final Bound bound;

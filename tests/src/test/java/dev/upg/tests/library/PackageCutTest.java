@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Seed;
 import dev.upg.Thorough;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,19 +55,13 @@ class PackageCutTest {
       """;
   private static final int STEP = Integer.getInteger("cut.step", 3);
   private static final int FEWEST_STEPS = 25;
-  private static final long SEED = Long.getLong("cut.seed", System.nanoTime());
-  private static final int FIRST = 1 + new Random(SEED).nextInt(STEP);
+  private static final int FIRST = 1 + new Random(Seed.VALUE).nextInt(STEP);
   private static final Map<String, String> BEFORE = Map.of("bin/server", "one", "bin/config.ini", "mine",
       "bin/gone in two", "one", "my", "mine, too", "data/table", "precious", ".state", "precious", "logs/today",
       "a line");
 
   @TempDir
   private Path folder;
-
-  @BeforeAll
-  static void tellTheSeed() {
-    System.out.println("cut packages: -Dcut.seed=" + SEED);
-  }
 
   record Shape(String name, List<String> files, String top) {
     @Override
@@ -88,7 +82,7 @@ class PackageCutTest {
 
   @Test
   void aRunAfterADeathSomewhereComesToTheNewVersion() throws Exception {
-    var random = new Random(SEED);
+    var random = new Random(Seed.VALUE);
     var shape = shapes().toList().get(random.nextInt((int) shapes().count()));
     var home = home("somewhere");
     ended(1 + random.nextInt(FEWEST_STEPS), "KILL", archive(shape), home);

@@ -138,7 +138,7 @@ final class RandomEditsTest {
     }
   }
 
-  @Property(tries = 100, seed = "21")
+  @Property(tries = 100)
   void eachCommandCountsForItself(@ForAll Random random) {
     var writer = new Writer(random);
     var lines = writer.lines(false, 2);
