@@ -5,12 +5,14 @@ import dev.upg.Sshd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** An OpenSSH server of this machine with host keys of two types, whose connections can be cut and frozen. */
 final class OpenSshServer implements AutoCloseable {
   private final Path folder;
   private final Sshd server;
+  private final List<ProcessHandle> frozen = new ArrayList<>();
 
   /** @param settings more lines for sshd_config; they go first, so they win */
   OpenSshServer(Path folder, List<String> authorizedKeys, String... settings) throws IOException, InterruptedException {
@@ -54,12 +56,15 @@ final class OpenSshServer implements AutoCloseable {
   /** Stops the processes that serve connections, as if the network had gone silent. */
   void freeze() throws IOException, InterruptedException {
     for (var connection : server.process().descendants().toList()) {
+      frozen.add(connection);
       SshFiles.run("kill", "-STOP", String.valueOf(connection.pid()));
     }
   }
 
   @Override
   public void close() {
+    // A stopped process doesn't act on SIGTERM, and after `cut` it is no longer a descendant of the server.
+    frozen.forEach(ProcessHandle::destroyForcibly);
     server.close();
   }
 }
