@@ -76,7 +76,8 @@ class ConfigurationPropertyTest {
 
   @Provide
   Arbitrary<String> configurations() {
-    var line = Arbitraries.of(VALUES.keySet()).flatMap(
+    // The order of these keys differs between JVM runs, which would defeat the seed.
+    var line = Arbitraries.of(VALUES.keySet().stream().sorted().toList()).flatMap(
         key -> Combinators.combine(Arbitraries.of(key, key.toLowerCase(Locale.ROOT)),
             Arbitraries.of(" ", "=", "\t", " = "), Arbitraries.of(VALUES.get(key)))
             .as((keyword, between, value) -> keyword + between + value));
