@@ -26,12 +26,17 @@ final class Edits {
           : likeness(let.value(), ((Statement.Let) now.node()).value());
       case Statement.Evaluate evaluate ->
         likeness(evaluate.expression(), ((Statement.Evaluate) now.node()).expression());
-      case Foreach loop ->
-        new Matching(loop.body().statements(), ((Foreach) now.node()).body().statements()).matches().size();
+      case Foreach loop -> likeness(loop, (Foreach) now.node());
       // A scope with other arguments sets something else.
       case Expression scope -> 0;
       default -> 1;
     };
+  }
+
+  /** Any step passes for an edit of any other, and so does a message or a branch: that doesn't make two loops the same. */
+  private static int likeness(Foreach before, Foreach now) {
+    return (int) new Matching(before.body().statements(), now.body().statements()).matches().stream()
+        .filter(match -> !match.isEdited() || match.before().acts()).count();
   }
 
   private static boolean sameName(Statement.Let before, Statement.Let now) {

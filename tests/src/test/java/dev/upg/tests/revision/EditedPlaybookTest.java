@@ -6,6 +6,8 @@ import dev.upg.run.event.RunEvent.Outcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -180,6 +182,23 @@ final class EditedPlaybookTest {
   void anotherCommandAtTheSamePlaceRuns() {
     failsAt("n1 two", LOOP);
     runsThen(List.of("n1 other", "n1 two", "n2 other", "n2 two"), LOOP.replace("one", "other"));
+  }
+
+  /** Two loops aren't the same one just because each has a step, a message or a branch. */
+  @ParameterizedTest
+  @ValueSource(strings = {"step \"NAME\" { remote node \"NAME\" }", "say \"NAME\"; remote node \"NAME\"",
+      "if node.name != \"NAME\" { remote node \"NAME\" }"})
+  void anotherLoopAtTheSamePlaceRuns(String body) {
+    var statements = "foreach node in kv { " + body + " }\nremote kv[0] \"last\"\n";
+    failsAt("n1 last", statements.replace("NAME", "backup"));
+    runsThen(List.of("n1 restart", "n2 restart", "n1 last"), statements.replace("NAME", "restart"));
+  }
+
+  @Test
+  void aLoopWhoseStepWasRenamedAndItsCommandEditedIsNotRepeated() {
+    var statements = "foreach node in kv { step \"NAME\" { remote node \"restart NAME\" } }\nremote kv[0] \"last\"\n";
+    failsAt("n1 last", statements.replace("NAME", "now"));
+    runsThen(List.of("n1 last"), statements.replace("NAME", "gently"));
   }
 
   @Test

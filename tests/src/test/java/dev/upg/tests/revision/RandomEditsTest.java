@@ -145,6 +145,7 @@ final class RandomEditsTest {
     var written = new ArrayList<List<Line>>();
     var model = new Model();
     var run = new EditedRun(folder);
+    var story = new StringBuilder();
     for (int process = 0; process < PROCESSES; process++) {
       var playbook = Line.text(lines, "kv[0]");
       run.failing.clear();
@@ -155,7 +156,8 @@ final class RandomEditsTest {
       model.ran = new ArrayList<>();
       boolean isOver = model.run(lines, "n1", run.failing.stream().findFirst().orElse(""));
       run.run(playbook);
-      assertEquals(model.ran, run.ran, playbook);
+      story.append(playbook).append("failing: ").append(run.failing).append(", ran: ").append(run.ran).append("\n\n");
+      assertEquals(model.ran, run.ran, story::toString);
       if (isOver) {
         return;
       }
