@@ -49,8 +49,7 @@ public final class AskedAhead implements AutoCloseable {
     this.items = items;
     this.work = work;
     this.running = new WorkLatch(frame.clock(), 0);
-    // What puts things back is never cut short.
-    this.frame = frame.stopping().isUndisturbed() ? frame.shield() : frame;
+    this.frame = frame.shieldedIfRestoring();
   }
 
   /** For a function of a list that is called with a lambda; empty where the lambda asks nothing, or waits. */

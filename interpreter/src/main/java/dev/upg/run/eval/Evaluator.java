@@ -160,7 +160,7 @@ public final class Evaluator {
   private static Value.Function closure(Expression.Lambda lambda, Frame frame) {
     return (List<Value> arguments) -> {
       // One that is given to a scope is also called while that is left.
-      var own = frame.stopping().isUndisturbed() ? frame.inner().shield() : frame.inner();
+      var own = frame.inner().shieldedIfRestoring();
       frame.stopping().checkpoint(own);
       for (int i = 0; i < lambda.parameters().size(); i++) {
         own.environment().set(lambda.parameters().get(i).text(), arguments.get(i));

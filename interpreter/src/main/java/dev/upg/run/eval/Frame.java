@@ -97,6 +97,11 @@ public record Frame(Context context, CheckedModule module, Environment environme
         List.of(), place, attended, looks, asking);
   }
 
+  /** Shielded if this thread puts things back. A frame that is shielded already keeps the deadline of a wait that began since. */
+  Frame shieldedIfRestoring() {
+    return !shielded && stopping().isUndisturbed() ? shield() : this;
+  }
+
   public Frame cancelledBy(AtomicBoolean flag) {
     return new Frame(context, module, environment, node, step, shielded, () -> flag.get() || cancelled.getAsBoolean(),
         watched,

@@ -40,6 +40,31 @@ final class NeverLongerTest {
         () -> "took " + took + ", said " + longest.get() + ", seed " + seed + ":\n" + program);
   }
 
+  /** A list of one item isn't asked ahead, so the two lists take different paths. */
+  @Example
+  void aWaitThatRestoresSettingsLimitsTheProbesInALambda() {
+    for (var nodes : List.of("web", "[web[0]]")) {
+      var wait = "wait until " + nodes + ".any(it -> look(it)) timeout 20s";
+      for (var statement : List.of("try { say \"changed\" } always { " + wait + " }",
+          "with changed() { say \"inside\" }")) {
+        var bound = bound("""
+            playbook "Restoring"
+            inventory { group web { nodes 1.. } }
+            probe look(node: node) -> bool { return (probe node accept [0, 1] timeout 10m "look").code == 0 }
+            scope changed() {
+              enter { remote web[0] accept [0, 1] timeout 1s "change" }
+              leave { %s }
+            }
+            %s
+            """.formatted(wait, statement));
+        var took = run(bound, new Random(0), 0);
+        var longest = WorstCase.of(bound, Natives.all()).whole().known().orElseThrow();
+        assertTrue(took.toSeconds() >= 20 && took.compareTo(longest) <= 0,
+            () -> "took " + took + ", said " + longest + ": " + statement + " on " + nodes);
+      }
+    }
+  }
+
   /** A bound of a year would always hold. */
   @Example
   void theWorstCaseIsNotFarFromWhatHappens() {
