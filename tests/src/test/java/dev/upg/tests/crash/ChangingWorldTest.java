@@ -76,7 +76,7 @@ final class ChangingWorldTest {
   }
 
   private void live(int world) throws IOException {
-    var random = new Random(Seed.VALUE * WORLDS + world);
+    var random = new Random(Seed.VALUE * 1_000_000 + world);
     var place = Files.createDirectories(folder.resolve("world-" + world));
     for (var name : NODES) {
       var node = Files.createDirectories(place.resolve(name));
