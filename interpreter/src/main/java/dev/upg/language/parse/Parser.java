@@ -54,7 +54,7 @@ public final class Parser {
    */
   public static Optional<SourceUnit> parse(SourceFile file, Diagnostics diagnostics) {
     var parser = new Parser(file, new StringLexer(file.text()));
-    return parser.told(parser.file(false).map(Whole::unit), diagnostics);
+    return parser.ifValid(parser.file(false).map(Whole::unit), diagnostics);
   }
 
   /**
@@ -65,7 +65,7 @@ public final class Parser {
    */
   public static Optional<Syntax.File> syntax(SourceFile file, Diagnostics diagnostics) {
     var parser = new Parser(file, new StringLexer(file.text()));
-    return parser.told(parser.file(false), diagnostics)
+    return parser.ifValid(parser.file(false), diagnostics)
         .map(whole -> new SyntaxBuilder(parser.spans).file(whole.context, parser.tokens));
   }
 
@@ -78,7 +78,7 @@ public final class Parser {
   public static Optional<SourceUnit> outline(SourceFile file, Diagnostics diagnostics) {
     var text = file.text();
     var parser = new Parser(file, new StringLexer(text, 0, text.length(), FunctionBodies.in(text)));
-    return parser.told(parser.file(true).map(Whole::unit), diagnostics);
+    return parser.ifValid(parser.file(true).map(Whole::unit), diagnostics);
   }
 
   /** Parses a file that may have syntax errors, leaving out the statements that have them. Empty without a header line. */
@@ -91,7 +91,8 @@ public final class Parser {
   static List<Statement> statements(Span block, List<Expression.MapLiteral> inherited) {
     var parser = new Parser(block.file(), new StringLexer(block.file().text(), block.start(), block.end(), List.of()));
     var diagnostics = new Diagnostics();
-    return parser.told(parser.tree(UpgParser::block).map(context -> parser.statements(context, inherited)), diagnostics)
+    return parser
+        .ifValid(parser.tree(UpgParser::block).map(context -> parser.statements(context, inherited)), diagnostics)
         .orElseThrow(() -> new IllegalStateException(block + ": " + diagnostics.sorted()));
   }
 
@@ -114,7 +115,7 @@ public final class Parser {
     return new Building(spans, problems, new DocComments(tokens, spans), isOutline);
   }
 
-  private <T> Optional<T> told(Optional<T> result, Diagnostics diagnostics) {
+  private <T> Optional<T> ifValid(Optional<T> result, Diagnostics diagnostics) {
     return reported(result, diagnostics).filter(tree -> !problems.found().hasErrors());
   }
 
