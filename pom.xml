@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.upg</groupId>
   <artifactId>upg</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>upg</name>
   <description>A small, statically checked language for rolling upgrades of distributed databases.</description>
@@ -29,6 +29,7 @@
     <maven.compiler.release>21</maven.compiler.release>
     <antlr.version>4.13.2</antlr.version>
     <auto-service.version>1.1.1</auto-service.version>
+    <errorprone.version>2.53.0</errorprone.version>
     <junit.version>5.13.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <!-- `format` rewrites the sources; CI (profile below) only looks and fails. -->
@@ -42,10 +43,8 @@
     <tests.named/>
     <!-- Whether tests of many things of one kind try them all. -->
     <tests.whole>false</tests.whole>
-    <!-- The seed of all random test input, and of the order of the long tests. -->
+    <!-- The seed of all random test input, of the order of the long tests, and of the rehearsed points. -->
     <seed>1</seed>
-    <!-- When no more long tests begin, in seconds since 1970. -->
-    <thorough.until/>
   </properties>
 
   <dependencyManagement>
@@ -92,14 +91,16 @@
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.2</version></dependency>
       <!-- Command line: subcommands, typed options, help. -->
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>4.7.7</version><scope>provided</scope></dependency>
-      <!-- JSON: what the databases answer, and our own machine-readable output. -->
-      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.20.1</version></dependency>
+      <!-- JSON: what the databases answer, and our own machine-readable output. The BOM keeps all its jars at one release. -->
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.20.1</version><type>pom</type><scope>import</scope></dependency>
       <!-- Ansible's YAML inventories and variable files. -->
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.5</version></dependency>
       <!-- SSH servers on loopback, in-process: the hosts of practice clusters and tests. -->
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><version>2.16.0</version></dependency>
       <!-- Writes the file for ServiceLoader at build time, so a new practice cluster is added to no list. -->
       <dependency><groupId>com.google.auto.service</groupId><artifactId>auto-service-annotations</artifactId><version>${auto-service.version}</version><scope>provided</scope></dependency>
+      <!-- @Nullable, which NullAway checks. Nothing reads it at run time. -->
+      <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.0</version><scope>provided</scope></dependency>
       <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version><scope>test</scope></dependency>
       <!-- Property-based tests of parsers, quoting and the model. -->
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version><scope>test</scope></dependency>
@@ -143,6 +144,10 @@
           <version>3.5.4</version>
           <configuration>
             <trimStackTrace>true</trimStackTrace>
+            <!-- The reports name a parameterized test's case, so .ci/sweep can print the command that repeats it. -->
+            <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
+              <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
+            </statelessTestsetReporter>
             <!-- As above. -->
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
             <groups>${tests.wanted}</groups>
@@ -150,7 +155,6 @@
             <systemPropertyVariables>
               <golden.update>${golden.update}</golden.update>
               <upg.root>${maven.multiModuleProjectDirectory}</upg.root>
-              <thorough.until>${thorough.until}</thorough.until>
               <seed>${seed}</seed>
               <sample.all>${tests.whole}</sample.all>
             </systemPropertyVariables>
@@ -174,6 +178,23 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- .ci/results must see only the tests of this build. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>old-reports</id>
+            <phase>process-test-classes</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets><fileset><directory>${project.build.directory}/surefire-reports</directory></fileset></filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Finds a JDK of 21 or newer by itself, whatever JDK Maven itself runs on; the newest one wins. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -194,6 +215,87 @@
   </build>
 
   <profiles>
+    <!-- Checks of new code and of the dependencies. `./upg` builds without tests, so it neither downloads nor runs them. -->
+    <profile>
+      <id>lint</id>
+      <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
+      <build>
+        <plugins>
+          <!-- Maven picks the nearest version of a library, which may be older than another library needs. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <id>upper-bounds</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration><rules><requireUpperBoundDeps/></rules></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>link-new-java</id>
+                <phase>process-test-resources</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration><executable>${maven.multiModuleProjectDirectory}/.ci/link-new-java</executable></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Compiles the new files a second time, with Error Prone, and the main ones with NullAway too. As part of the first
+               compilation, the checks would be skipped whenever `./upg` had already built the classes. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>lint-main</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>testCompile</goal></goals>
+                <configuration>
+                  <compileSourceRoots><root>${project.build.directory}/lint/main</root></compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/lint/main-classes</outputDirectory>
+                  <proc>none</proc>
+                  <annotationProcessorPaths combine.self="override">
+                    <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                    <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>0.14.4</version></path>
+                  </annotationProcessorPaths>
+                  <compilerArgs combine.self="override">
+                    <arg>-J-XX:VMOptionsFile=${maven.multiModuleProjectDirectory}/.mvn/error-prone-jvm.options</arg>
+                    <arg>-XDcompilePolicy=simple</arg><arg>--should-stop=ifError=FLOW</arg><arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <arg>-Werror</arg>
+                    <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.upg -XepOpt:NullAway:JSpecifyMode=true</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>lint-test</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>testCompile</goal></goals>
+                <configuration>
+                  <compileSourceRoots><root>${project.build.directory}/lint/test</root></compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/lint/test-classes</outputDirectory>
+                  <proc>none</proc>
+                  <annotationProcessorPaths combine.self="override">
+                    <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                  </annotationProcessorPaths>
+                  <compilerArgs combine.self="override">
+                    <arg>-J-XX:VMOptionsFile=${maven.multiModuleProjectDirectory}/.mvn/error-prone-jvm.options</arg>
+                    <arg>-XDcompilePolicy=simple</arg><arg>--should-stop=ifError=FLOW</arg><arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <arg>-Werror</arg>
+                    <arg>-Xplugin:ErrorProne</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- What takes long by nature: every fault of every playbook, cuts and crashes at many points. `mvn -B verify -P thorough` -->
     <profile>
       <id>thorough</id>

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>dev.upg</groupId><artifactId>upg</artifactId><version>0.1.0</version></parent>
+  <parent><groupId>dev.upg</groupId><artifactId>upg</artifactId><version>0.2.0-SNAPSHOT</version></parent>
   <artifactId>upg-interpreter</artifactId>
   <name>upg: interpreter</name>
   <properties><picocli.source>${project.build.directory}/picocli</picocli.source></properties>
@@ -22,6 +22,7 @@
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
     <!-- A second kind of server for the tests of the SSH client. -->
     <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId></dependency>

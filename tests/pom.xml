@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>dev.upg</groupId><artifactId>upg</artifactId><version>0.1.0</version></parent>
+  <parent><groupId>dev.upg</groupId><artifactId>upg</artifactId><version>0.2.0-SNAPSHOT</version></parent>
   <artifactId>upg-tests</artifactId>
   <name>upg: tests</name>
   <dependencies>
@@ -10,6 +10,7 @@
     <dependency><groupId>dev.upg</groupId><artifactId>upg-practice</artifactId></dependency>
     <!-- dev.upg.Golden and the printer of trees. -->
     <dependency><groupId>dev.upg</groupId><artifactId>upg-interpreter</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId></dependency>

@@ -1,16 +1,14 @@
 package dev.upg;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Tests many things of one kind: the usual build takes a {@link Sample}, {@code mvn -B verify -P thorough} all of them. */
+/** Tests many things of one kind: the usual build takes a {@link Sample}, {@code .ci/sweep long} all of them. */
 @Tag("sampled")
-@ExtendWith(Thorough.WhileThereIsTime.class)
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface Sampled {}

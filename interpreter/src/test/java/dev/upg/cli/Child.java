@@ -2,6 +2,7 @@ package dev.upg.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.Signals;
 import dev.upg.machines.host.ShellQuote;
 
 import java.io.BufferedReader;
@@ -34,7 +35,7 @@ final class Child implements AutoCloseable {
   }
 
   private static Child start(Path folder, List<String> line) throws IOException {
-    var builder = new ProcessBuilder(line).directory(folder.toFile()).redirectErrorStream(true)
+    var builder = new ProcessBuilder(Signals.reset(line)).directory(folder.toFile()).redirectErrorStream(true)
         .redirectInput(Path.of("/dev/null").toFile());
     builder.environment().put("TMPDIR", folder.toString());
     builder.environment().put("UPG_LOCK_DIR", folder.toString());

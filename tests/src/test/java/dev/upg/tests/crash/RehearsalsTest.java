@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.upg.Thorough;
+import dev.upg.Seed;
 import dev.upg.cli.Session;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
@@ -17,10 +17,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs {@code upg rehearse} for the lines of {@code rehearsals.txt}. {@code -Dplaybooks=REGEX} selects lines, and
- * {@code -Drehearse='--points all'} overrides their options.
+ * {@code -Drehearse='--points all'} overrides their options. {@code -Dseed=N} picks the points.
  */
 final class RehearsalsTest {
   /** After these, a shipped playbook needs nothing but {@code upg resume} or {@code upg abort}. */
@@ -57,7 +55,6 @@ final class RehearsalsTest {
 
   @Tag("rehearsals")
   @Execution(ExecutionMode.CONCURRENT)
-  @ExtendWith(Thorough.WhileThereIsTime.class)
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource
   void models(Rehearsal rehearsal) throws IOException {
@@ -65,8 +62,6 @@ final class RehearsalsTest {
   }
 
   @Tag("rehearsals")
-  @DisplayName("all rehearsals on real servers")
-  @ExtendWith(Thorough.WhileThereIsTime.class)
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource
   void realServers(Rehearsal rehearsal) throws IOException {
@@ -86,7 +81,8 @@ final class RehearsalsTest {
     var selected = Rehearsal.all().stream().filter(rehearsal -> wanted.test(rehearsal.playbook())).toList();
     assertFalse(selected.isEmpty(), "-Dplaybooks matches no line of rehearsals.txt");
     return selected.stream()
-        .map(rehearsal -> rehearsal.with("--seed 1 --jobs 1").with(System.getProperty("rehearse", "")));
+        .map(
+            rehearsal -> rehearsal.with("--seed " + Seed.VALUE + " --jobs 1").with(System.getProperty("rehearse", "")));
   }
 
   /** It runs in the repository's root, so the reports stay there and the printed commands work as they are. */

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
 import dev.upg.machines.clock.Clock;
 import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.PracticeClusters;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -27,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  * PostgreSQL, a run could start while its preflight still fails.
  */
 @Tag("servers")
-@ExtendWith(Thorough.WhileThereIsTime.class)
 final class PatroniPracticeTest {
   @Test
   void aMemberIsHealthyOnlyIfPatroniSaysSo(@TempDir Path folder) throws IOException {

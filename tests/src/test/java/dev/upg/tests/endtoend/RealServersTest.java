@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
-import dev.upg.Thorough;
 import dev.upg.machines.clock.Clock;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeFolders;
@@ -16,10 +15,8 @@ import dev.upg.tests.check.Programs;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -27,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +34,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,8 +41,7 @@ import java.util.stream.Stream;
  * {@code -Dservers=etcd,kafka/upgrade.upg} and {@code -Dscenarios=killed} select cases.
  */
 @Tag("servers")
-@ExtendWith(Thorough.WhileThereIsTime.class)
-@Execution(ExecutionMode.SAME_THREAD)
+@Isolated
 class RealServersTest {
   private static final Duration LIMIT = Duration.ofMinutes(20);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -82,9 +76,10 @@ class RealServersTest {
             .forEach(scenario -> cases.add(new Case(words[0], words[1], scenario, options)));
       }
     }
-    // The databases take turns, so that each is tested even if CI runs out of time.
-    var byDirectory = cases.stream().collect(Collectors.groupingBy(Case::directory));
-    cases.sort(Comparator.comparingInt(test -> byDirectory.get(test.directory()).indexOf(test)));
+    for (var name : System.getProperty("servers", "").split(",")) {
+      assertTrue(cases.stream().anyMatch(test -> (test.directory() + "/" + test.file()).startsWith(name)),
+          "servers.txt has no such case for " + name);
+    }
     return cases;
   }
 

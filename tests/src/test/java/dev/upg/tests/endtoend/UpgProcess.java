@@ -1,5 +1,6 @@
 package dev.upg.tests.endtoend;
 
+import dev.upg.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -51,7 +52,7 @@ public final class UpgProcess implements AutoCloseable {
     Stream.of(arguments).filter(UpgProcess::isForJava).forEach(line::add);
     line.addAll(List.of("-cp", classPath, program));
     Stream.of(arguments).filter(argument -> !isForJava(argument)).forEach(line::add);
-    return new UpgProcess(new ProcessBuilder(line).directory(folder.toFile()));
+    return new UpgProcess(new ProcessBuilder(Signals.reset(line)).directory(folder.toFile()));
   }
 
   private static boolean isForJava(String argument) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.upg.Seed;
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
 import dev.upg.machines.postgres.FaultyRelay;
@@ -29,7 +30,7 @@ final class StoreRehearsalTest {
           playbooks + "fleet/upgrade.upg", "--practice", playbooks + "tutorial/practice",
           "--store", database.url(relay), "--only", "kill,kills,abort,drop,drops", "--points",
           System.getProperty("store.points", "20"),
-          "--seed", "1", "--format", "json");
+          "--seed", String.valueOf(Seed.VALUE), "--format", "json");
       assertEquals(0, result.code(), result::seen);
       assertFalse(result.seen().contains(PostgresServer.PASSWORD));
       var runs = new ObjectMapper().readTree(result.out()).get("runs").valueStream()

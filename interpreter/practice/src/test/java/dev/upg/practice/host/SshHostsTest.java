@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.keyverifier.AcceptAllServerKeyVerifier;
@@ -60,9 +61,8 @@ class SshHostsTest {
 
   @Test
   void commandLeadsAProcessGroupOfItsOwn() throws IOException {
-    if (Files.isExecutable(Path.of("/usr/bin/setsid"))) {
-      assertEquals("same\n", client.run("one", "[ $(ps -o pgid= -p $$) = $$ ] && echo same", "").stdout());
-    }
+    assumeSetsid();
+    assertEquals("same\n", client.run("one", "[ $(ps -o pgid= -p $$) = $$ ] && echo same", "").stdout());
   }
 
   @Test
@@ -80,9 +80,7 @@ class SshHostsTest {
 
   @Test
   void whoMadeASessionOfHisOwnLivesUntilTheHostsAreClosed() throws Exception {
-    if (!Files.isExecutable(Path.of("/usr/bin/setsid"))) {
-      return;
-    }
+    assumeSetsid();
     var session = client.connect("one");
     var channel = session.createExecChannel("setsid sh -c 'echo $$ > pid; sleep 1000; :'; sleep 1001");
     channel.open().verify(Duration.ofSeconds(10));
@@ -141,5 +139,9 @@ class SshHostsTest {
   void hostsHaveDifferentKeys() throws IOException {
     var keys = Files.readAllLines(work.resolve("known_hosts")).stream().map(line -> line.split(" ")[2]).toList();
     assertFalse(keys.get(0).equals(keys.get(1)));
+  }
+
+  private static void assumeSetsid() {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/setsid")), "/usr/bin/setsid isn't installed");
   }
 }

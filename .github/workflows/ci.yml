@@ -1,0 +1,55 @@
+# The gate on pull requests and on main, and the sweep every night. See "Gate and sweep" in tests/README.md.
+name: CI
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+  schedule:
+    - cron: "17 1 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  gate:
+    if: github.event_name == 'pull_request' || github.event_name == 'push'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      # The practice clusters take etcd and Patroni from Debian. The tests mount disks and create namespaces.
+      image: debian:12
+      options: --init --privileged
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/build-tools
+      # Java and sshd take the home directory from /etc/passwd, and the runner sets another.
+      - run: HOME=/root .ci/run
+
+  sweep:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [properties, long, rehearsals, servers]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    container:
+      image: debian:12
+      options: --init --privileged
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/build-tools
+      # The run's ID is new every night, and the same when a job is rerun.
+      - run: HOME=/root .ci/sweep "$GITHUB_RUN_ID" "$PART"
+        env:
+          PART: ${{ matrix.part }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: sweep-${{ matrix.part }}
+          include-hidden-files: true
+          path: |
+            **/target/surefire-reports
+            .upg/runs

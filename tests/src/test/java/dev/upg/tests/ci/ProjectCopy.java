@@ -1,0 +1,39 @@
+package dev.upg.tests.ci;
+
+import dev.upg.tests.check.Programs;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+/** A directory with some of this project's files, in which a test runs the scripts of {@code .ci}. */
+record ProjectCopy(Path root) {
+  /** The output has both streams. */
+  record Result(int code, String output) {}
+
+  ProjectCopy copy(String... names) throws IOException {
+    for (var name : names) {
+      Files.createDirectories(root.resolve(name).getParent());
+      Files.copy(Programs.ROOT.resolve(name), root.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+    return this;
+  }
+
+  Path write(String name, String text) throws IOException {
+    Files.createDirectories(root.resolve(name).getParent());
+    return Files.writeString(root.resolve(name), text);
+  }
+
+  /** Programs in {@code bin} come first on the PATH. {@code CI} is not inherited. */
+  Result run(String... command) throws IOException, InterruptedException {
+    var builder = new ProcessBuilder(List.of(command)).directory(root.toFile()).redirectErrorStream(true);
+    builder.environment().merge("PATH", root.resolve("bin").toString(), (all, first) -> first + ":" + all);
+    builder.environment().remove("CI");
+    var process = builder.start();
+    process.getOutputStream().close();
+    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Result(process.waitFor(), output);
+  }
+}
