@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.Golden;
+import dev.upg.Thorough;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,6 +62,7 @@ final class DetachTest {
     }
   }
 
+  @Thorough
   @Test
   void whatIsRefusedIsToldAtTheTerminal() throws Exception {
     try (var parent = Child.start(folder, "run", "a.upg", "-i", "hosts.ini", "--detach")) {
@@ -69,6 +71,7 @@ final class DetachTest {
     }
   }
 
+  @Thorough
   @Test
   void aTerminalThatIsClosedStopsTheRunInOrder() throws Exception {
     assumeTrue(Files.isExecutable(SCRIPT), SCRIPT + " isn't installed, so no terminal is closed");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Sample;
 import dev.upg.Sampled;
+import dev.upg.Thorough;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,7 @@ class ProcessTest {
   }
 
   /** The kernel, the shell and systemd each tell of a terminal that is closed: together they are one wish. */
+  @Thorough
   @Test
   void aTerminalThatClosesTwiceIsOneStop() throws Exception {
     playbook(finishOnGo());

@@ -6,6 +6,7 @@ import static dev.upg.cli.StoredCluster.upg;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.upg.Thorough;
 import dev.upg.machines.postgres.FaultyRelay;
 import dev.upg.machines.postgres.PostgresServer;
 
@@ -101,6 +102,7 @@ final class StoreOutageTest {
   }
 
   /** The first process waits in a probe, and gets its answer only after the second one has ended. */
+  @Thorough
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aPartitionedProcessSendsNothingAfterATakeover(boolean secondSucceeds) throws Exception {

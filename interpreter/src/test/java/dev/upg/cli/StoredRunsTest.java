@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Thorough;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.HostFailure;
@@ -100,6 +101,7 @@ final class StoredRunsTest {
     assertTrue(cluster.changes().endsWith("set edited restore"), cluster.changes());
   }
 
+  @Thorough
   @Test
   void aLiveRunCanBeFollowedButNotResumed() throws Exception {
     var first = cluster.startAndWait(0, cluster.checkout("first"), RUN + " --cluster a");

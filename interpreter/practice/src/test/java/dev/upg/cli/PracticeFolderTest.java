@@ -193,6 +193,7 @@ final class PracticeFolderTest {
     }
   }
 
+  @Thorough
   @Test
   void settingsMayFailOnlyIfTheServerHasGoneDown() throws IOException {
     script("check", "test ! -e exited");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Golden;
 import dev.upg.Sample;
 import dev.upg.Sampled;
+import dev.upg.Thorough;
 import dev.upg.grammar.UpgLexer;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostics;
@@ -101,7 +102,7 @@ final class RobustnessTest {
    * Eight times the text may take eight times the processor's time, not its square. The shorter one counts as 20 ms at
    * least, and there is room for four times as much, so that only another order of growth is noticed.
    */
-  @Sampled
+  @Thorough
   @Test
   void noTextTakesMoreThanLinearTime() {
     for (var piece : Sample.of(8, REPEATED)) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.Golden;
+import dev.upg.Thorough;
 import dev.upg.practice.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +65,7 @@ final class LibpqTest {
     }
   }
 
+  @Thorough
   @Test
   void differsFromPsqlOnlyWhereRecorded() throws Exception {
     var version = run(Map.of(), server.program("psql").toString(), "--version").orElseThrow();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.upg.Thorough;
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
@@ -136,6 +137,7 @@ final class ResidentShellTest {
     return result.code() + " " + result.stdout().replaceAll("=\\d{10}\n", "=T\n") + result.stderr();
   }
 
+  @Thorough
   @Test
   void worksWithALoginThatWaitsForTheEndOfItsInput() throws Exception {
     Files.writeString(home.resolve(".bashrc"), "cat >input; exec <input");
@@ -216,6 +218,7 @@ final class ResidentShellTest {
     }
   }
 
+  @Thorough
   @ParameterizedTest
   @ValueSource(strings = {"dash", "bash", "busybox", "ksh"})
   void aJobOutlivesItAndDoesNotBlockOthers(String shell) throws Exception {

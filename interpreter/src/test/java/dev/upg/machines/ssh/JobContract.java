@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.upg.Thorough;
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.Host;
@@ -294,6 +295,7 @@ abstract class JobContract {
   }
 
   /** A tool may repeat a question for ever that nobody answers. */
+  @Thorough
   @Test
   void endsWhatPrintsWithoutEnd() throws Exception {
     var pid = folder.resolve("pid");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Sshd;
+import dev.upg.Thorough;
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.Connector;
 import dev.upg.machines.host.HostAddress;
@@ -32,6 +33,7 @@ import java.util.stream.IntStream;
 
 /** Many nodes at once behind one OpenSSH server, with the limits that it has by default and with lower ones: none is turned away. */
 @Timeout(60)
+@Thorough
 final class OpenSshLimitsTest {
   private static final int NODES = 30;
 

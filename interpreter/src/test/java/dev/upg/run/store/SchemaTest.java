@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Thorough;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.postgres.PostgresServer;
 import dev.upg.run.journal.RunFiles;
@@ -85,6 +86,7 @@ final class SchemaTest extends StoreFixture {
     client("ann").create(Instant.EPOCH).begin(OPENED).close();
   }
 
+  @Thorough
   @Test
   void aStandbyShowsRunsButDoesNotStartOrResumeThem() throws Exception {
     try (var server = PostgresServer.start()) {

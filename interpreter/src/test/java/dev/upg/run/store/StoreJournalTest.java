@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Thorough;
 import dev.upg.machines.postgres.FaultyRelay;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.HeldJournal;
@@ -65,6 +66,7 @@ final class StoreJournalTest extends StoreFixture {
     }
   }
 
+  @Thorough
   @Test
   void aConnectionThatHangsIsReplaced() throws Exception {
     try (var relay = new FaultyRelay(database.server().port());

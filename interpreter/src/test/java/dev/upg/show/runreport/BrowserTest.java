@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.upg.Sample;
-import dev.upg.Sampled;
+import dev.upg.Thorough;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +25,7 @@ import javax.imageio.ImageIO;
 
 /** The page in a real browser, light and dark, on a desk and on a telephone. */
 @Timeout(120)
+@Thorough
 final class BrowserTest {
   @TempDir
   private Path folder;
@@ -36,7 +37,6 @@ final class BrowserTest {
     return Sample.of(1, WINDOWS);
   }
 
-  @Sampled
   @ParameterizedTest
   @MethodSource("windows")
   void isOpenedWithoutAnError(String scheme, int width) throws Exception {

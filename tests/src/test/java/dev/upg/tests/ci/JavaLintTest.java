@@ -20,7 +20,7 @@ final class JavaLintTest {
   private static final String TEST = "module/src/test/java/dev/upg/";
   private static final String RETURNS_NULL = "String name() { return null; }";
   /** Error Prone only warns about this. */
-  private static final String UNUSED = "private void unused() {}";
+  private static final String UNUSED = "private void helper() {}";
 
   @TempDir
   private Path folder;

@@ -1,11 +1,11 @@
 package dev.upg.tests.ci;
 
+import dev.upg.practice.script.ScriptFiles;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /** A directory with some of this project's files, in which a test runs the scripts of {@code .ci}. */
@@ -13,10 +13,11 @@ record ProjectCopy(Path root) {
   /** The output has both streams. */
   record Result(int code, String output) {}
 
+  /** Uses {@code cp}: a file that this JVM has open for writing can't be executed while another test forks. */
   ProjectCopy copy(String... names) throws IOException {
     for (var name : names) {
       Files.createDirectories(root.resolve(name).getParent());
-      Files.copy(Programs.ROOT.resolve(name), root.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
+      ScriptFiles.run("cp", Programs.ROOT.resolve(name).toString(), root.resolve(name).toString());
     }
     return this;
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Sample;
 import dev.upg.Sampled;
+import dev.upg.Thorough;
 import dev.upg.cli.Session;
 import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.host.SshHosts;
@@ -42,7 +43,7 @@ final class RealKillTest {
     }
   }
 
-  @Sampled
+  @Thorough
   @ParameterizedTest
   @MethodSource("entries")
   void aKilledRunAborts(int entry) throws Exception {

@@ -3,6 +3,7 @@ package dev.upg.tests.dolphindb;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.Thorough;
 import dev.upg.practice.FreePorts;
 import dev.upg.tests.library.OnThisMachine;
 import org.junit.jupiter.api.AfterEach;
@@ -120,6 +121,7 @@ class ProcessesTest {
     }
   }
 
+  @Thorough
   @Test
   void aRollBackStopsTheAgentFirstAndComputeNodesToo() throws IOException {
     start("controller", "ctl1");

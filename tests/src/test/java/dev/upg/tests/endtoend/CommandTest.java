@@ -32,6 +32,7 @@ class CommandTest {
   @TempDir
   private Path folder;
 
+  @Thorough
   @Test
   void ctrlCInTheMiddleOfADrainPutsSettingsBackAndExitsWithThree() throws Exception {
     assertPutsBackAfter("INT");

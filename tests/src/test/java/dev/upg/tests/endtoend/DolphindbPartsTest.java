@@ -66,6 +66,7 @@ class DolphindbPartsTest {
   }
 
   /** The version is that of its package, as {@code upgrade.sh} asks for it; servers as old as these don't tell their build. */
+  @Thorough
   @Test
   void aJitBuildIsUpgradedToOne() throws IOException {
     try (var upgrade = new DolphindbUpgrade(1)) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Thorough;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.pegasus.model.PegasusSnapshot;
 import dev.upg.practice.pegasus.model.PegasusSnapshot.LeaderState;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
 @Timeout(900)
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Thorough
 class HighAvailabilityTest {
   private static final Path RECORDED = Path.of(System.getProperty("upg.root"),
       "tests/src/test/resources/recorded/pegasus-replica-server.txt");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.Golden;
+import dev.upg.Thorough;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -84,6 +85,7 @@ class LiveTerminalTest {
   }
 
   /** The shell wants to be typed into while the run is stopped, and the run has its keys again afterwards. */
+  @Thorough
   @Test
   void theShellHasItsTerminalMeanwhile() throws Exception {
     try (var terminal = Tmux.open(folder, 80, 24)) {
@@ -102,6 +104,7 @@ class LiveTerminalTest {
   }
 
   /** A question is typed as a line that is seen, and the keys are back after it. */
+  @Thorough
   @Test
   void aQuestionIsAnsweredByALine() throws Exception {
     Files.writeString(folder.resolve("a.upg"), """
@@ -125,6 +128,7 @@ class LiveTerminalTest {
   }
 
   /** What was set is put back at once, whatever somebody typed before. */
+  @Thorough
   @Test
   void ctrlCEndsAQuestion() throws Exception {
     Files.writeString(folder.resolve("a.upg"), """

@@ -2,6 +2,7 @@ package dev.upg.tests.endtoend;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,6 +15,7 @@ import java.util.Map;
 /** One component of a practice OpenMLDB cluster; {@link OpenmldbUpgradeTest} has all of it. */
 @Timeout(480)
 @Execution(ExecutionMode.CONCURRENT)
+@Thorough
 class OpenmldbPartTest {
   @Test
   void anApiserverIsUpgradedAlone() throws IOException {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Golden;
+import dev.upg.Thorough;
 import dev.upg.cli.Session;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
@@ -94,6 +95,7 @@ final class RehearseCommandTest {
         seen.toString().replaceAll("(?m)^\\[[0-9hms ]+] .*\n", ""));
   }
 
+  @Thorough
   @Test
   void aSignalEndsItWithTheResultSoFar() throws Exception {
     Files.writeString(folder.resolve("a.upg"), PLAYBOOK + "foreach node in kv { remote node \"true\" }\n".repeat(5));

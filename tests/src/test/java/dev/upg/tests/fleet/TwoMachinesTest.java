@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One run, two control machines, and a store that fails. The first machine reaches the store through a relay. */
+@Thorough
 final class TwoMachinesTest {
   private static final String UPGRADE = "./upgrade-cluster canary 2.0";
   private static final String TARGET = " --cluster canary -i clusters/canary.ini --ssh-config ssh_config";
@@ -63,7 +64,6 @@ final class TwoMachinesTest {
   }
 
   @Test
-  @Thorough
   void aKilledRunIsAbortedElsewhere() throws Exception {
     killAndAwaitExpiry();
     cluster.unblock();
@@ -73,7 +73,6 @@ final class TwoMachinesTest {
   }
 
   @Test
-  @Thorough
   void aLiveRunCanBeWatchedButNotTaken() throws Exception {
     var run = startBlocked();
     for (var command : List.of(UPGRADE, "upg resume" + TARGET, "upg abort" + TARGET, "./upgrade-cluster canary 3.0")) {
@@ -90,7 +89,6 @@ final class TwoMachinesTest {
   }
 
   @Test
-  @Thorough
   void onlyOneOfTwoSimultaneousJobsRuns() throws Exception {
     cluster.block();
     var jobs = List.of(first.start(UPGRADE), second.start(UPGRADE));
@@ -104,7 +102,6 @@ final class TwoMachinesTest {
   }
 
   @Test
-  @Thorough
   void sigtermRestoresSettingsAndReleasesTheLease() throws Exception {
     first.with("UPG_STORE_LEASE", "1h");
     var run = startBlocked().signal("TERM", cluster).awaitOutput("SIGTERM");
@@ -117,7 +114,6 @@ final class TwoMachinesTest {
   /** Without the store, only the fencing number on the nodes can stop the first machine. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  @Thorough
   void aPausedMachineChangesNothingAfterATakeover(boolean reachesStore) throws Exception {
     first.with("UPG_STORE_TIMEOUT", "10s");
     var paused = startWithShortLease().signal("STOP", cluster);
@@ -139,7 +135,6 @@ final class TwoMachinesTest {
   }
 
   @Test
-  @Thorough
   void aShortPartitionIsWaitedOut() throws Exception {
     var run = startWithShortLease();
     relay.hang();
@@ -147,7 +142,6 @@ final class TwoMachinesTest {
   }
 
   @Test
-  @Thorough
   void aDatabaseCrashIsWaitedOut() throws Exception {
     try (var server = PostgresServer.start()) {
       first.with("UPG_STORE", server.newDatabase().url());
@@ -158,7 +152,6 @@ final class TwoMachinesTest {
   }
 
   @Test
-  @Thorough
   void aLongOutageStopsBeforeTheNextChange() throws Exception {
     first.with("UPG_STORE_TIMEOUT", "10s");
     var run = startWithShortLease();
@@ -170,7 +163,6 @@ final class TwoMachinesTest {
   }
 
   @Test
-  @Thorough
   void commitsWithoutAcknowledgementAreNotRepeated() throws Exception {
     var writes = new AtomicInteger();
     relay.cutBeforeReplyTo(request -> request.contains("INSERT INTO upg.") && writes.getAndIncrement() % 2 == 0);
@@ -182,7 +174,6 @@ final class TwoMachinesTest {
   }
 
   @Test
-  @Thorough
   void aWrongStoreIsReportedBeforeAnyNodeIsContacted() throws Exception {
     var reasons = Map.of(database.url().replace("@", "-wrong@"), "password authentication failed",
         database.url() + "-typo", "does not exist",
@@ -197,7 +188,6 @@ final class TwoMachinesTest {
   }
 
   @Test
-  @Thorough
   void aDumpContainsNoSecrets() throws Exception {
     Files.writeString(first.home.resolve("login.upg"), """
         playbook "Log in"

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
+import dev.upg.Thorough;
 import dev.upg.tests.check.Programs;
 
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,7 @@ class CassandraTest {
     assertEquals(List.of(expected), MACHINE.said(home, "say cassandra.ring_findings(host[0], 2).join(\"; \")"));
   }
 
+  @Thorough
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', textBlock = """
       started before the install | sh start; echo $VERSION > installed | 4.1.7 4.1.7 5.0.2 | upgraded

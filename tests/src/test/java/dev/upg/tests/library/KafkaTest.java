@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
+import dev.upg.Thorough;
 import dev.upg.tests.check.Programs;
 
 import org.junit.jupiter.api.Test;
@@ -93,6 +94,7 @@ class KafkaTest {
   }
 
   /** The server is a shell with the jar in its arguments, and the test owns its port. */
+  @Thorough
   @ParameterizedTest(name = "{0}")
   @CsvSource(delimiter = '|', textBlock = """
       started before the install | sh start; echo $VERSION > installed | 3.9.1 3.9.1 4.1.0 | upgraded

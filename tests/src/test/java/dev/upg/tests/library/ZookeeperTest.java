@@ -3,6 +3,7 @@ package dev.upg.tests.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Thorough;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 
 /** Module {@code zookeeper} in a real shell. The server's process is a shell, and the test responds to {@code srvr}. */
 @Timeout(120)
+@Thorough
 class ZookeeperTest {
   private static final String PLAYBOOK = """
       playbook "ZooKeeper"

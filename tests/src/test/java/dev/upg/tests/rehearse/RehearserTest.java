@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Thorough;
 import dev.upg.practice.PracticeException;
 import dev.upg.practice.script.Processes;
 import dev.upg.practice.script.ScriptFiles;
@@ -42,6 +43,7 @@ final class RehearserTest {
     toy = new ToyRehearsal(directory);
   }
 
+  @Thorough
   @Test
   void aCarefulPlaybookSurvivesEachKind() throws IOException {
     Files.writeString(toy.file("faults/disk-full"),

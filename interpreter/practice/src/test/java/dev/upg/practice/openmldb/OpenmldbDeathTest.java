@@ -2,6 +2,7 @@ package dev.upg.practice.openmldb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.Thorough;
 import dev.upg.practice.host.Waiting;
 import dev.upg.practice.pegasus.PracticeProcess;
 import dev.upg.practice.script.Processes;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 @Timeout(180)
+@Thorough
 class OpenmldbDeathTest {
   @Test
   void aKilledProcessLeavesNoComponentNoMonitorAndNoFolder() throws Exception {

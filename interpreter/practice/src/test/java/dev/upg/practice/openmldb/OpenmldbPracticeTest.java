@@ -3,6 +3,7 @@ package dev.upg.practice.openmldb;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Thorough;
 import dev.upg.machines.clock.Clock;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
@@ -113,6 +114,7 @@ class OpenmldbPracticeTest {
     return SampleCluster.class.getResource("/practice/openmldb/" + sample) == null ? "" : SampleCluster.sample(sample);
   }
 
+  @Thorough
   @Test
   void underItsMonitor() throws Exception {
     start("mon-revives=tablet-2");
@@ -142,6 +144,7 @@ class OpenmldbPracticeTest {
         + " && cp new/taskmanager/bin/taskmanager.sh taskmanager/bin/ && rm -r new");
   }
 
+  @Thorough
   @Test
   void aNewVersionThatDoesntStart() throws Exception {
     start("never-starts=tablet-2", "stale-pid=tablet-1");
@@ -180,6 +183,7 @@ class OpenmldbPracticeTest {
         post("taskmanager-1", "/openmldb.taskmanager.TaskManagerServer/GetVersion", "{}"));
   }
 
+  @Thorough
   @Test
   void theOperationsTool() throws Exception {
     start();

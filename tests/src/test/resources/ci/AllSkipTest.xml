@@ -1,0 +1,3 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<testsuite version="3.0.2" name="dev.upg.AllSkipTest" time="0.037" tests="0" errors="0" skipped="0" failures="0">
+</testsuite>
