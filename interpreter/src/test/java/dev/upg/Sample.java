@@ -12,6 +12,11 @@ public final class Sample {
 
   private Sample() {}
 
+  /** How much random input to try: {@code few} in the regular build, {@code all} in the sweep. */
+  public static int count(int few, int all) {
+    return ALL ? all : few;
+  }
+
   /** @param size how many of them the usual build tests */
   public static <T> List<T> of(int size, Collection<T> all) {
     var chosen = new ArrayList<>(all);

@@ -12,8 +12,13 @@ public final class Seed {
 
   private Seed() {}
 
-  /** jqwik 1.9.3 has no setting for a default seed. It finds this hook through {@code META-INF/services}. */
+  /**
+   * jqwik 1.9.3 has no setting for a default seed. It finds this hook through {@code META-INF/services}. The regular build
+   * also makes only a quarter of each property's tries.
+   */
   public static final class ForProperties implements AroundPropertyHook {
+    private static final int JQWIK_TRIES = 1000;
+
     @Override
     public PropagationMode propagateTo() {
       return PropagationMode.ALL_DESCENDANTS;
@@ -23,6 +28,8 @@ public final class Seed {
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property)
         throws Throwable {
       context.attributes().setSeed(String.valueOf(VALUE));
+      int tries = context.attributes().tries().orElse(JQWIK_TRIES);
+      context.attributes().setTries(Sample.count(Math.ceilDiv(tries, 4), tries));
       return property.execute();
     }
   }

@@ -2,6 +2,7 @@ package dev.upg.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.Thorough;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,6 +64,7 @@ final class ShowCommandTest extends CommandsInFolder {
     compare(EXPECTED.resolve("show.txt"));
   }
 
+  @Thorough
   @Test
   void aRunThatIsAtWorkAndThenDead() throws Exception {
     Files.createFile(folder.resolve("hang"));

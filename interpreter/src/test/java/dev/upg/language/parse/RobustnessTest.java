@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
 import dev.upg.Sample;
-import dev.upg.Sampled;
 import dev.upg.Thorough;
 import dev.upg.grammar.UpgLexer;
 import dev.upg.language.diagnostic.Code;
@@ -116,7 +115,7 @@ final class RobustnessTest {
     }
   }
 
-  @Sampled
+  @Thorough
   @Test
   void twoMegabytesAreAnsweredOnASmallStack() throws InterruptedException {
     for (var piece : Sample.of(1, List.of("(", "{", "\"${", "if a {\n", ".f()", "\n"))) {

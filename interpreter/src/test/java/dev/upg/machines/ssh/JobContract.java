@@ -219,6 +219,7 @@ abstract class JobContract {
     assertEquals("begun\nin " + secret + secret + "'\nb", running.get().stdout());
   }
 
+  @Thorough
   @Test
   void endsAfterItsTimeoutAlsoWhenItsConnectionIsGone() throws Exception {
     var pid = folder.resolve("pid");

@@ -3,6 +3,8 @@ package dev.upg.tests.crash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Sample;
+import dev.upg.Sampled;
 import dev.upg.Seed;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.journal.Entry;
@@ -33,8 +35,8 @@ final class ChangingWorldTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   /** More than a run without a disaster writes. */
   private static final int MOST_ENTRIES = 120;
-  /** {@code -Dcrash.worlds=500} tries more than a usual build. */
-  private static final int WORLDS = Integer.getInteger("crash.worlds", 8);
+  /** {@code -Dcrash.worlds=500} tries more than the sweep. */
+  private static final int WORLDS = Integer.getInteger("crash.worlds", Sample.count(4, 40));
   private static final int MOST_RESUMED = 6;
 
   @TempDir
@@ -58,6 +60,7 @@ final class ChangingWorldTest {
     }
   }
 
+  @Sampled
   @TestFactory
   Stream<DynamicTest> noSuccessIsToldOfANodeThatIsNotAsWanted() {
     return IntStream.range(0, WORLDS).mapToObj(world -> DynamicTest.dynamicTest("world " + world, () -> live(world)));

@@ -58,6 +58,7 @@ class TutorialTest {
     upg.destroyForcibly();
   }
 
+  @Thorough
   @Test
   void whatThePageShowsIsWhatHappens() throws Exception {
     follow(PAGE);

@@ -56,6 +56,7 @@ final class RehearserTest {
   }
 
   /** The postcondition fails in every trial with a resume, so that its run is kept. */
+  @Thorough
   @Test
   void aKilledRunDoesNothingMoreWhileItsJobGoesOn() throws IOException {
     var log = directory.resolve("log");

@@ -3,6 +3,7 @@ package dev.upg.practice.pegasus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Thorough;
 import dev.upg.practice.host.Waiting;
 import dev.upg.practice.script.Processes;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 
+@Thorough
 class PracticeDeathTest {
   @Test
   void killedProcessLeavesNoServerNoShellAndNoFolder() throws Exception {
