@@ -96,7 +96,8 @@ final class RehearsalsTest {
     var json = new ObjectMapper().readTree(result.out());
     var runs = json.get("runs").valueStream().toList();
     System.out.println("upg rehearse " + rehearsal + ": " + json.get("tookMs").asLong() / 1000 + " s, "
-        + runs.stream().collect(Collectors.groupingBy(run -> run.get("result").asText(), Collectors.counting())));
+        + runs.stream().collect(Collectors.groupingBy(run -> run.get("result").asText(), Collectors.counting()))
+        + ", starting with " + runs.stream().limit(4).map(run -> run.get("id").asText()).toList());
     assertEquals("",
         runs.stream().filter(RehearsalsTest::isBad).map(JsonNode::toPrettyString).collect(Collectors.joining("\n")));
     assertEquals(0, result.code(), result::seen);
