@@ -7,6 +7,16 @@ import java.time.Instant;
 public interface Clock {
   Instant now();
 
+  /** For time limits: like {@link #now}, but it stands still while this process is suspended. */
+  default Instant awake() {
+    return now();
+  }
+
+  /** Whether this process has woken from a suspension after that time of {@link #now}. */
+  default boolean wokeSince(Instant time) {
+    return false;
+  }
+
   /** Returns after {@code duration} of this clock, or at once when it isn't positive. */
   void sleep(Duration duration) throws InterruptedException;
 

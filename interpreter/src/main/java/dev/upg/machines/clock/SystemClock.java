@@ -7,10 +7,21 @@ import java.time.Instant;
 final class SystemClock implements Clock {
   private final Instant start = Instant.now();
   private final long machine = System.nanoTime();
+  private final long awake = Awake.nanoTime();
 
   @Override
   public Instant now() {
     return start.plusNanos(System.nanoTime() - machine);
+  }
+
+  @Override
+  public Instant awake() {
+    return start.plusNanos(Awake.nanoTime() - awake);
+  }
+
+  @Override
+  public boolean wokeSince(Instant time) {
+    return Awake.PROCESS.wokeSince(machine + Duration.between(start, time).toNanos());
   }
 
   @Override

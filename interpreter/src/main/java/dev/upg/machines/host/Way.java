@@ -1,5 +1,6 @@
 package dev.upg.machines.host;
 
+import dev.upg.machines.clock.Awake;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -23,7 +24,7 @@ public interface Way extends AutoCloseable {
     var task = new FutureTask<>(call);
     Thread.ofPlatform().daemon().name("upg-way").start(task);
     try {
-      return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      return Awake.get(task, timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | InterruptedException e) {
       close();
       throw e;

@@ -1,9 +1,9 @@
 package dev.upg.machines.openssh;
 
+import dev.upg.machines.clock.Awake;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.ShellQuote;
-
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
@@ -86,11 +86,11 @@ final class Login {
     var process = builder.start();
     try {
       process.getOutputStream().close();
-      long end = System.nanoTime() + deadline.toNanos();
-      while (!process.waitFor(person.isPresent() ? LOOK.toNanos() : end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+      long end = Awake.nanoTime() + deadline.toNanos();
+      while (!process.waitFor(person.isPresent() ? LOOK.toNanos() : end - Awake.nanoTime(), TimeUnit.NANOSECONDS)) {
         if (person.isPresent() && person.get().serve()) {
-          end = System.nanoTime() + PERSON.toNanos();
-        } else if (System.nanoTime() >= end) {
+          end = Awake.nanoTime() + PERSON.toNanos();
+        } else if (Awake.nanoTime() >= end) {
           throw diagnosis().unreachable("the key exchange timed out");
         }
       }

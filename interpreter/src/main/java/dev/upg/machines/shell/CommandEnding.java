@@ -1,8 +1,8 @@
 package dev.upg.machines.shell;
 
+import dev.upg.machines.clock.Awake;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.NodeScript;
-
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -95,7 +95,7 @@ final class CommandEnding {
       var answer = CompletableFuture.supplyAsync(() -> readAll(started), threads);
       send(started, stdin);
       long longest = purpose == Machine.Purpose.ENDING ? ENDING_SECONDS : ANSWER_SECONDS;
-      var bytes = answer.get(longest, TimeUnit.SECONDS);
+      var bytes = Awake.get(answer, longest, TimeUnit.SECONDS);
       return new String(bytes, StandardCharsets.UTF_8);
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException("No response from the shell on `" + machine.name() + "`", e);

@@ -1,5 +1,6 @@
 package dev.upg.machines.shell;
 
+import dev.upg.machines.clock.Awake;
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
@@ -61,13 +62,13 @@ public final class CommandRunner {
     if (command.upload().isEmpty()) {
       return execute(command, command.timeout(), listener);
     }
-    long start = System.nanoTime();
+    long start = Awake.nanoTime();
     var upload = command.upload().get();
     try {
       var failed = FileTransfer.send(supervisor, command, upload, listener);
       return failed.isPresent()
           ? failed.get()
-          : execute(command, command.timeout().minusNanos(System.nanoTime() - start), listener);
+          : execute(command, command.timeout().minusNanos(Awake.nanoTime() - start), listener);
     } finally {
       if (LOGIN_FILE.matcher(upload.to()).find()) {
         supervisor.residents().expire();
@@ -83,11 +84,11 @@ public final class CommandRunner {
     if (command.repl().isEmpty()) {
       return run(command.withTimeout(left), Optional.empty(), listener);
     }
-    long start = System.nanoTime();
+    long start = Awake.nanoTime();
     var result = repls.execute(command, listener);
     return result.isPresent()
         ? result.get()
-        : run(command.withTimeout(command.timeout().minusNanos(System.nanoTime() - start)), Optional.empty(), listener);
+        : run(command.withTimeout(command.timeout().minusNanos(Awake.nanoTime() - start)), Optional.empty(), listener);
   }
 
   private CommandResult run(Command command, Optional<? extends InputStream> file, OutputListener listener)

@@ -1,8 +1,8 @@
 package dev.upg.machines.shell;
 
+import dev.upg.machines.clock.Awake;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.OutputListener;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,14 +77,14 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
   private FinishedCommand supervise(Task task, OutputListener listener, StartedCommand started, byte[] stdin)
       throws HostFailure, InterruptedException {
     try (started) {
-      long start = System.nanoTime();
+      long start = Awake.nanoTime();
       var output = new CommandOutput(listener, task.launch.marks(), task.job.isPresent());
       var end = read(started, output);
       Optional<Ending> ending = Optional.empty();
       try {
         send(started, stdin, task.file);
         ahead.fillIfNone();
-        end.get(nanos(task.left) - (System.nanoTime() - start), TimeUnit.NANOSECONDS);
+        Awake.get(end, nanos(task.left) - (Awake.nanoTime() - start), TimeUnit.NANOSECONDS);
       } catch (TimeoutException e) {
         ending = over(task, started);
         if (ending.isEmpty()) {
@@ -100,7 +100,7 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
         throw lost(task, e);
       }
       output.throwListenerFailure();
-      var took = Duration.ofNanos(System.nanoTime() - start);
+      var took = Duration.ofNanos(Awake.nanoTime() - start);
       ahead.fill();
       var known = ending;
       return new FinishedCommand(started.ending().or(() -> known).orElseThrow(), output, took);
@@ -115,12 +115,12 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
 
   private void readRest(Task task, CompletableFuture<Void> end, CommandOutput output)
       throws HostFailure, InterruptedException {
-    long start = System.nanoTime();
+    long start = Awake.nanoTime();
     long before;
     do {
       before = output.bytes();
       try {
-        end.get(SILENCE.toNanos(), TimeUnit.NANOSECONDS);
+        Awake.get(end, SILENCE.toNanos(), TimeUnit.NANOSECONDS);
         return;
       } catch (TimeoutException e) {
         // Silent, or much to read.
@@ -130,7 +130,7 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
       } catch (ExecutionException e) {
         throw lost(task, e);
       }
-    } while (output.bytes() > before && System.nanoTime() - start < READING.toNanos());
+    } while (output.bytes() > before && Awake.nanoTime() - start < READING.toNanos());
     output.cut(task.job.isPresent() || output.bytes() > before);
   }
 

@@ -1,11 +1,11 @@
 package dev.upg.machines.shell;
 
+import dev.upg.machines.clock.Awake;
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.OutputListener.Stream;
 import dev.upg.machines.host.Repl;
-
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -67,7 +67,7 @@ final class ReplProcess {
   /** Reads what the program prints at its start, which is part of every result. */
   boolean awaitBanner(Duration timeout) throws InterruptedException {
     try {
-      var first = exchange("", System.nanoTime(), timeout);
+      var first = exchange("", Awake.nanoTime(), timeout);
       first.ifPresent(output -> banner = output);
       return first.isPresent();
     } catch (TimeoutException e) {
@@ -76,14 +76,14 @@ final class ReplProcess {
   }
 
   /**
-   * @param start the {@link System#nanoTime} from which the timeout counts
+   * @param start the {@link Awake#nanoTime} from which the timeout counts
    * @return empty when the program exited first, or printed more than a result holds
    */
   Optional<CommandResult> request(String text, long start, Duration timeout)
       throws InterruptedException, TimeoutException {
     return exchange(text.isEmpty() || text.endsWith("\n") ? text : text + "\n", start, timeout)
         .map(output -> new CommandResult(0, output.stdout, output.stderr, false,
-            Duration.ofNanos(System.nanoTime() - start)));
+            Duration.ofNanos(Awake.nanoTime() - start)));
   }
 
   private Optional<Output> exchange(String text, long start, Duration timeout)
@@ -94,7 +94,10 @@ final class ReplProcess {
     var output = Map.of(Stream.STDOUT, new StringBuilder(banner.stdout), Stream.STDERR,
         new StringBuilder(banner.stderr));
     while (!ends.isEmpty()) {
-      var next = lines.poll(timeout.toNanos() - (System.nanoTime() - start), TimeUnit.NANOSECONDS);
+      var next = lines.poll(timeout.toNanos() - (Awake.nanoTime() - start), TimeUnit.NANOSECONDS);
+      if (next == null && Awake.nanoTime() - start < timeout.toNanos()) {
+        continue;
+      }
       if (next == null) {
         throw new TimeoutException();
       }

@@ -1,11 +1,11 @@
 package dev.upg.machines.shell;
 
+import dev.upg.machines.clock.Awake;
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.Repl;
-
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Collections;
@@ -66,13 +66,13 @@ final class Repls {
   }
 
   private Optional<CommandResult> exchange(Command program, Command command) throws HostFailure, InterruptedException {
-    long start = System.nanoTime();
+    long start = Awake.nanoTime();
     var kept = Optional.ofNullable(open.remove(program)).filter(ReplProcess::isOpen);
     var process = kept.orElseGet(() -> ReplProcess.start(program, starter));
     try {
       if (kept.isEmpty() && !process.awaitBanner(Collections.min(List.of(STARTUP, command.timeout().dividedBy(2))))) {
         // A timeout that a wait has cut short says nothing about the program.
-        if (!process.isOpen() || System.nanoTime() - start >= STARTUP.toNanos()) {
+        if (!process.isOpen() || Awake.nanoTime() - start >= STARTUP.toNanos()) {
           unsuitable.add(program);
         }
         return Optional.empty();

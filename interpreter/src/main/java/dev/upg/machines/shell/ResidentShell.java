@@ -1,5 +1,6 @@
 package dev.upg.machines.shell;
 
+import dev.upg.machines.clock.Awake;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,11 +66,11 @@ final class ResidentShell {
     threads.execute(answer);
     try {
       try {
-        return answer.get(DETECTION_SECONDS, TimeUnit.SECONDS);
+        return Awake.get(answer, DETECTION_SECONDS, TimeUnit.SECONDS);
       } catch (TimeoutException e) {
         // A forced command or a wrapper may not respond before the end of its input.
         retire();
-        return answer.get(CommandEnding.ANSWER_SECONDS, TimeUnit.SECONDS);
+        return Awake.get(answer, CommandEnding.ANSWER_SECONDS, TimeUnit.SECONDS);
       }
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException("No response from the shell", e);
@@ -117,7 +118,7 @@ final class ResidentShell {
         return LoginEnvironment.of(text);
       });
       threads.execute(answer);
-      if (answer.get(CommandEnding.ANSWER_SECONDS, TimeUnit.SECONDS).equals(Optional.of(current))) {
+      if (Awake.get(answer, CommandEnding.ANSWER_SECONDS, TimeUnit.SECONDS).equals(Optional.of(current))) {
         checkedAt = seenAt;
       } else {
         expire();

@@ -1,11 +1,7 @@
 package dev.upg.machines.ssh;
 
+import dev.upg.machines.clock.Awake;
 import dev.upg.machines.host.HostFailure;
-import net.schmizz.keepalive.KeepAliveRunner;
-import net.schmizz.sshj.Config;
-import net.schmizz.sshj.SSHClient;
-import net.schmizz.sshj.transport.TransportException;
-
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -19,6 +15,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import net.schmizz.keepalive.KeepAliveRunner;
+import net.schmizz.sshj.Config;
+import net.schmizz.sshj.SSHClient;
+import net.schmizz.sshj.transport.TransportException;
 
 /** Connects, checks the host's key and logs in. Thread-safe. */
 final class ConnectionOpener {
@@ -102,7 +102,7 @@ final class ConnectionOpener {
       }
     }, threads);
     try {
-      connected.get(settings.connectTimeout().toSeconds() + HANDSHAKE_SECONDS, TimeUnit.SECONDS);
+      Awake.get(connected, settings.connectTimeout().toSeconds() + HANDSHAKE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       if (check.failure().isPresent()) {
         throw check.failure().get();

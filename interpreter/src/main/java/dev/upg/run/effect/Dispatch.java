@@ -17,7 +17,7 @@ import java.util.function.IntConsumer;
  */
 record Dispatch(RunServices run, long id, Site site, Span at, Optional<Attempt> attempt, IntConsumer exited) {
   Duration limit(Duration timeout) {
-    return site.limited(timeout, attempt.isPresent(), run.clock().now());
+    return site.limited(timeout, attempt.isPresent(), run.clock().awake());
   }
 
   void output(String node, OutputListener.Stream stream, String line) {

@@ -21,6 +21,8 @@ public final class Reconnection {
   public static final String LOST = "It started, but its job directory on the node is gone.";
   /** A minute in all, within the command's own timeout: what a switch, or a firewall, needs to come back. */
   private static final List<Duration> PAUSES = Stream.of(0, 1, 3, 6, 10, 20, 20).map(Duration::ofSeconds).toList();
+  /** How long a machine that has slept may need to get its network back. */
+  private static final Duration WAKING = Duration.ofSeconds(30);
 
   private final RunServices run;
   private final String node;
@@ -42,7 +44,7 @@ public final class Reconnection {
   CommandResult execute(Host host, Command command, Attempt attempt, OutputListener listener)
       throws HostFailure, InterruptedException {
     var unrepeated = new Unrepeated(listener);
-    var start = run.clock().now();
+    var start = run.clock().awake();
     try {
       return host.execute(command, unrepeated);
     } catch (HostFailure.ConnectionLost lost) {
@@ -60,14 +62,21 @@ public final class Reconnection {
     }
   }
 
-  /** Runs a command that changes nothing: it may be run again where its connection broke. */
+  /** Runs a command that changes nothing: it may be run again where its connection broke, or a suspension may have broken it. */
   CommandResult ask(Host host, Command command, OutputListener listener) throws HostFailure, InterruptedException {
-    var start = run.clock().now();
+    var start = run.clock().awake();
+    var recently = run.clock().now().minus(WAKING);
     try {
       return host.execute(command, listener);
     } catch (HostFailure.ConnectionLost lost) {
       say("Connection lost; retrying");
       return overAnother(lost, start, command.timeout(), () -> host.execute(command, listener));
+    } catch (HostFailure.Unreachable | HostFailure.TimedOut silent) {
+      if (!run.clock().wokeSince(recently)) {
+        throw silent;
+      }
+      say("No response after upg was suspended; retrying");
+      return overAnother(silent, run.clock().awake(), command.timeout(), () -> host.execute(command, listener));
     }
   }
 
@@ -76,7 +85,7 @@ public final class Reconnection {
       throws HostFailure, InterruptedException {
     var host = run.hosts().connector().host(run.hosts().addresses().get(node));
     var unrepeated = new Unrepeated(listener);
-    var start = run.clock().now();
+    var start = run.clock().awake();
     try {
       return host.attach(job, timeout, unrepeated);
     } catch (HostFailure.ConnectionLost lost) {
@@ -91,10 +100,10 @@ public final class Reconnection {
   @FunctionalInterface
   private interface Way<T> { T end() throws HostFailure, InterruptedException; }
 
-  private <T> T overAnother(HostFailure.ConnectionLost lost, Instant start, Duration timeout, Way<T> way)
+  private <T> T overAnother(HostFailure lost, Instant start, Duration timeout, Way<T> way)
       throws HostFailure, InterruptedException {
     for (var pause : run.hosts().waitsToReconnect() ? PAUSES : PAUSES.subList(0, 1)) {
-      if (run.clock().since(start).plus(pause).compareTo(timeout) > 0) {
+      if (Duration.between(start, run.clock().awake()).plus(pause).compareTo(timeout) > 0) {
         break;
       }
       sleep.accept(pause);
@@ -104,7 +113,7 @@ public final class Reconnection {
         lost.addSuppressed(stillLost);
       } catch (HostFailure closed) {
         // What keeps it out now says nothing of what was sent before.
-        throw closed.isBeforehand() ? lost.and(closed) : closed;
+        throw closed.isBeforehand() && lost instanceof HostFailure.ConnectionLost cut ? cut.and(closed) : closed;
       }
     }
     throw lost;

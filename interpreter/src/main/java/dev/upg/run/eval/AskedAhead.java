@@ -109,7 +109,7 @@ public final class AskedAhead implements AutoCloseable {
     if (threads.isEmpty() || current < first) {
       return true;
     }
-    return answers.get(current).awaitEnd(Duration.between(frame.clock().now(), end));
+    return answers.get(current).awaitEnd(Duration.between(frame.clock().awake(), end));
   }
 
   /** The questions about an item, of the thread that goes through them. */

@@ -100,13 +100,13 @@ public final class Elements {
   /** One that can't be asked is as bad as the one that decided. */
   private void askRest(List<Value> items, Optional<AskedAhead> ahead, Frame frame) {
     var clock = frame.clock();
-    var end = clock.now().plus(REST);
+    var end = clock.awake().plus(REST);
     var bad = yes.count > 0 && no.count == 0 ? yes : no;
     var rest = frame.unrecorded().until(end);
     var heard = heard(ahead.map(asked -> asked.inOrder(lambda, rest))
         .orElseGet(() -> (Value.Function) Evaluator.evaluate(lambda, rest)));
     for (var item : items.subList(yes.count + no.count, items.size())) {
-      if (!hasName(item) || !clock.now().isBefore(end) || ahead.filter(asked -> !asked.isNextKnownBefore(end))
+      if (!hasName(item) || !clock.awake().isBefore(end) || ahead.filter(asked -> !asked.isNextKnownBefore(end))
           .isPresent()) {
         return;
       }

@@ -30,7 +30,8 @@ public final class Evaluator {
       case Expression.Template template -> template(template, frame);
       case Expression.NameUse(var span, var name) -> {
         frame.context().interpreter().used(name, frame.environment());
-        yield frame.environment().get(name);
+        var named = frame.environment().get(name);
+        yield named instanceof Closure closure ? closure.usedIn(frame) : named;
       }
       case Expression.Member member -> member(member, frame);
       case Expression.Call call -> Calls.call(call, frame);
@@ -43,7 +44,7 @@ public final class Evaluator {
       case Expression.ListLiteral list ->
         new Value.Items(list.items().stream().map(item -> evaluate(item, frame)).toList());
       case Expression.MapLiteral map -> map(map, frame);
-      case Expression.Lambda lambda -> closure(lambda, frame);
+      case Expression.Lambda lambda -> new Closure(lambda, frame);
       case Expression.RemoteCommand command -> Commands.run(command, frame);
     };
     frame.watched().ifPresent(watched -> watched.saw(expression, value));
@@ -157,8 +158,16 @@ public final class Evaluator {
     return new Value.Entries(entries);
   }
 
-  private static Value.Function closure(Expression.Lambda lambda, Frame frame) {
-    return (List<Value> arguments) -> {
+  /** @param frame where the lambda was written */
+  private record Closure(Expression.Lambda lambda, Frame frame) implements Value.Function {
+    /** Under a wait or a guard, its probes are like those of the condition: limited, and not journaled. */
+    Closure usedIn(Frame user) {
+      return user.deadline().map(end -> new Closure(lambda, frame.shieldedIfRestoring().unrecorded().until(end)))
+          .orElse(this);
+    }
+
+    @Override
+    public Value apply(List<Value> arguments) {
       // One that is given to a scope is also called while that is left.
       var own = frame.inner().shieldedIfRestoring();
       frame.stopping().checkpoint(own);
@@ -166,6 +175,6 @@ public final class Evaluator {
         own.environment().set(lambda.parameters().get(i).text(), arguments.get(i));
       }
       return evaluate(lambda.body(), own);
-    };
+    }
   }
 }

@@ -10,9 +10,9 @@ import dev.upg.language.value.Show;
 import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.effect.Failure;
+import dev.upg.run.effect.Limits;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.event.RunEvent;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -47,7 +47,7 @@ public final class Polling {
     this.frame = frame;
     this.clock = frame.clock();
     this.id = frame.reporter().nextId();
-    this.start = clock.now();
+    this.start = clock.awake();
     this.condition = Lines.oneLine(wait.condition().span().text());
     this.timeout = duration(wait.timeout(), Duration.ZERO);
     this.every = duration(wait.every(), DEFAULT_INTERVAL);
@@ -96,14 +96,19 @@ public final class Polling {
     } finally {
       boolean ended = held;
       frame.reporter().report(now -> new RunEvent.WaitEnded(now, id, frame.node(), condition, ended, values, polls,
-          Duration.between(start, now)));
+          elapsed()));
     }
+  }
+
+  private Duration elapsed() {
+    return Duration.between(start, clock.awake());
   }
 
   private boolean poll() {
     var nextNudge = start;
     while (true) {
       frame.stopping().checkpoint(frame);
+      var leftBefore = timeout.minus(elapsed());
       if (!hasBegun) {
         inARow = look() ? inARow + 1 : 0;
       }
@@ -114,21 +119,25 @@ public final class Polling {
       if (inARow == 0) {
         frame.ledger().requireScopes(frame.place());
       }
-      var elapsed = clock.since(start);
+      var elapsed = elapsed();
       var left = timeout.minus(elapsed);
       frame.reporter().report(
           now -> new RunEvent.WaitPolled(now, id, frame.node(), condition, values, elapsed, left));
       if (!left.isPositive()) {
-        return false;
+        // A check that began in time may be out of date, so one more follows, unless it has used up the time of a last one in vain.
+        if (leftBefore.compareTo(wasAnswered() ? Duration.ZERO : Limits.LAST_LOOK) <= 0) {
+          return false;
+        }
+        continue;
       }
-      if (wait.repeating().isPresent() && inARow == 0 && !clock.now().isBefore(nextNudge)) {
-        nextNudge = clock.now().plus(nudgeEvery);
+      if (wait.repeating().isPresent() && inARow == 0 && !clock.awake().isBefore(nextNudge)) {
+        nextNudge = clock.awake().plus(nudgeEvery);
         returned = frame.at(frame.place().settling()).run(wait.repeating().get().body());
         if (returned.isPresent()) {
           return false;
         }
       }
-      var rest = timeout.minus(clock.since(start));
+      var rest = timeout.minus(elapsed());
       frame.stopping().sleep(rest.compareTo(every) < 0 ? rest : every, frame);
     }
   }

@@ -111,7 +111,8 @@ public final class Watch {
 
   private static void collect(Expression expression, CheckedModule module, List<Part> parts) {
     switch (expression) {
-      case Expression.Call call when module.resolution(call).effect() != Effect.PURE ->
+      case Expression.Call call when module.resolution(call).effect() != Effect.PURE
+          || module.resolution(call).function().isEmpty() ->
         parts.add(new Part(call, true));
       case Expression.Call call when asksElements(call, module) -> {
         boolean looks = LookingParts.looks(call.arguments().getFirst().value(), module);

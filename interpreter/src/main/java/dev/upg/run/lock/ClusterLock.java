@@ -146,7 +146,7 @@ public final class ClusterLock implements AutoCloseable {
    * @return why none may be made any more; empty: go on
    */
   public synchronized Optional<String> refusal() throws InterruptedException {
-    if (loss.isEmpty() && clock.since(renewed).compareTo(NOTICE) > 0) {
+    if (loss.isEmpty() && (clock.since(renewed).compareTo(NOTICE) > 0 || clock.wokeSince(renewed))) {
       renew();
     }
     if (loss.isEmpty() && clock.since(renewed).compareTo(LEASE) > 0) {

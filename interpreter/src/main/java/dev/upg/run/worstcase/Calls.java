@@ -77,15 +77,15 @@ final class Calls {
     return named;
   }
 
-  /** A function value; where it was written decides whether a wait cuts its probes. */
-  Evaluated apply(AbstractValue function, List<AbstractValue> arguments, Span at) {
+  /** A function value; where it is called decides whether a wait cuts its probes. */
+  Evaluated apply(AbstractValue function, List<AbstractValue> arguments, Span at, Place.Around around) {
     return switch (function) {
       case AbstractValue.Function(var lambda, var place) -> {
         var names = new HashMap<>(place.names());
         for (int i = 0; i < lambda.parameters().size(); i++) {
           names.put(lambda.parameters().get(i).text(), arguments.get(i));
         }
-        yield analysis.expressions().evaluate(lambda.body(), Place.of(place.module(), names, place.around()));
+        yield analysis.expressions().evaluate(lambda.body(), Place.of(place.module(), names, around));
       }
       case AbstractValue.Named(var text) -> new Evaluated(Texts.unknown(at),
           TimeBound.of(new TimeBound.Named("the time of " + text)));
@@ -100,7 +100,7 @@ final class Calls {
     var time = function.signature().kind().effect() == Effect.ACTION ? around.guards() : TimeBound.ZERO;
     for (int i = 0; i < parameters.size(); i++) {
       if (parameters.get(i).type() instanceof Type.FunctionOf) {
-        return withEachItem(function, Lists.of(arguments.getFirst()), arguments.get(i), at);
+        return withEachItem(function, Lists.of(arguments.getFirst()), arguments.get(i), at, around);
       }
       if (parameters.get(i).name().equals(TIMEOUT)) {
         var limit = Durations.of(arguments.get(i));
@@ -110,8 +110,9 @@ final class Calls {
     return new Evaluated(computed(function, arguments).orElseGet(() -> Texts.unknown(at)), time);
   }
 
-  private Evaluated withEachItem(CheckedFunction function, AbstractValue.Listed list, AbstractValue each, Span at) {
-    var one = apply(each, List.of(list.item()), at);
+  private Evaluated withEachItem(CheckedFunction function, AbstractValue.Listed list, AbstractValue each, Span at,
+      Place.Around around) {
+    var one = apply(each, List.of(list.item()), at, around);
     var value = switch (function.qualifiedName()) {
       case "list.map" -> new AbstractValue.Listed(list.count(), one.value());
       case "list.where", "list.sort_by" -> list;

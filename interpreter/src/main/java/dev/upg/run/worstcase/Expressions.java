@@ -150,7 +150,8 @@ final class Expressions {
         .map(function -> analysis.calls().call(function, values(arguments), call, place.around()))
         .orElseGet(() -> {
           var function = evaluate(call.callee(), place);
-          return analysis.calls().apply(function.value(), values(arguments), call.span()).after(function.time());
+          return analysis.calls().apply(function.value(), values(arguments), call.span(), place.around())
+              .after(function.time());
         });
     return called.after(TimeBound.sum(arguments.stream().map(Evaluated::time).toList()));
   }

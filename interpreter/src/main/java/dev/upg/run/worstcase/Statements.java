@@ -97,7 +97,7 @@ final class Statements {
   }
 
   /**
-   * The last look begins when the time is over, or when the nudge ends that began just before. However long a look began
+   * The last look begins when the time is over, or when the nudge or the look ends that began just before. However long a look began
    * before that, no probe in it goes on for more than the last look's time after it.
    */
   private TimeBound wait(WaitUntil wait, Place place) {
@@ -111,7 +111,7 @@ final class Statements {
       expressions.time(wait.condition(), place);
     }
     var lastLook = expressions.time(wait.condition(), place.inLook());
-    return settings.plus(timeout).plus(nudge).plus(lastLook).plus(run(wait.otherwise(), place));
+    return settings.plus(timeout).plus(nudge.max(lastLook)).plus(lastLook).plus(run(wait.otherwise(), place));
   }
 
   private TimeBound ensure(Statement.Ensure ensure, Place place) {

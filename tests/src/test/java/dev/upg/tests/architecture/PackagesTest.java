@@ -54,11 +54,11 @@ final class PackagesTest {
           format: diagnostic parse source
           lint: check diagnostic source tree type value
           clock:
-          host:
-          shell: host
+          host: clock
+          shell: clock host
           local: host shell
-          ssh: host local shell
-          openssh: host local shell
+          ssh: clock host local shell
+          openssh: clock host local shell
           tls:
           http: host tls
           dolphindb: host

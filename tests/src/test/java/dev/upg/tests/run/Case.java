@@ -38,6 +38,7 @@ final class Case {
     final boolean always;
     int code;
     Duration took = Duration.ZERO;
+    Optional<Duration> suspension = Optional.empty();
     Optional<String> failure = Optional.empty();
     Optional<String> after = Optional.empty();
     final List<String> out = new ArrayList<>();
@@ -94,6 +95,7 @@ final class Case {
       case "much" -> answer.isMuch = true;
       case "cut" -> answer.isCut = true;
       case "took" -> answer.took = Quantities.duration(rest).orElseThrow();
+      case "suspended" -> answer.suspension = Quantities.duration(rest);
       case "fail" -> answer.failure = Optional.of(rest);
       case "after" -> answer.after = Optional.of(rest);
       default -> throw new IllegalArgumentException(word);

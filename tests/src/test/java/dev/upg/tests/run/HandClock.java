@@ -20,6 +20,25 @@ final class HandClock implements Clock {
   private final List<HandAlarm> alarms = new ArrayList<>();
   private final AtomicInteger working = new AtomicInteger();
   private Instant now = START;
+  private Instant woke = Instant.MIN;
+  private Duration suspended = Duration.ZERO;
+
+  /** Time passes, and no thread runs. */
+  synchronized void suspend(Duration duration) {
+    now = now.plus(duration);
+    suspended = suspended.plus(duration);
+    woke = now;
+  }
+
+  @Override
+  public synchronized Instant awake() {
+    return now.minus(suspended);
+  }
+
+  @Override
+  public synchronized boolean wokeSince(Instant time) {
+    return woke.isAfter(time);
+  }
 
   @Override
   public synchronized Instant now() {

@@ -49,6 +49,7 @@ final class ScriptedHosts implements Connector {
     if (answer.after.isPresent()) {
       await(answer.after.get());
     }
+    answer.suspension.ifPresent(clock::suspend);
     clock.move(answer.took);
     try {
       if (answer.failure.isPresent()) {

@@ -28,6 +28,11 @@ final class RandomPrograms {
         return look(node, 12s)
       }
 
+      probe look_until(ready: (node) -> bool, limit: duration) -> bool {
+        wait until web.any(ready) or ready(web[0]) timeout limit else { return false }
+        return true
+      }
+
       action change(node: node, timeout: duration) {
         remote node accept [0, 1] timeout timeout "change"
         if look(node, 6s) { remote node timeout (timeout * 2) "change again" }
@@ -51,6 +56,7 @@ final class RandomPrograms {
       "(probe NODE accept [0, 1] timeout TIME \"ask\").code == 0", "look_twice(NODE)", "look_patiently(NODE, TIME)",
       "web.any(it -> look(it, TIME))", "web.where(it -> look(it, TIME)).map(it -> look(it, TIME)).is_empty()",
       "not (look(NODE, TIME) and patience > 1m)", "web.size() > 5", "patience == 25s or look(NODE, TIME)",
+      "look_until(it -> look(it, TIME), TIME)",
       "if look(NODE, TIME) then look_twice(NODE) else look(NODE, TIME)");
   private static final List<String> STATEMENTS = List.of("pause TIME\n", "say \"${look(NODE, TIME)}\"\n",
       "remote NODE timeout TIME \"change\"\n", "remote NODE accept [0, 1] timeout longer(TIME) \"change\"\n",
