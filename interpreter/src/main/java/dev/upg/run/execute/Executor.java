@@ -324,10 +324,10 @@ final class Executor implements Interpreter {
     stopping.goesLive(frame);
     var limit = ensure.timeout().map(timeout -> Evaluator.duration(timeout, frame))
         .orElse(Duration.ZERO);
-    var start = clock.now();
+    var end = clock.awake().plus(limit);
     var watched = Watch.of(ensure.condition(), frame);
     while (!Evaluator.truth(ensure.condition(), watched.frame().unrecorded())) {
-      var left = limit.minus(clock.since(start));
+      var left = Duration.between(clock.awake(), end);
       if (!left.isPositive()) {
         gates.asked(ensure.condition(), false, frame);
         throw Failure.of(Failures.located(watched.facts(Diagnostic.failed(Code.NOT_MET,

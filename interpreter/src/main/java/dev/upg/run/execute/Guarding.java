@@ -121,7 +121,7 @@ final class Guarding implements Site.Guard {
   /** A probe has until the next look; a host that takes longer leaves it open whether the guard holds. */
   private void look(Frame from) {
     var asked = clock.now();
-    var watch = Watch.of(guard.condition(), from.until(asked.plus(every)));
+    var watch = Watch.of(guard.condition(), from.until(clock.awake().plus(every)));
     try {
       if (Evaluator.truth(guard.condition(), watch.frame())) {
         held(asked);
