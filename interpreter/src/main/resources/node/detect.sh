@@ -42,4 +42,4 @@ fi
 upg_printf=external
 PATH=/dev/null printf "" 2>/dev/null && upg_printf=builtin
 
-printf '\n\1upg-shell %s/%s/%s/%s\n' "$upg_shell" $upg_quotes $upg_group $upg_printf
+printf '\n\1upg-shell %s/%s/%s/%s/%s\n' "$upg_shell" $upg_quotes $upg_group $upg_printf "${HOME-}"

@@ -1,8 +1,9 @@
 # Reattaches to the job whose id is $1: copies all its output, waits for it, and exits with its status, or 255 if it has none.
+# $2 is as for status.sh.
 . ./output.sh
 . ./progress.sh
 
-upg_dir=${HOME-}/.upg/jobs/$1
+upg_dir=${2:-${HOME-}}/.upg/jobs/$1
 cd "$upg_dir" && read -r upg_pid <pid || exit 255
 printf '\1upg %s\n' "$upg_pid" >&2
 printf '\1upg\n'

@@ -8,6 +8,7 @@
 # RECORD is the file that remembers which run last changed the node. It is empty if this run hasn't.
 # This is also part of resident.sh, so it must not read stdin or leave a process behind.
 . ./clock.sh
+. ./prefix/newline.sh
 
 upg_read_clock
 
@@ -81,7 +82,21 @@ if [ "$1" = release ]; then
   exec rm -f "$upg_lock"
 fi
 
-upg_write printf %s "$6" || exit 90
+if ! upg_write printf %s "$6"; then
+  # On a full disk, a run keeps the lock that it has, so that it can still restore settings.
+  [ -f "$upg_lock" ] && ! [ -L "$upg_lock" ] || exit 90
+  if upg_belongs "$upg_lock" "$4" || { [ "${5%@*}" = "${4%@*}" ] && upg_belongs "$upg_lock" "$5"; }; then
+    # Overwriting needs no space. Blanks cover the rest of the old text. Another user's file stays as it is.
+    # shellcheck disable=SC2094,SC2154 # The size is read first. newline.sh sets upg_n.
+    { printf "%-$(($(wc -c <"$upg_lock")))s" "renewed=$upg_now$upg_n$6" 1<>"$upg_lock"; } 2>/dev/null
+    upg_belongs "$upg_lock" "$4" || exit 90
+    echo ours
+  else
+    [ "$1" = hold ] || exit 90
+    upg_show held "$upg_lock"
+  fi
+  exit
+fi
 
 # Two runs may take over at once. The one that finds it has moved the other's new lock puts it back.
 if [ "$1" = take ] && upg_belongs "$upg_lock" "$5" && mv "$upg_lock" "$upg_new.old" 2>/dev/null; then

@@ -1,10 +1,15 @@
-# upg_remove ID...
-# Removes the directories of finished jobs. Succeeds if all of them are gone.
+# upg_remove JOB...
+# Removes the directories of finished jobs. Each is an id, or the path of another login's job. Succeeds if all that this login can see are gone.
 upg_remove() {
   [ -n "${HOME-}" ] || return
-  [ -e "$HOME/.upg/jobs" ] || return 0
-  (cd "$HOME/.upg/jobs" && exec rm -rf "$@") || return
   for upg_id do
-    ! [ -e "$HOME/.upg/jobs/$upg_id" ] || return
+    shift
+    [ -z "${upg_id##/*}" ] || upg_id=$HOME/.upg/jobs/$upg_id
+    set -- "$@" "$upg_id"
   done
+  rm -rf "$@" 2>/dev/null
+  for upg_id do
+    ! [ -e "$upg_id" ] || return
+  done
+  ! [ -e "$HOME/.upg/jobs" ] || [ -x "$HOME/.upg/jobs" ]
 }

@@ -79,6 +79,12 @@ upg_prepare_and_run() {
     upg_abandon "cannot write to $upg_dir" || return 255
   upg_open_input "$3" "$4" || return 255
   shift 4
+  if [ "$1" = restore ]; then
+    # Without space for its output, upg runs it outside a job.
+    printf %1048576s "" >./more && echo >out && [ -s out ] && true >out && true >./more ||
+      upg_abandon "less than 1 MiB is free in $upg_dir" || return 255
+    shift
+  fi
   echo open "$upg_id"
   upg_read_clock && echo "$upg_now" >start
   upg_read_uptime && echo "$upg_uptime" >./uptime
@@ -89,7 +95,7 @@ upg_prepare_and_run() {
   $upg_setsid sh -c "$upg_keeper" upg-job "$upg_id" "$upg_origin" "$@" </dev/null 6<&6 7<&- 8>>out 9>>err
 }
 
-# upg_start ID USER INPUT_KIND INPUT WORD...
+# upg_start ID USER INPUT_KIND INPUT [restore] WORD...
 # Sets upg_code to the job's exit status, or to 255 if it has none.
 upg_start() {
   upg_id=$1

@@ -1,6 +1,7 @@
-# Reports the status of the job whose id is $1:
+# Reports the status of the job whose id is $1. If another login started it, $2 is that login's home directory.
 #   never                              it hasn't started, and from now on it can't
 #   closed DIRECTORY                   no access, so the status is unknown
+#   busy DIRECTORY                     no access to another login's job, but its keeper is running
 #   running|much|lost PID/AGE/USER     `much`: over the output limit. PID is 0 and AGE is empty if unknown
 #   end|torn|cut CODE/USER             see `code` in start.sh
 . ./clock.sh
@@ -12,16 +13,25 @@ upg_report() {
   exit
 }
 
-upg_jobs=${HOME-}/.upg/jobs
+upg_jobs=${2:-${HOME-}}/.upg/jobs
 upg_dir=$upg_jobs/$1
-{ [ -n "${HOME-}" ] && cd "$HOME" 2>/dev/null; } || upg_report closed "${HOME:-HOME, which is not set,}"
 
 # A request to start the job may still be on its way. Creating the directory and `pid` first cancels it.
-# shellcheck disable=SC2174 # Only `jobs` has to be private.
-{ mkdir -p -m 700 "$upg_jobs" && mkdir -m 700 "$upg_dir"; } 2>/dev/null
-if ! [ -e "$upg_dir" ]; then
-  [ -d "$upg_jobs" ] && ! [ -x "$upg_jobs" ] && upg_report closed "$upg_jobs"
-  upg_report never
+if [ -n "${2-}" ]; then
+  # Not `jobs`, which that login couldn't use afterwards.
+  mkdir -m 700 "$upg_dir" 2>/dev/null
+  if ! [ -x "$upg_dir" ]; then
+    { cat /proc/[0-9]*/cmdline | tr '\0' ' '; ps -A -ww -o args=; } 2>/dev/null | grep -q "[u]pg-job $1 " && upg_report busy "$upg_dir"
+    upg_report closed "$upg_dir"
+  fi
+else
+  { [ -n "${HOME-}" ] && cd "$HOME" 2>/dev/null; } || upg_report closed "${HOME:-HOME, which is not set,}"
+  # shellcheck disable=SC2174 # Only `jobs` has to be private.
+  { mkdir -p -m 700 "$upg_jobs" && mkdir -m 700 "$upg_dir"; } 2>/dev/null
+  if ! [ -e "$upg_dir" ]; then
+    [ -d "$upg_jobs" ] && ! [ -x "$upg_jobs" ] && upg_report closed "$upg_jobs"
+    upg_report never
+  fi
 fi
 cd "$upg_dir" 2>/dev/null || upg_report closed "$upg_dir"
 (set -C; exec 8>pid && { echo 0 >&8; :; }) 2>/dev/null && upg_report never

@@ -15,12 +15,14 @@ import java.util.regex.Pattern;
  * @param stdin what it reads, UTF-8; empty: nothing (end of file at once). May be a secret
  * @param upload is sent first, as the same user and within the same timeout
  * @param timeout its process group is ended after this time of the machine's clock
- * @param job makes it a job of this id (letters, digits, {@code -}): it outlives its connection and is never run twice
+ * @param job makes it a job of this id (letters, digits, {@code -}) or {@linkplain Host#job name}: it outlives its connection and is never run twice
  * @param repl lets its process stay open for the next command that differs only in {@code stdin}; never for a job
+ * @param restores for a job: it is refused unless its output has ample space, since it had better run without a job than fail on a full disk
  */
 public record Command(String text, Optional<String> user, Optional<String> directory, Map<String, String> environment,
-    Optional<String> stdin, Optional<Upload> upload, Duration timeout, Optional<String> job, Optional<Repl> repl) {
-  private static final Pattern JOB = Pattern.compile("[A-Za-z0-9][A-Za-z0-9-]{0,99}");
+    Optional<String> stdin, Optional<Upload> upload, Duration timeout, Optional<String> job, Optional<Repl> repl,
+    boolean restores) {
+  private static final Pattern JOB = Pattern.compile("(/.*\\.upg/jobs/)?[A-Za-z0-9][A-Za-z0-9-]{0,99}");
 
   public Command {
     environment = Map.copyOf(environment);
@@ -34,20 +36,29 @@ public record Command(String text, Optional<String> user, Optional<String> direc
     this(text, user, directory, environment, stdin, upload, timeout, job, Optional.empty());
   }
 
+  public Command(String text, Optional<String> user, Optional<String> directory, Map<String, String> environment,
+      Optional<String> stdin, Optional<Upload> upload, Duration timeout, Optional<String> job, Optional<Repl> repl) {
+    this(text, user, directory, environment, stdin, upload, timeout, job, repl, false);
+  }
+
   public static Command of(String text, Duration timeout) {
     return new Command(text, Optional.empty(), Optional.empty(), Map.of(), Optional.empty(), Optional.empty(), timeout,
         Optional.empty());
   }
 
   public Command asJob(String id) {
-    return new Command(text, user, directory, environment, stdin, upload, timeout, Optional.of(id));
+    return new Command(text, user, directory, environment, stdin, upload, timeout, Optional.of(id), Optional.empty(), restores);
+  }
+
+  public Command withoutJob() {
+    return new Command(text, user, directory, environment, stdin, upload, timeout, Optional.empty());
   }
 
   public Command withText(String other) {
-    return new Command(other, user, directory, environment, stdin, upload, timeout, job, repl);
+    return new Command(other, user, directory, environment, stdin, upload, timeout, job, repl, restores);
   }
 
   public Command withTimeout(Duration other) {
-    return new Command(text, user, directory, environment, stdin, upload, other, job, repl);
+    return new Command(text, user, directory, environment, stdin, upload, other, job, repl, restores);
   }
 }

@@ -18,6 +18,11 @@ public interface Host extends AutoCloseable {
    */
   CommandResult execute(Command command, OutputListener output) throws HostFailure, InterruptedException;
 
+  /** The name by which any login finds a new job of this one: the path of its directory. A bare id means the home directory of whoever asks. */
+  default String job(String id) throws HostFailure, InterruptedException {
+    return id;
+  }
+
   /** Connects in the background, for a use that is to come soon. What goes wrong is told to that. */
   default void approach() {}
 

@@ -271,6 +271,14 @@ public abstract sealed class HostFailure extends Exception {
     }
   }
 
+  /** The job didn't start and never will. */
+  public static final class NoJobDirectory extends CannotRun {
+    public NoJobDirectory(String host, String why) {
+      super(host, "Can't create a job directory on `" + host + "`, so the command wasn't started: " + why,
+          "The SSH user needs a writable home directory with free space (`df -h ~`, `df -i ~`).");
+    }
+  }
+
   /** The host runs commands, but a file of upg's own can't be written there. */
   public static final class CannotWrite extends CannotRun {
     public CannotWrite(String host, String message, String remedy) {

@@ -35,6 +35,11 @@ public final class LocalHost implements Host {
   }
 
   @Override
+  public String job(String id) throws HostFailure, InterruptedException {
+    return runner().job(id);
+  }
+
+  @Override
   public JobAnswer attach(String job, Duration timeout, OutputListener output)
       throws HostFailure, InterruptedException {
     return runner().attach(job, timeout, output);

@@ -48,6 +48,11 @@ final class OpenSshHost implements Host {
   }
 
   @Override
+  public String job(String id) throws HostFailure, InterruptedException {
+    return over(() -> runner().job(id));
+  }
+
+  @Override
   public JobAnswer attach(String job, Duration timeout, OutputListener output)
       throws HostFailure, InterruptedException {
     return over(() -> runner().attach(job, timeout, output));

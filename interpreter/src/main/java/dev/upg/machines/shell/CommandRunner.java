@@ -79,7 +79,7 @@ public final class CommandRunner {
   private CommandResult execute(Command command, Duration left, OutputListener listener)
       throws HostFailure, InterruptedException {
     if (command.job().isPresent()) {
-      return jobs.execute(command, command.job().get(), left, listener);
+      return jobs.execute(command, JobPath.of(command.job().get(), profile()), left, listener);
     }
     if (command.repl().isEmpty()) {
       return run(command.withTimeout(left), Optional.empty(), listener);
@@ -101,10 +101,15 @@ public final class CommandRunner {
     return (SimpleCommand.is(command) ? finished.asShellReports() : finished).result(name, command.user());
   }
 
+  /** As {@link dev.upg.machines.host.Host#job}. */
+  public String job(String id) {
+    return JobPath.name(id, profile());
+  }
+
   /** As {@link dev.upg.machines.host.Host#attach}. */
   public JobAnswer attach(String job, Duration timeout, OutputListener listener)
       throws HostFailure, InterruptedException {
-    return jobs.attach(job, timeout, listener);
+    return jobs.attach(JobPath.of(job, profile()), timeout, listener);
   }
 
   /** As {@link dev.upg.machines.host.Host#forget}. */

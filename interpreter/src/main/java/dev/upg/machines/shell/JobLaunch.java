@@ -23,11 +23,12 @@ final class JobLaunch {
       throws HostFailure.CannotRun {
     Launch.refuse(host, command, profile);
     var about = ShellQuote.words(List.of(job, command.user().orElse(NOBODY))) + " ";
+    var kind = command.restores() ? "restore " : "";
     var start = Start.of(command, profile, false);
     var source = (start.input.length == 0 ? "none " : "whole ") + start.input.length;
-    return launch(NodeScript.SINGLE, keeper() + " " + about + source + " " + start.words, start.input,
+    return launch(NodeScript.SINGLE, keeper() + " " + about + source + " " + kind + start.words, start.input,
         command.user().isPresent() ? 2 : 1, profile,
-        Start.of(command, profile, true).inline().map(words -> "run " + about + words));
+        Start.of(command, profile, true).inline(kind).map(words -> "run " + about + words));
   }
 
   /** @param words what the keeper runs */
@@ -58,12 +59,12 @@ final class JobLaunch {
     }
 
     /** The input and the words for a request; empty if the input is too long. */
-    Optional<String> inline() {
+    Optional<String> inline(String jobKind) {
       if (input.length > LONGEST_INLINE_INPUT) {
         return Optional.empty();
       }
       var kind = needsFile || input.length > BUFFER_BYTES ? "file " : "text ";
-      return Optional.of((input.length == 0 ? "none 0" : kind + format(input)) + " " + words);
+      return Optional.of((input.length == 0 ? "none 0" : kind + format(input)) + " " + jobKind + words);
     }
   }
 
@@ -74,8 +75,8 @@ final class JobLaunch {
   }
 
   /** @param marks as the job was started with */
-  static Launch following(String job, int marks, ShellProfile profile) {
-    return launch(NodeScript.FOLLOW, job, new byte[0], marks, profile, Optional.empty());
+  static Launch following(JobPath job, int marks, ShellProfile profile) {
+    return launch(NodeScript.FOLLOW, job.arguments(), new byte[0], marks, profile, Optional.empty());
   }
 
   static Launch resident(ShellProfile profile) {

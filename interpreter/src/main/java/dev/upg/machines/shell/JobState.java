@@ -10,8 +10,8 @@ sealed interface JobState {
 
   record Never() implements JobState {}
 
-  /** @param folder the one that can't be entered, so that nothing can be said of the job */
-  record Closed(String folder) implements JobState {}
+  /** @param folder the one that can't be entered, so that only the process table tells of the job */
+  record Closed(String folder, boolean isRunning) implements JobState {}
 
   /** @param user who runs the command, unless the user of the connection */
   record Finished(int code, Optional<String> user) implements JobState {}
@@ -51,7 +51,8 @@ sealed interface JobState {
     try {
       return switch (space < 0 ? said : said.substring(0, space)) {
         case "never" -> Optional.of(new Never());
-        case "closed" -> Optional.of(new Closed(rest));
+        case "closed" -> Optional.of(new Closed(rest, false));
+        case "busy" -> Optional.of(new Closed(rest, true));
         case "end" -> Optional.of(new Finished(Integer.parseInt(words[0]), user(words[1])));
         case "torn" -> Optional.of(new Torn(Integer.parseInt(words[0]), user(words[1])));
         case "cut" -> Optional.of(new Cut(Integer.parseInt(words[0]), user(words[1])));

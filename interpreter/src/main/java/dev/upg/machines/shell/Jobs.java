@@ -26,7 +26,7 @@ record Jobs(CommandSupervisor supervisor) {
   private static final Duration UNLIMITED = Duration.ofSeconds(Long.MAX_VALUE);
 
   /** @param left what an upload has left of the timeout */
-  CommandResult execute(Command command, String job, Duration left, OutputListener listener)
+  CommandResult execute(Command command, JobPath job, Duration left, OutputListener listener)
       throws HostFailure, InterruptedException {
     return switch (start(command, job, left, listener)) {
       case JobAnswer.Finished finished -> finished.result();
@@ -36,11 +36,11 @@ record Jobs(CommandSupervisor supervisor) {
     };
   }
 
-  private JobAnswer start(Command command, String job, Duration left, OutputListener listener)
+  private JobAnswer start(Command command, JobPath job, Duration left, OutputListener listener)
       throws HostFailure, InterruptedException {
-    var launch = JobLaunch.starting(name(), command, job, supervisor.profile());
+    var launch = JobLaunch.starting(name(), command, job.id(), supervisor.profile());
     if (launch.request().isPresent()) {
-      supervisor.residents().recheckFor(job);
+      supervisor.residents().recheckFor(job.id());
     }
     var ended = supervisor.supervise(
         new CommandSupervisor.Task(launch, command.user(), Optional.empty(), command.timeout(), left,
@@ -56,10 +56,10 @@ record Jobs(CommandSupervisor supervisor) {
     return attach(job, command.timeout(), listener);
   }
 
-  JobAnswer attach(String job, Duration timeout, OutputListener listener) throws HostFailure, InterruptedException {
+  JobAnswer attach(JobPath job, Duration timeout, OutputListener listener) throws HostFailure, InterruptedException {
     return switch (state(job)) {
       case JobState.Never never -> new JobAnswer.NeverStarted();
-      case JobState.Closed closed -> throw closed(closed);
+      case JobState.Closed closed -> closed(closed, job);
       case JobState.Running running ->
         follow(job, running.user(), timeout, notNegative(timeout.minus(running.age())), listener);
       case JobState.TooMuch much -> throw end(much);
@@ -71,7 +71,7 @@ record Jobs(CommandSupervisor supervisor) {
   }
 
   boolean forget(List<String> jobs) throws HostFailure, InterruptedException {
-    var ids = String.join(" ", jobs);
+    var ids = String.join(" ", jobs.stream().map(job -> JobPath.of(job, supervisor.profile()).directory()).toList());
     var response = supervisor.residents().requestIfRunning("forget " + ids);
     return response.isPresent() && succeeds(response.get()) || ask(NodeScript.FORGET, ids).isPresent();
   }
@@ -87,7 +87,7 @@ record Jobs(CommandSupervisor supervisor) {
     }
   }
 
-  private JobAnswer follow(String job, Optional<String> user, Duration timeout, Duration left,
+  private JobAnswer follow(JobPath job, Optional<String> user, Duration timeout, Duration left,
       OutputListener listener) throws HostFailure, InterruptedException {
     var launch = JobLaunch.following(job, user.isPresent() ? 2 : 1, supervisor.profile());
     var task = new CommandSupervisor.Task(launch, user, Optional.empty(), timeout, left,
@@ -100,7 +100,7 @@ record Jobs(CommandSupervisor supervisor) {
    *
    * @param mayNotHaveBegun whether nobody has seen the job before
    */
-  private JobAnswer answer(FinishedCommand ended, Optional<String> user, String job, boolean mayNotHaveBegun)
+  private JobAnswer answer(FinishedCommand ended, Optional<String> user, JobPath job, boolean mayNotHaveBegun)
       throws HostFailure, InterruptedException {
     if (ended.ending() instanceof Ending.Exited exited && exited.code() < FinishedCommand.SHELL_SIGNAL_BASE) {
       return new JobAnswer.Finished(ended.result(name(), user));
@@ -118,7 +118,7 @@ record Jobs(CommandSupervisor supervisor) {
         throw lost("killed the shell that was to start the command", null);
       case JobState.Never never when mayNotHaveBegun && !hasBegun(ended) -> new JobAnswer.NeverStarted();
       case JobState.Never never -> new JobAnswer.Unknown("Its job directory on the host was removed while it ran.");
-      case JobState.Closed closed -> throw closed(closed);
+      case JobState.Closed closed -> closed(closed, job);
       case JobState.Torn torn -> new JobAnswer.Unknown("Its input was cut off, so its result is incomplete."
           + " It finished with exit status " + torn.code() + ".");
       case JobState.Lost lost -> new JobAnswer.Unknown(
@@ -133,8 +133,8 @@ record Jobs(CommandSupervisor supervisor) {
     return ended.output().preamble().isOver() && !ended.ending().equals(new Ending.Exited(NOT_BEGUN));
   }
 
-  private JobState state(String job) throws HostFailure, InterruptedException {
-    return ask(NodeScript.STATUS, job).orElseThrow(() -> lost("didn't report the command's status", null));
+  private JobState state(JobPath job) throws HostFailure, InterruptedException {
+    return ask(NodeScript.STATUS, job.arguments()).orElseThrow(() -> lost("didn't report the command's status", null));
   }
 
   private Optional<JobState> ask(NodeScript script, String job) throws HostFailure, InterruptedException {
@@ -142,10 +142,10 @@ record Jobs(CommandSupervisor supervisor) {
   }
 
   /** Of a job whose time is over: there is no turn to wait for. */
-  private Optional<Ending> ending(String job) throws InterruptedException {
+  private Optional<Ending> ending(JobPath job) throws InterruptedException {
     try {
       var state = JobState.of(CommandEnding.answer(supervisor.machine(), supervisor.profile(),
-          JobLaunch.asking(NodeScript.STATUS, job), supervisor.threads(), Machine.Purpose.ENDING));
+          JobLaunch.asking(NodeScript.STATUS, job.arguments()), supervisor.threads(), Machine.Purpose.ENDING));
       return state.flatMap(known -> switch (known) {
         case JobState.Finished finished -> Optional.of(new Ending.Exited(finished.code()));
         case JobState.Torn torn -> Optional.of(new Ending.Exited(NOT_KNOWN));
@@ -191,16 +191,22 @@ record Jobs(CommandSupervisor supervisor) {
     return new HostFailure.ConnectionLost(name(), true, "`" + name() + "` " + what, cause);
   }
 
-  private HostFailure closed(JobState.Closed closed) {
-    return new HostFailure.CannotRun(name(),
-        "Can't check the command's status on `" + name() + "`: no access to " + closed.folder(),
-        "Make sure the SSH user has a home directory and can access `~/.upg/jobs`.");
+  private JobAnswer closed(JobState.Closed closed, JobPath job) throws HostFailure {
+    if (job.otherHome().isEmpty()) {
+      throw new HostFailure.CannotRun(name(),
+          "Can't check the command's status on `" + name() + "`: no access to " + closed.folder(),
+          "Make sure the SSH user has a home directory and can access `~/.upg/jobs`.");
+    }
+    var known = "It was sent under another login, and this one can't read " + closed.folder() + ".";
+    if (closed.isRunning()) {
+      throw new HostFailure.CannotRun(name(), known + " It is still running.",
+          "Resume under that login, which can read the result, or wait until the command has finished.");
+    }
+    return new JobAnswer.Unknown(known + " Resuming under that login reads the result.");
   }
 
   private HostFailure cannotKeep(String why) {
-    return new HostFailure.CannotRun(name(),
-        "Can't create a job directory on `" + name() + "`, so the command wasn't started: " + why,
-        "The SSH user needs a writable home directory with free space (`df -h ~`, `df -i ~`).");
+    return new HostFailure.NoJobDirectory(name(), why);
   }
 
   private static Duration notNegative(Duration left) {

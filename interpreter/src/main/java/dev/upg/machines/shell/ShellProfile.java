@@ -13,9 +13,10 @@ import java.util.Optional;
  * @param loginShellQuotes whether the login shell, which reads every command line first, reads quotes like sh
  * @param group how a command becomes the leader of a process group
  * @param hasBuiltinPrintf whether {@code sh} can print a secret without putting it on a command line
+ * @param home of the login; empty if it has none
  */
 public record ShellProfile(String shell, boolean failsPipelines, boolean loginShellQuotes, Group group,
-    boolean hasBuiltinPrintf) {
+    boolean hasBuiltinPrintf, String home) {
   /** {@code GIVEN}: whoever starts the login shell does it (OpenSSH); {@code NONE}: only the process tree tells what belongs together. */
   public enum Group {
     GIVEN, BY_SETSID, NONE
@@ -23,7 +24,7 @@ public record ShellProfile(String shell, boolean failsPipelines, boolean loginSh
 
   private static final String ANSWER = "\u0001upg-shell ";
 
-  static final ShellProfile PLAIN = new ShellProfile("sh", false, false, Group.NONE, false);
+  static final ShellProfile PLAIN = new ShellProfile("sh", false, false, Group.NONE, false, "");
 
   /** The line that starts a shell which then waits for a first line on stdin. */
   String waitingCommandLine() {
@@ -52,8 +53,8 @@ public record ShellProfile(String shell, boolean failsPipelines, boolean loginSh
     if (end < 0) {
       return Optional.empty();
     }
-    var parts = answer.substring(start + ANSWER.length(), end).split("/", -1);
-    if (parts.length != 4) {
+    var parts = answer.substring(start + ANSWER.length(), end).split("/", 5);
+    if (parts.length != 5) {
       return Optional.empty();
     }
     var group = switch (parts[2]) {
@@ -64,6 +65,6 @@ public record ShellProfile(String shell, boolean failsPipelines, boolean loginSh
     boolean failsPipelines = !parts[0].isEmpty();
     return Optional.of(
         new ShellProfile(failsPipelines ? parts[0] : "sh", failsPipelines, parts[1].equals("yes"), group,
-            parts[3].equals("builtin")));
+            parts[3].equals("builtin"), parts[4]));
   }
 }

@@ -35,6 +35,7 @@
  *
  * <p>The rules for a job. The scripts are in {@code src/main/resources/node}; {@code start.sh} describes the job's directory.
  * <ul>
+ * <li>It is known by the path of its directory, see {@link dev.upg.machines.shell.JobPath}. A login that can't enter that directory only sees whether it runs.
  * <li>Shell detection, lock requests and consecutive jobs share one channel and one {@link dev.upg.machines.shell.ResidentShell}. Concurrent jobs each
  * have one. Besides the command's own shell, a job starts two processes ({@code mkdir} and its keeper), and one {@code cat} if it has output.
  * Input over 4 KiB needs a file, which adds one {@code rm}. A job with input over 8 KiB gets a channel of its own.

@@ -36,6 +36,11 @@ final class SshHost implements Host {
   }
 
   @Override
+  public String job(String id) throws HostFailure, InterruptedException {
+    return over(shared -> shared.runner().job(id));
+  }
+
+  @Override
   public JobAnswer attach(String job, Duration timeout, OutputListener output)
       throws HostFailure, InterruptedException {
     return over(shared -> shared.runner().attach(job, timeout, output));

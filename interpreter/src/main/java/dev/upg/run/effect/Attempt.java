@@ -1,9 +1,9 @@
 package dev.upg.run.effect;
 
 import dev.upg.machines.host.HostAddress;
+import dev.upg.machines.host.HostFailure;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.state.Ledger;
-
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -17,6 +17,7 @@ final class Attempt {
   private volatile Optional<String> job;
   private volatile boolean hasBegun;
   private boolean mayBeSent = true;
+  private Optional<HostFailure> unreached = Optional.empty();
 
   /** @param intend writes the intent of the change with its job down, before the change is made */
   Attempt(Ledger ledger, String key, HostAddress machine, boolean hasJob, Consumer<Optional<String>> intend) {
@@ -29,10 +30,28 @@ final class Attempt {
   }
 
   private Optional<String> begin() {
-    var next = hasJob ? ledger.jobs().next() : Optional.<String>empty();
+    var next = hasJob ? ledger.jobs().next().map(this::locate) : Optional.<String>empty();
     intend.accept(next);
     next.ifPresent(id -> ledger.jobs().tried(machine, id));
     return next;
+  }
+
+  private String locate(String id) {
+    try {
+      return ledger.jobs().locate(machine, id);
+    } catch (HostFailure e) {
+      unreached = Optional.of(e).filter(HostFailure::isBeforehand);
+      return id;
+    } catch (InterruptedException e) {
+      throw new Stopped();
+    }
+  }
+
+  /** @throws HostFailure when the node couldn't be asked where its jobs are; connecting again would take as long again */
+  void requireNode() throws HostFailure {
+    if (unreached.isPresent()) {
+      throw unreached.get();
+    }
   }
 
   /** Empty for a run that isn't journaled. */
@@ -58,6 +77,14 @@ final class Attempt {
     hasBegun = false;
     job = begin();
     return job.orElseThrow();
+  }
+
+  /** The node has refused the job. The journal learns first that nobody will be able to ask the node for the result. */
+  void withoutJob() {
+    ledger.jobs().forgetAtEnd(machine, job.orElseThrow());
+    hasBegun = false;
+    job = Optional.empty();
+    intend.accept(job);
   }
 
   void succeeded(Answer answer) {

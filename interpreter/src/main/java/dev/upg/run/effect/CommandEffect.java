@@ -107,7 +107,7 @@ public final class CommandEffect extends Effect<Failure> {
       dispatch.exited().accept(result.code());
       if (!request.accept().contains(result.code())) {
         var failure = Failure.of(CommandErrors.exitCode(request, result, tail, dispatch.site(), dispatch.at()));
-        dispatch.attempt()
+        dispatch.attempt().filter(attempt -> !Reconnection.mayBeShutdown(result))
             .ifPresent(attempt -> attempt.failed(failure.getMessage() + ": exit status " + result.code()));
         throw failure;
       }
@@ -118,7 +118,7 @@ public final class CommandEffect extends Effect<Failure> {
       dispatch.attempt().ifPresent(attempt -> {
         if (e.isBeforehand() && !attempt.hasBegun()) {
           attempt.neverSent();
-        } else if (e.isOver()) {
+        } else if (e.isOver() && !Reconnection.mayBeShutdown(e)) {
           attempt.failed(failure.getMessage());
         }
       });
@@ -132,7 +132,7 @@ public final class CommandEffect extends Effect<Failure> {
     var host = run.hosts().of(node());
     var command = new Command(request.text(), request.user().or(node()::become), request.directory(),
         request.environment(), request.stdin(), request.upload(), dispatch.limit(request.timeout()),
-        attempt.flatMap(Attempt::job), request.repl());
+        attempt.flatMap(Attempt::job), request.repl(), dispatch.site().shielded());
     var told = new ReportedOutput((stream, line) -> dispatch.output(node().name(), stream, line));
     var listener = new OutputListener() {
       @Override

@@ -7,18 +7,19 @@ import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.run.event.RunEvent;
-
+import dev.upg.run.journal.Entry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The way back to a node whose connection broke: a job there goes on by itself, and its end is waited for; a probe is asked again. */
 public final class Reconnection {
-  public static final String LOST = "It started, but its job directory on the node is gone.";
+  private static final String KILLED = ", as at a shutdown, so it may have done some or all of its work.";
   /** A minute in all, within the command's own timeout: what a switch, or a firewall, needs to come back. */
   private static final List<Duration> PAUSES = Stream.of(0, 1, 3, 6, 10, 20, 20).map(Duration::ofSeconds).toList();
   /** How long a machine that has slept may need to get its network back. */
@@ -36,12 +37,27 @@ public final class Reconnection {
   }
 
   /**
-   * Runs a command that has a job to its end, over as many connections as that takes.
+   * Runs a command that has a job to its end, over as many connections as that takes. One that restores runs without a job if the disk is full.
    *
    * @param attempt of which the command has the job
    * @throws HostFailure as of {@link Host#execute}; the connection is lost when there is no way back
    */
   CommandResult execute(Host host, Command command, Attempt attempt, OutputListener listener)
+      throws HostFailure, InterruptedException {
+    attempt.requireNode();
+    try {
+      return asJob(host, command, attempt, listener);
+    } catch (HostFailure.NoJobDirectory refused) {
+      if (!command.restores()) {
+        throw refused;
+      }
+      say("No space for a job directory; restoring without one, so the command won't survive a lost connection");
+      attempt.withoutJob();
+      return host.execute(command.withoutJob(), listener);
+    }
+  }
+
+  private CommandResult asJob(Host host, Command command, Attempt attempt, OutputListener listener)
       throws HostFailure, InterruptedException {
     var unrepeated = new Unrepeated(listener);
     var start = run.clock().awake();
@@ -54,7 +70,7 @@ public final class Reconnection {
         return switch (host.attach(attempt.job().orElseThrow(), command.timeout(), unrepeated)) {
           case JobAnswer.Finished(var result) -> result;
           case JobAnswer.NeverStarted never when attempt.hasBegun() -> throw new HostFailure.EndUnknown(node,
-              LOST);
+              lost(attempt.job().orElseThrow()));
           case JobAnswer.NeverStarted never -> host.execute(command.asJob(attempt.again()), unrepeated);
           case JobAnswer.Unknown(var known) -> throw new HostFailure.EndUnknown(node, known);
         };
@@ -80,8 +96,40 @@ public final class Reconnection {
     }
   }
 
-  /** Waits for the end of a job of an earlier process, see {@link Host#attach}. */
-  public JobAnswer attach(String job, Duration timeout, OutputListener listener)
+  /** What is known of a job that started, and of which its node knows nothing. Older journals don't record the login. */
+  public static String lost(String job) {
+    return job.startsWith("/")
+        ? "It started, but its job directory on the node is gone."
+        : "It started, but this login has no job directory for it: that was removed, or another login started it.";
+  }
+
+  /** A shutdown sends HUP and TERM, which a shell reports as 128 + n, and then KILL. */
+  static boolean mayBeShutdown(CommandResult result) {
+    return result.code() == 128 + 1 || result.code() == 128 + 15;
+  }
+
+  static boolean mayBeShutdown(HostFailure failure) {
+    return failure instanceof HostFailure.KilledBySignal killed && !(failure instanceof HostFailure.PrintedTooMuch)
+        && Set.of("HUP", "TERM", "KILL").contains(killed.signal());
+  }
+
+  /** Waits for the end of a job of an earlier process, see {@link Host#attach}. That of one that was killed is unknown. */
+  public JobAnswer attach(Entry.Intent intent, OutputListener listener) throws HostFailure, InterruptedException {
+    try {
+      var answer = attach(intent.job().orElseThrow(), Duration.ofMillis(intent.timeoutMillis()), listener);
+      return answer instanceof JobAnswer.Finished(var result) && mayBeShutdown(result)
+          && !intent.accept().contains(Integer.toString(result.code()))
+              ? new JobAnswer.Unknown("The command was killed (exit status " + result.code() + ")" + KILLED)
+              : answer;
+    } catch (HostFailure.KilledBySignal killed) {
+      if (!mayBeShutdown(killed)) {
+        throw killed;
+      }
+      return new JobAnswer.Unknown(killed.getMessage() + KILLED);
+    }
+  }
+
+  private JobAnswer attach(String job, Duration timeout, OutputListener listener)
       throws HostFailure, InterruptedException {
     var host = run.hosts().connector().host(run.hosts().addresses().get(node));
     var unrepeated = new Unrepeated(listener);

@@ -19,8 +19,6 @@ import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Reasons;
 import dev.upg.run.state.Ledger;
-
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -82,7 +80,7 @@ final class InterruptedChanges {
       switch (attach(intent)) {
         case JobAnswer.Finished(var result) -> finished(intent, result);
         case JobAnswer.NeverStarted never when ledger.jobs().hasBegun(intent.job().get()) ->
-          decide(intent, Reconnection.LOST);
+          decide(intent, Reconnection.lost(intent.job().get()));
         case JobAnswer.NeverStarted never -> {
           drop(intent.key(), "never started");
           // What forbids it to start is in its folder, and a shell that was to start it may still be slow.
@@ -134,8 +132,7 @@ final class InterruptedChanges {
     long id = reporter.nextId();
     var node = intent.node().orElseThrow();
     reporter.report(now -> new RunEvent.Drifted(now, "Checking " + node + " for the result of: " + intent.title()));
-    return new Reconnection(run, node, stopping::sleep).attach(intent.job().orElseThrow(),
-        Duration.ofMillis(intent.timeoutMillis()),
+    return new Reconnection(run, node, stopping::sleep).attach(intent,
         (stream, line) -> reporter.report(now -> new RunEvent.CommandOutput(now, id, node, stream, line)));
   }
 

@@ -2,8 +2,8 @@ package dev.upg.run.state;
 
 import dev.upg.machines.host.Connector;
 import dev.upg.machines.host.HostAddress;
+import dev.upg.machines.host.HostFailure;
 import dev.upg.run.journal.Entry;
-
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +38,11 @@ public final class JobFolders {
   /** A name for a job folder that no other effect of any run has; empty for a run that isn't journaled. */
   public Optional<String> next() {
     return run.isEmpty() ? Optional.empty() : Optional.of(run + "-" + count.incrementAndGet());
+  }
+
+  /** The name under which any login finds that job. Connects to the machine. */
+  public String locate(HostAddress machine, String job) throws HostFailure, InterruptedException {
+    return connector.host(machine).job(job);
   }
 
   /** The job may have a folder on its machine from now on. */

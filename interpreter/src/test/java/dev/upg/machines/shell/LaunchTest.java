@@ -20,9 +20,9 @@ import java.util.Optional;
 final class LaunchTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final ShellProfile POSIX = new ShellProfile("bash --posix", true, true, ShellProfile.Group.GIVEN,
-      true);
-  private static final ShellProfile FISH = new ShellProfile("sh", true, false, ShellProfile.Group.BY_SETSID, true);
-  private static final ShellProfile DASH = new ShellProfile("sh", false, true, ShellProfile.Group.GIVEN, true);
+      true, "/home/ops");
+  private static final ShellProfile FISH = new ShellProfile("sh", true, false, ShellProfile.Group.BY_SETSID, true, "");
+  private static final ShellProfile DASH = new ShellProfile("sh", false, true, ShellProfile.Group.GIVEN, true, "");
 
   @Test
   void sendsTheCommandByStdinWhenTheLoginShellIsAnother() throws Exception {
@@ -93,10 +93,10 @@ final class LaunchTest {
 
   @Test
   void readsWhatTheMachineSaysOfItsShell() {
-    var profile = ShellProfile.of("motd\n\u0001upg-shell bash --posix/yes/given/builtin\n").orElseThrow();
+    var profile = ShellProfile.of("motd\n\u0001upg-shell bash --posix/yes/given/builtin//home/ops\n").orElseThrow();
     assertEquals(POSIX, profile);
-    assertEquals(new ShellProfile("sh", false, false, ShellProfile.Group.NONE, false),
-        ShellProfile.of("\u0001upg-shell /no/none/external\n").orElseThrow());
+    assertEquals(new ShellProfile("sh", false, false, ShellProfile.Group.NONE, false, ""),
+        ShellProfile.of("\u0001upg-shell /no/none/external/\n").orElseThrow());
     assertTrue(ShellProfile.of("This account is closed.\n").isEmpty());
   }
 }

@@ -193,6 +193,50 @@ final class JobShellsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "bash", "ksh", "busybox"})
+  void aRestoreIsRefusedAsAJobUnlessItsOutputHasSpace(String shell) throws Exception {
+    assumeTrue(System.getProperty("user.name").equals("root"), "only root can mount a small disk to fill");
+    installed(shell, true);
+    var restore = new Command("echo restored", Optional.empty(), Optional.empty(), Map.of(), Optional.empty(),
+        Optional.empty(), LONG, Optional.of("restore"), Optional.empty(), true);
+    SshFiles.run("mount", "-t", "tmpfs", "-o", "size=128k", "tmpfs", home.toString());
+    try (var server = server(); var connector = connector(server)) {
+      var host = connector.host(SshFiles.address(server.port()));
+      assertThrows(HostFailure.NoJobDirectory.class, () -> execute(host, restore));
+      assertEquals("restored\n", host.execute(restore.withoutJob(), OutputListener.NONE).stdout());
+      SshFiles.run("mount", "-o", "remount,size=2m", home.toString());
+      assertEquals("restored\n", host.execute(restore, OutputListener.NONE).stdout());
+    } finally {
+      SshFiles.run("umount", "-l", home.toString());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dash", "bash", "ksh", "busybox"})
+  void findsTheJobOfAnotherLogin(String shell) throws Exception {
+    installed(shell, true);
+    var first = home;
+    String job;
+    try (var server = server(); var connector = connector(server)) {
+      var host = connector.host(SshFiles.address(server.port()));
+      job = host.job("a");
+      assertEquals(first + "/.upg/jobs/a", job);
+      execute(host, Command.of("echo once", LONG).asJob(job));
+    }
+    home = Files.createDirectory(folder.resolve("another home"));
+    try (var server = server(); var connector = connector(server)) {
+      var host = connector.host(SshFiles.address(server.port()));
+      assertEquals("once\n", attached(host, job).result().stdout());
+      assertInstanceOf(JobAnswer.NeverStarted.class, host.attach(job + "b", LONG, OutputListener.NONE));
+      var hidden = assertInstanceOf(JobAnswer.Unknown.class,
+          host.attach(folder + "/unmounted/.upg/jobs/a", LONG, OutputListener.NONE));
+      assertTrue(hidden.known().contains("another login"), hidden.known());
+      assertTrue(host.forget(List.of(job, "own")));
+      assertFalse(Files.exists(Path.of(job)));
+    }
+  }
+
   /** Many programs don't notice that their output isn't taken. */
   @ParameterizedTest
   @ValueSource(strings = {"dash", "bash", "ksh", "busybox"})

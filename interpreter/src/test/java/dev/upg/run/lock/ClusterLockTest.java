@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.host.Command;
@@ -15,6 +16,8 @@ import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.local.LocalHost;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -385,6 +388,33 @@ final class ClusterLockTest {
     switched.set(nodes.getFirst().host());
     assertEquals(Optional.empty(), lock.refusal());
     lock.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"size=8k", "nr_inodes=4"})
+  void aRunKeepsItsLockOnAFullDisk(String limit) throws Exception {
+    var nodes = List.of(node("n1"));
+    var disk = folder.resolve("n1").toString();
+    assumeTrue(shell("mount -t tmpfs -o " + limit + " tmpfs " + disk), "only root can mount a small disk to fill");
+    try {
+      var first = ClusterLock.take(nodes, () -> ANN.fenced(1, 0), claim(), clock, lost::complete);
+      assertFalse(shell("cd " + disk + " && head -c 9000 /dev/zero >a && echo >b"));
+      clock.passes(Duration.ofMinutes(3));
+      assertEquals(Optional.empty(), first.refusal());
+      first.leave("a setting that is still set, with a long description");
+      var held = assertThrows(LockFailure.Held.class, () -> ClusterLock.take(nodes, () -> BO, claim(), clock, lost::complete));
+      assertTrue(held.holder().stopped());
+      var abort = ClusterLock.take(nodes, () -> ANN.fenced(2, 0), claim(), clock, lost::complete);
+      assertEquals(ANN.fenced(2, 0), ClusterLock.holders(nodes).getFirst().orElseThrow().holder());
+      abort.close();
+      assertFalse(Files.exists(file("n1")));
+    } finally {
+      shell("umount -l " + disk);
+    }
+  }
+
+  private boolean shell(String command) throws HostFailure, InterruptedException {
+    return machine.execute(Command.of(command, Duration.ofMinutes(1)), OutputListener.NONE).succeeded();
   }
 
   @Test

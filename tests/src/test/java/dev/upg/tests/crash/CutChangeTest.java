@@ -1,6 +1,7 @@
 package dev.upg.tests.crash;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.machines.clock.Clock;
@@ -67,6 +68,8 @@ class CutChangeTest {
   private final Deque<Boolean> answers = new ArrayDeque<>();
   private String unreachable = "";
   private boolean breaks;
+  private boolean fillsDisk;
+  private int restartStatus;
   private String playbook = PLAYBOOK;
   /** Which of the removals of job folders fail, from 1. */
   private Set<Integer> failing = Set.of();
@@ -89,16 +92,24 @@ class CutChangeTest {
     }
 
     @Override
+    public String job(String id) {
+      return "/home/ops/.upg/jobs/" + id;
+    }
+
+    @Override
     public CommandResult execute(Command command, OutputListener output) throws HostFailure {
       if (unreachable.equals(name)) {
         throw gone(name);
+      }
+      if (fillsDisk && command.job().isPresent() && !ran.isEmpty()) {
+        throw new HostFailure.NoJobDirectory(name, "No space left on device");
       }
       ran.add(name + " " + command.text());
       output.begun();
       if (breaks && command.text().equals("restart")) {
         throw new HostFailure.ConnectionLost(name, true, "the connection was reset", null);
       }
-      return new CommandResult(0, "", "", false, Duration.ZERO);
+      return exit(command.text().equals("restart") ? restartStatus : 0);
     }
 
     @Override
@@ -113,6 +124,10 @@ class CutChangeTest {
 
     @Override
     public void close() {}
+  }
+
+  private static CommandResult exit(int status) {
+    return new CommandResult(status, "", "", false, Duration.ZERO);
   }
 
   private static HostFailure gone(String node) {
@@ -173,10 +188,55 @@ class CutChangeTest {
   }
 
   @Test
-  void oneThatWasKilledIsMadeAgain() throws IOException {
+  void oneThatAShutdownKilledIsInDoubt() throws IOException {
+    dieAfter(Entry.Started.class);
+    for (var ending : List.<Looking>of(job -> new JobAnswer.Finished(exit(143)), job -> new JobAnswer.Finished(exit(129)),
+        job -> {
+          throw new HostFailure.KilledBySignal("web-2", "KILL");
+        })) {
+      looking = ending;
+      answers.addAll(List.of(false, false));
+      assertEquals(Outcome.FAILED, goOn(false));
+      assertTrue(answers.isEmpty() && asked.getFirst().contains("as at a shutdown"), asked::toString);
+      assertEquals(List.of(), ran);
+    }
+  }
+
+  @Test
+  void oneThatWasKilledWhileUpgWatchedIsInDoubtToo() throws IOException {
+    playbook = PLAYBOOK.replace("remote web[1] timeout 1m", "remote web[1] timeout 1m on resume skip");
+    restartStatus = 143;
+    looking = job -> new JobAnswer.Finished(exit(143));
+    run.dieAfter(entry -> ran.contains("web-1 undrain"), process(false));
+    assertEquals(List.of("web-1 drain", "web-2 restart", "web-1 undrain"), ran);
+  }
+
+  @Test
+  void onlyARestoreRunsWithoutAJobAndItsResultIsThenUnknown() throws IOException {
+    fillsDisk = true;
+    run.dieAfter(entry -> entry instanceof Entry.Intent intent && intent.job().isEmpty(), process(false));
+    assertFalse(ran.contains("web-2 restart"));
+    ran.clear();
+    fillsDisk = false;
+    answers.addAll(List.of(false, false));
+    assertEquals(Outcome.FAILED, goOn(false));
+    assertEquals("Can't tell whether this ran on web-1: undrain\nRun it again?", asked.getFirst());
+  }
+
+  @Test
+  void aFullDiskDoesNotKeepAnAbortFromRestoring() throws IOException {
+    dieAfter(Entry.Intent.class);
+    fillsDisk = true;
+    ran.add("filled");
+    assertEquals(Outcome.ABORTED, goOn(true));
+    assertEquals(List.of("filled", "web-1 undrain"), ran);
+  }
+
+  @Test
+  void oneThatCrashedIsMadeAgain() throws IOException {
     dieAfter(Entry.Started.class);
     looking = job -> {
-      throw new HostFailure.KilledBySignal("web-2", "KILL");
+      throw new HostFailure.KilledBySignal("web-2", "SEGV");
     };
     assertEquals(Outcome.SUCCEEDED, goOn(false));
     assertEquals(List.of("web-2 restart", "web-1 undrain"), ran);
