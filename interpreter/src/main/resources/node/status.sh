@@ -35,6 +35,8 @@ else
 fi
 cd "$upg_dir" 2>/dev/null || upg_report closed "$upg_dir"
 (set -C; exec 8>pid && { echo 0 >&8; :; }) 2>/dev/null && upg_report never
+# Without a free inode, the keeper couldn't create it either.
+[ -e pid ] || upg_report never
 
 # The keeper may have created `pid` and not yet written to it.
 upg_pid=

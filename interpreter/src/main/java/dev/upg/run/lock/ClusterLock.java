@@ -2,7 +2,6 @@ package dev.upg.run.lock;
 
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.host.HostFailure;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -12,8 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -28,6 +29,7 @@ public final class ClusterLock implements AutoCloseable {
 
   private static final Duration RENEWAL = Duration.ofSeconds(10);
 
+  private final List<LockNode> keepers;
   private final List<LockFile> files;
   private final Supplier<Holder> me;
   private final BooleanSupplier isLeased;
@@ -43,8 +45,9 @@ public final class ClusterLock implements AutoCloseable {
   private boolean closed;
   private Optional<Thread> renewal = Optional.empty();
 
-  private ClusterLock(List<LockFile> files, Supplier<Holder> me, BooleanSupplier isLeased, Claim claim, Clock clock) {
-    this.files = files;
+  private ClusterLock(List<LockNode> keepers, Supplier<Holder> me, BooleanSupplier isLeased, Claim claim, Clock clock) {
+    this.keepers = keepers;
+    this.files = keepers.stream().map(node -> new LockFile(node, isLeased, this::isReleased)).toList();
     this.me = me;
     this.isLeased = isLeased;
     this.claim = claim;
@@ -70,8 +73,7 @@ public final class ClusterLock implements AutoCloseable {
       Clock clock,
       Consumer<String> lost) throws LockFailure, InterruptedException {
     nodes.forEach(node -> node.host().approach());
-    var lock = new ClusterLock(nodes.stream().map(node -> new LockFile(node, isLeased)).toList(), me, isLeased, claim,
-        clock);
+    var lock = new ClusterLock(nodes, me, isLeased, claim, clock);
     var former = new LinkedHashMap<LockFile, LockFailure.Held>();
     try {
       lock.takeAll(former);
@@ -136,6 +138,15 @@ public final class ClusterLock implements AutoCloseable {
     }
   }
 
+  private boolean isReleased(Holder holder) {
+    return peek(releasesOf(holder.run())).stream().flatMap(Optional::stream)
+        .anyMatch(release -> release.holder().isOrFollows(holder));
+  }
+
+  private List<LockFile> releasesOf(String run) {
+    return keepers.stream().map(node -> LockFile.releaseOf(run, node)).toList();
+  }
+
   private boolean isMost(int held) {
     return held * 2 > files.size();
   }
@@ -169,7 +180,7 @@ public final class ClusterLock implements AutoCloseable {
 
   private NodeLock nodeLock(LockNode node) {
     var kept = files.stream().filter(file -> file.isOf(node)).findFirst();
-    return new NodeLock(kept.orElseGet(() -> new LockFile(node, isLeased)), kept.isPresent(), me, claim, clock,
+    return new NodeLock(kept.orElseGet(() -> new LockFile(node, isLeased, this::isReleased)), kept.isPresent(), me, claim, clock,
         this::lost);
   }
 
@@ -198,7 +209,7 @@ public final class ClusterLock implements AutoCloseable {
     for (var found : peek(files).stream().flatMap(Optional::stream).toList()) {
       if (found.holder().owner().equals(mine.owner())) {
         held++;
-      } else if (!mine.succeeds(found.holder())) {
+      } else if (!mine.succeeds(found.holder()) && !isReleased(found.holder())) {
         lost(found);
         return false;
       }
@@ -274,18 +285,41 @@ public final class ClusterLock implements AutoCloseable {
     end(file -> file.hold(me.get().stoppedWith(leftBehind)));
   }
 
-  /** Gives the lock back; where a node doesn't answer, its lease ends by itself. */
   @Override
   public void close() {
     close(Set.of());
   }
 
-  /** @param more nodes that an earlier process of the run changed */
-  public void close(Collection<LockNode> more) {
-    end(file -> file.release(me.get()));
-    everywhere(more.stream().filter(node -> !changed.containsKey(node)).toList(),
-        node -> new LockFile(node).releaseEarlier(me
-            .get()));
+  /**
+   * Releases the locks. If a node doesn't respond, the keepers record the release, so that its lock blocks nobody later.
+   *
+   * @param more nodes that an earlier process of the run may have locked
+   * @return the nodes whose lock may block the next run all the same
+   */
+  public Set<String> close(Collection<LockNode> more) {
+    var left = new ConcurrentSkipListSet<String>();
+    end(file -> {
+      left.add(file.node());
+      file.releaseEarlier(me.get());
+      left.remove(file.node());
+    });
+    everywhere(more.stream().filter(node -> !changed.containsKey(node) && !left.contains(node.name())).toList(), node -> {
+      left.add(node.name());
+      new LockFile(node).releaseEarlier(me.get());
+      left.remove(node.name());
+    });
+    if (left.isEmpty() || isLost()) {
+      return Set.of();
+    }
+    var recorded = new AtomicInteger();
+    everywhere(releasesOf(me.get().run()).stream().filter(file -> !left.contains(file.node())).toList(),
+        file -> recorded.addAndGet(file.hold(me.get()).isEmpty() ? 1 : 0));
+    // The next run reaches most of the keepers.
+    return isMost(keepers.size() - recorded.get()) ? left : Set.of();
+  }
+
+  private synchronized boolean isLost() {
+    return loss.isPresent();
   }
 
   @FunctionalInterface

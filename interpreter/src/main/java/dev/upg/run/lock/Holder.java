@@ -1,5 +1,7 @@
 package dev.upg.run.lock;
 
+import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -41,6 +43,16 @@ public record Holder(String run, String user, String host, long pid, String sinc
 
   boolean succeeds(Holder other) {
     return run.equals(other.run) && fence > other.fence;
+  }
+
+  /** Whether this is the other process, or a later one of its run. Without a store, all of them are on one machine. */
+  boolean isOrFollows(Holder other) {
+    try {
+      return run.equals(other.run)
+          && (isInStore() ? fence >= other.fence : !Instant.parse(since).isBefore(Instant.parse(other.since)));
+    } catch (DateTimeException writtenByHand) {
+      return false;
+    }
   }
 
   /** The same, at something else. */

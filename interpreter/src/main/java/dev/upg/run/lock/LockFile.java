@@ -5,13 +5,13 @@ import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.OutputListener;
-
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** The lock's file on one node. Each answer is judged by what {@code lock.sh} printed. */
 final class LockFile {
@@ -19,17 +19,28 @@ final class LockFile {
 
   private final LockNode node;
   private final BooleanSupplier isLeased;
+  private final Predicate<Holder> isReleased;
   private volatile boolean changed;
   private volatile boolean wasOurs;
 
   LockFile(LockNode node) {
-    this(node, () -> true);
+    this(node, () -> true, holder -> false);
   }
 
-  /** @param isLeased whether no other process can have taken over the run */
-  LockFile(LockNode node, BooleanSupplier isLeased) {
+  /**
+   * @param isLeased whether no other process can have taken over the run
+   * @param isReleased whether a lock is only there because its node was down when it was released
+   */
+  LockFile(LockNode node, BooleanSupplier isLeased, Predicate<Holder> isReleased) {
     this.node = node;
     this.isLeased = isLeased;
+    this.isReleased = isReleased;
+  }
+
+  /** The file in which a node remembers that a run has released its locks. It names the last process that did. */
+  static LockFile releaseOf(String run, LockNode node) {
+    return new LockFile(new LockNode(node.name(), node.key() + ".released." + run.replaceAll("[^\\w.-]", "_"),
+        node.host(), node.folder()));
   }
 
   String node() {
@@ -67,7 +78,8 @@ final class LockFile {
       throw new HostFailure.CannotWrite(node.name(), "the lock file is gone", "Resume the run.");
     }
     var found = ask("hold", "", me);
-    return found.isPresent() && found.get() instanceof LockFailure.Held held && me.succeeds(held.holder())
+    return found.isPresent() && found.get() instanceof LockFailure.Held held
+        && (me.succeeds(held.holder()) || isReleased.test(held.holder()))
         ? takeFrom(held.holder().owner(), me)
         : found;
   }

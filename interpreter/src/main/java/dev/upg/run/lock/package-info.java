@@ -15,6 +15,9 @@
  * has that run's lock. A run whose lock was taken sees it before each change that is made later than
  * {@link dev.upg.run.lock.ClusterLock#NOTICE} after that, and who took it waits so long.
  *
+ * <p>A run that can't release the lock of a node, because that is down, leaves {@code machine.released.RUN} on the keepers. Whoever meets that lock later
+ * finds this file and replaces the lock without asking.
+ *
  * <p>A run in a shared store writes its name as {@code NAME@FENCE}. A process replaces a lock of its own run only if that has a lower number.
  */
 package dev.upg.run.lock;

@@ -99,8 +99,9 @@ final class ClusterHold implements Permission {
   /**
    * @param record what the run has come to: while that is half done, others are told and kept out
    * @param changed the nodes that any of its processes changed
+   * @param warn is told of locks that stay behind
    */
-  void end(RunRecord record, Set<String> changed) {
+  void end(RunRecord record, Set<String> changed, Consumer<String> warn) {
     boolean isStored = fencing.map(StoreFencing::finish).orElse(true);
     lock.ifPresent(held -> {
       if (record.isHalfDone()) {
@@ -108,7 +109,11 @@ final class ClusterHold implements Permission {
       } else if (!isStored) {
         held.leave("the end of its journal is not in the store yet");
       } else {
-        held.close(nodes.of(changed, record.opened().identity()));
+        var left = held.close(nodes.of(changed, record.opened().identity()));
+        if (!left.isEmpty()) {
+          warn.accept("Couldn't release the lock on " + String.join(", ", left)
+              + ". If it blocks a later run, pass `--take-over " + record.folder().name() + "`.");
+        }
       }
     });
   }

@@ -6,7 +6,6 @@ import dev.upg.run.bind.Bound;
 import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.LockFailure;
 import dev.upg.run.lock.LockNode;
-
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -36,9 +36,12 @@ final class LockNodes {
   private final Connector connector;
   private final String inventory;
   private final Optional<String> folder;
+  private final Set<String> givenUp;
   private final Map<Object, LockNode> known = new ConcurrentHashMap<>();
 
-  LockNodes(RunRequest request, Connector connector) {
+  /** @param givenUp the names of nodes that the operator has declared dead for good */
+  LockNodes(RunRequest request, Connector connector, Set<String> givenUp) {
+    this.givenUp = givenUp;
     this.bound = request.bound();
     this.connector = connector;
     this.inventory = localLock(request);
@@ -57,17 +60,26 @@ final class LockNodes {
 
   /**
    * The nodes that keep the cluster's lock: the first of each group, as everybody with this inventory finds them. This machine is part of a
-   * cluster only if all of it is here.
+   * cluster only if all of it is here. Nodes that were given up don't count, and are replaced only if none is left.
    */
   List<LockNode> ofCluster() {
-    var first = bound.groups().values().stream().flatMap(group -> group.stream().limit(NODES_OF_A_GROUP)).toList();
+    var usual = keepers(group -> group.limit(NODES_OF_A_GROUP).filter(this::counts));
+    return usual.isEmpty() ? keepers(group -> group.filter(this::counts).limit(NODES_OF_A_GROUP)) : usual;
+  }
+
+  private boolean counts(Value.NodeRef node) {
+    return !givenUp.contains(node.name());
+  }
+
+  private List<LockNode> keepers(UnaryOperator<Stream<Value.NodeRef>> choice) {
+    var first = bound.groups().values().stream().flatMap(group -> choice.apply(group.stream())).toList();
     var remote = new LinkedHashSet<>(
         first.stream().filter(node -> !bound.address(node).local()).map(this::of).toList());
     return remote.isEmpty() ? first.stream().limit(1).map(this::of).toList() : List.copyOf(remote);
   }
 
   /**
-   * The nodes that a run knew by these names, also where they are called otherwise now.
+   * The nodes that a run knew by these names, also where they are called otherwise now, and those that were given up.
    *
    * @param identity of that run
    */
@@ -75,13 +87,13 @@ final class LockNodes {
     var addresses = names.stream().map(name -> RunIdentity.address(identity, name)).flatMap(Optional::stream)
         .collect(Collectors.toSet());
     return bound.groups().values().stream().flatMap(List::stream).filter(node -> names.contains(node.name())
-        || addresses.contains(RunIdentity.address(bound.address(node)))).map(this::of).collect(Collectors.toSet());
+        || !counts(node) || addresses.contains(RunIdentity.address(bound.address(node)))).map(this::of).collect(Collectors.toSet());
   }
 
   /** By the name of each node, which run changed it last; without those of which nobody knows. */
   Map<String, LockFailure.Held> lastChanges() {
     var all = bound.groups().values().stream().flatMap(List::stream).filter(node -> bound.limit().map(
-        limit -> limit.contains(node.name())).orElse(true)).distinct().toList();
+        limit -> limit.contains(node.name())).orElse(true)).filter(this::counts).distinct().toList();
     var changes = ClusterLock.lastChanges(all.stream().map(this::of).collect(Collectors.toSet()));
     var byName = new LinkedHashMap<String, LockFailure.Held>();
     all.stream().filter(node -> changes.containsKey(of(node))).forEach(node -> byName.put(node.name(), changes.get(of(

@@ -109,7 +109,7 @@ public final class RunSession {
     }
     var status = new RunStatus();
     var me = ClusterHold.holder(bound.program().title(), journal, clock.now());
-    var nodes = new LockNodes(request, connector);
+    var nodes = new LockNodes(request, connector, Set.of());
     var fencing = journal.file() instanceof StoreJournal stored
         ? Optional.of(new StoreFencing(stored, journal.folder(), nodes.ofCluster(), front))
         : Optional.<StoreFencing>empty();
@@ -146,7 +146,7 @@ public final class RunSession {
       return run(journal, new Cluster(connector, hold, request.practice(), Optional.of(LAST_LOOK)), status, observer,
           fencing);
     } finally {
-      hold.end(journal.record(), journal.changedNodes());
+      hold.end(journal.record(), journal.changedNodes(), front::hint);
     }
   }
 
@@ -182,7 +182,7 @@ public final class RunSession {
   }
 
   private RunResult endedDuringOutage(RunJournal journal, ClusterHold hold) throws IOException {
-    hold.end(journal.record(), journal.changedNodes());
+    hold.end(journal.record(), journal.changedNodes(), front::hint);
     boolean succeeded = journal.record().state() == RunRecord.State.SUCCEEDED;
     front.hint("Run " + journal.folder().name() + (succeeded ? " succeeded" : " was aborted")
         + " while the store was unavailable. The store is now up to date.");

@@ -200,13 +200,23 @@ final class JobShellsTest {
     installed(shell, true);
     var restore = new Command("echo restored", Optional.empty(), Optional.empty(), Map.of(), Optional.empty(),
         Optional.empty(), LONG, Optional.of("restore"), Optional.empty(), true);
-    SshFiles.run("mount", "-t", "tmpfs", "-o", "size=128k", "tmpfs", home.toString());
+    SshFiles.run("mount", "-t", "tmpfs", "-o", "size=128k,nr_inodes=99", "tmpfs", home.toString());
     try (var server = server(); var connector = connector(server)) {
       var host = connector.host(SshFiles.address(server.port()));
       assertThrows(HostFailure.NoJobDirectory.class, () -> execute(host, restore));
       assertEquals("restored\n", host.execute(restore.withoutJob(), OutputListener.NONE).stdout());
       SshFiles.run("mount", "-o", "remount,size=2m", home.toString());
       assertEquals("restored\n", host.execute(restore, OutputListener.NONE).stdout());
+      assertTrue(host.forget(List.of("restore")));
+      for (int inodes = 3; inodes < 18; inodes++) {
+        SshFiles.run("mount", "-o", "remount,nr_inodes=" + inodes, home.toString());
+        try {
+          assertEquals("restored\n", host.execute(restore, OutputListener.NONE).stdout());
+        } catch (HostFailure.NoJobDirectory refused) {
+          assertTrue(inodes < 17, refused::getMessage);
+        }
+        assertTrue(host.forget(List.of("restore")));
+      }
     } finally {
       SshFiles.run("umount", "-l", home.toString());
     }
