@@ -30,7 +30,8 @@ final class ConditionNeverChanges extends Rule {
 
   private void check(Expression condition, String what, Place at) {
     if (!ConstantCondition.isLiteral(condition) && at.functions().effect(condition, at.module()) == Effect.PURE
-        && !Children.any(condition, part -> part instanceof Expression.Call call && usesLambda(at.module().resolution(call)))) {
+        && !Children.any(condition,
+            part -> part instanceof Expression.Call call && usesLambda(at.module().resolution(call)))) {
       at.report(finding("The condition of this " + what + " never changes", condition.span(),
           "uses only values computed earlier")
           .help("Call a `probe` in the condition itself, so that it is checked each time."));

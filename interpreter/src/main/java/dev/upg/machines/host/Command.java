@@ -47,7 +47,8 @@ public record Command(String text, Optional<String> user, Optional<String> direc
   }
 
   public Command asJob(String id) {
-    return new Command(text, user, directory, environment, stdin, upload, timeout, Optional.of(id), Optional.empty(), restores);
+    return new Command(text, user, directory, environment, stdin, upload, timeout, Optional.of(id), Optional.empty(),
+        restores);
   }
 
   public Command withoutJob() {

@@ -57,7 +57,9 @@ final class FileTransfer extends FilterInputStream {
             Optional.empty(), Optional.empty(), command.timeout(), Optional.empty()),
         profile);
     return receiver
-        .after(command.job().map(job -> "upg_j=" + JobPath.of(job, profile).id() + ";" + NodeScript.PREFIX_UNSTARTED.text()).orElse(""), profile);
+        .after(command.job()
+            .map(job -> "upg_j=" + JobPath.of(job, profile).id() + ";" + NodeScript.PREFIX_UNSTARTED.text()).orElse(""),
+            profile);
   }
 
   @Override

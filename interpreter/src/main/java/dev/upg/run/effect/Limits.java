@@ -15,6 +15,12 @@ public final class Limits {
 
   private Limits() {}
 
+  /** The timeout of a probe for which only so much time is left. */
+  static Duration within(Duration timeout, Duration left) {
+    var longest = left.compareTo(LAST_LOOK) < 0 ? LAST_LOOK : left;
+    return timeout.compareTo(longest) < 0 ? timeout : longest;
+  }
+
   public static Duration atMostForEver(Duration duration) {
     return duration.compareTo(FOR_EVER) > 0 ? FOR_EVER : duration;
   }

@@ -86,7 +86,9 @@ public final class Reconnection {
       return host.execute(command, listener);
     } catch (HostFailure.ConnectionLost lost) {
       say("Connection lost; retrying");
-      return overAnother(lost, start, command.timeout(), () -> host.execute(command, listener));
+      return overAnother(lost, start, command.timeout(), () -> host.execute(command.withTimeout(
+          Limits.within(command.timeout(), command.timeout().minus(Duration.between(start, run.clock().awake())))),
+          listener));
     } catch (HostFailure.Unreachable | HostFailure.TimedOut silent) {
       if (!run.clock().wokeSince(recently)) {
         throw silent;

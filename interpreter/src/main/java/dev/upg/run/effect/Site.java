@@ -52,11 +52,6 @@ public interface Site {
    */
   default Duration limited(Duration timeout, boolean changes, Instant now) {
     var wanted = Limits.atMostForEver(timeout);
-    if (changes || deadline().isEmpty()) {
-      return wanted;
-    }
-    var left = Duration.between(now, deadline().get());
-    var longest = left.compareTo(Limits.LAST_LOOK) < 0 ? Limits.LAST_LOOK : left;
-    return wanted.compareTo(longest) < 0 ? wanted : longest;
+    return changes || deadline().isEmpty() ? wanted : Limits.within(wanted, Duration.between(now, deadline().get()));
   }
 }

@@ -180,7 +180,8 @@ public final class ClusterLock implements AutoCloseable {
 
   private NodeLock nodeLock(LockNode node) {
     var kept = files.stream().filter(file -> file.isOf(node)).findFirst();
-    return new NodeLock(kept.orElseGet(() -> new LockFile(node, isLeased, this::isReleased)), kept.isPresent(), me, claim, clock,
+    return new NodeLock(kept.orElseGet(() -> new LockFile(node, isLeased, this::isReleased)), kept.isPresent(), me,
+        claim, clock,
         this::lost);
   }
 
@@ -303,11 +304,12 @@ public final class ClusterLock implements AutoCloseable {
       file.releaseEarlier(me.get());
       left.remove(file.node());
     });
-    everywhere(more.stream().filter(node -> !changed.containsKey(node) && !left.contains(node.name())).toList(), node -> {
-      left.add(node.name());
-      new LockFile(node).releaseEarlier(me.get());
-      left.remove(node.name());
-    });
+    everywhere(more.stream().filter(node -> !changed.containsKey(node) && !left.contains(node.name())).toList(),
+        node -> {
+          left.add(node.name());
+          new LockFile(node).releaseEarlier(me.get());
+          left.remove(node.name());
+        });
     if (left.isEmpty() || isLost()) {
       return Set.of();
     }

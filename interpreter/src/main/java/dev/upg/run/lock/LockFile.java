@@ -80,8 +80,8 @@ final class LockFile {
     var found = ask("hold", "", me);
     return found.isPresent() && found.get() instanceof LockFailure.Held held
         && (me.succeeds(held.holder()) || isReleased.test(held.holder()))
-        ? takeFrom(held.holder().owner(), me)
-        : found;
+            ? takeFrom(held.holder().owner(), me)
+            : found;
   }
 
   /** Takes it from a run, and from nobody else: one of two who try that at the same time has it then. */

@@ -87,7 +87,8 @@ final class LockNodes {
     var addresses = names.stream().map(name -> RunIdentity.address(identity, name)).flatMap(Optional::stream)
         .collect(Collectors.toSet());
     return bound.groups().values().stream().flatMap(List::stream).filter(node -> names.contains(node.name())
-        || !counts(node) || addresses.contains(RunIdentity.address(bound.address(node)))).map(this::of).collect(Collectors.toSet());
+        || !counts(node) || addresses.contains(RunIdentity.address(bound.address(node)))).map(this::of)
+        .collect(Collectors.toSet());
   }
 
   /** By the name of each node, which run changed it last; without those of which nobody knows. */

@@ -61,7 +61,7 @@ final class TimeLimitTest {
         boolean isState = script.contains(NodeScript.STATUS.text());
         answer.complete((isState
             ? "\n\1job " + state + "\n"
-            : script.contains("upg-shell") ? "\n\1upg-shell sh/yes/given/external\n" : "")
+            : script.contains("upg-shell") ? "\n\1upg-shell sh/yes/given/external/\n" : "")
             .getBytes(StandardCharsets.UTF_8));
         if (isState) {
           asked.countDown();

@@ -467,7 +467,8 @@ final class ClusterLockTest {
       clock.passes(Duration.ofMinutes(3));
       assertEquals(Optional.empty(), first.refusal());
       first.leave("a setting that is still set, with a long description");
-      var held = assertThrows(LockFailure.Held.class, () -> ClusterLock.take(nodes, () -> BO, claim(), clock, lost::complete));
+      var held = assertThrows(LockFailure.Held.class,
+          () -> ClusterLock.take(nodes, () -> BO, claim(), clock, lost::complete));
       assertTrue(held.holder().stopped());
       var abort = ClusterLock.take(nodes, () -> ANN.fenced(2, 0), claim(), clock, lost::complete);
       assertEquals(ANN.fenced(2, 0), ClusterLock.holders(nodes).getFirst().orElseThrow().holder());
