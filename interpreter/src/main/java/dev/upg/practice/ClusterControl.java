@@ -25,7 +25,9 @@ public interface ClusterControl {
     /** Servers can be killed. */
     CRASHES,
     /** {@link ClusterControl#install} works. */
-    INSTALLS
+    INSTALLS,
+    /** {@link ClusterControl#moveLeader} works. */
+    LEADERS
   }
 
   Set<Feature> features();
@@ -81,6 +83,9 @@ public interface ClusterControl {
 
   /** Starts those that are down, and gives them time to come up. One that can't start stays down. */
   void start(Collection<String> servers) throws IOException, InterruptedException;
+
+  /** Makes another server the leader, and waits until it is. False if that isn't possible now. */
+  boolean moveLeader() throws IOException, InterruptedException;
 
   /** Copies the files of the new or the old version over those of a server, without restarting it. */
   default void install(String server, boolean newVersion) throws IOException {

@@ -34,6 +34,8 @@ public record Disaster(String id, Kind kind, String description, Optional<Span> 
     REBOOT("node reboots"),
     /** The cluster changes between a kill and the resume. */
     DRIFT("cluster changes before resume"),
+    /** Leadership moves between a kill or a failure and the resume. */
+    LEADER("leader moves before resume"),
     /** Any other script in a practice directory's {@code faults}. */
     FAULT("custom fault"),
     /** Many kills in one run. */

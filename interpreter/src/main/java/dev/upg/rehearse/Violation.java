@@ -15,7 +15,7 @@ public record Violation(Invariant invariant, String subject, String message, Opt
   public enum Invariant {
     /** The playbook takes no server down while too many others are down. */
     AVAILABILITY("no more servers down than allowed"),
-    /** No server is restarted more often than in the undisturbed run, and an abort starts nothing new. */
+    /** No restart or unrepeatable change happens more often than in the undisturbed run, and an abort starts nothing new. */
     CHANGED_ONCE("each node changed once"),
     /** Settings end as they started. */
     SETTINGS_RESTORED("all settings restored"),
@@ -27,6 +27,12 @@ public record Violation(Invariant invariant, String subject, String message, Opt
     NO_FALSE_SUCCESS("no success reported for an unfinished node"),
     /** The cluster's client finds all of its acknowledged writes. */
     NO_LOST_WRITES("no acknowledged write lost"),
+    /** A resumed run sends each change to the same node, and in the same words, as the undisturbed run. */
+    SAME_REQUESTS("same commands as the undisturbed run"),
+    /** No loop takes down a node outside {@code --limit}. */
+    LIMIT("no node outside --limit taken down"),
+    /** No secret is in the journal, or in upg's directories on a node. */
+    SECRETS("no secret in a file that upg wrote"),
     /** The user's own. */
     CUSTOM("invariants in cluster.yml");
 

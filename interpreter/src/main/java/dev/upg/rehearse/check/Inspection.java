@@ -11,11 +11,13 @@ import dev.upg.rehearse.plan.SourceMap;
 import dev.upg.rehearse.plan.Takedown;
 import dev.upg.rehearse.plan.Trace;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.History;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,11 +25,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares the end of a trial with the undisturbed run. The trial picks the checks that apply to its disaster. */
 public final class Inspection {
+  private static final Pattern VARIES = Pattern.compile("[\\d/]");
+
   private final ClusterControl cluster;
   private final Baseline baseline;
   private final Monitor monitor;
@@ -94,6 +99,52 @@ public final class Inspection {
 
   private static String times(long count) {
     return count == 1 ? "once" : count + " times";
+  }
+
+  /**
+   * Compares the changes that the nodes ran with those of the undisturbed run. What a wait or an {@code ensure} repeats depends on the cluster's
+   * progress, and so may the branch that a run takes.
+   */
+  public void requests(List<Trace.Change> changes, boolean succeeded) {
+    var expected = baseline.changes().stream().collect(Collectors.groupingBy(change -> change.intent().key()));
+    var usual = baseline.changes().stream().collect(Collectors.groupingBy(this::shape, Collectors.counting()));
+    var counts = new HashMap<List<Object>, Integer>();
+    for (var change : changes.stream().filter(change -> change.intent().within().isEmpty()).toList()) {
+      var intent = change.intent();
+      var at = sources.statement(intent.key());
+      var undisturbed = expected.getOrDefault(intent.key(), List.of(change)).getFirst();
+      if (!shape(undisturbed).equals(shape(change))) {
+        add(Invariant.SAME_REQUESTS,
+            "the run sent " + Trace.title(intent) + " instead of " + Trace.title(undisturbed.intent()), at);
+      }
+      var command = change.command();
+      int count = counts.merge(List.of(change.host(), command.text(), command.directory(), command.stdin()), 1,
+          Integer::sum);
+      long allowed = usual.getOrDefault(shape(change), 1L);
+      if (count == allowed + 1 && !intent.onResume().equals("rerun")) {
+        add(Invariant.CHANGED_ONCE, Trace.title(intent) + " ran " + times(count) + ", expected " + times(allowed), at);
+      }
+    }
+    baseline.changes().stream().filter(change -> succeeded && change.intent().within().isEmpty()
+        && changes.stream().noneMatch(other -> other.host().equals(change.host()))).findFirst()
+        .ifPresent(missing -> add(Invariant.NO_FALSE_SUCCESS, "the run succeeded without changing " + missing.host(),
+            sources.statement(missing.intent().key())));
+  }
+
+  /** Numbers and paths are left out, because ports, PIDs and temporary files differ between clusters. Names of nodes don't. */
+  private List<String> shape(Trace.Change change) {
+    var words = (change.command().text() + " " + change.command().stdin().orElse("")).split("[\\s'\"=]+");
+    return Stream.concat(Stream.of(change.host()), Stream.of(words)
+        .filter(word -> !VARIES.matcher(word).find() || cluster.nodes().containsValue(word))).toList();
+  }
+
+  /** Only a takedown counts, because the work for one node may send commands to any other. */
+  public void limit(Set<String> nodes) {
+    monitor.takedowns().stream()
+        .filter(takedown -> !nodes.contains(takedown.node()) && History.item(takedown.by().key()).isPresent())
+        .findFirst().ifPresent(takedown -> add(Invariant.LIMIT,
+            "a loop took down " + takedown.node() + ", which is outside --limit",
+            sources.statement(takedown.by().key())));
   }
 
   /** An abort may only clean up. */

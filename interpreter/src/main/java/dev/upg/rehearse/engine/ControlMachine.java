@@ -2,6 +2,7 @@ package dev.upg.rehearse.engine;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.Violation;
@@ -20,20 +21,30 @@ import dev.upg.run.journal.Sources;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunSession;
+import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Where the operator of a trial types: it starts, resumes and aborts one run, through the same session as the commands do. */
 final class ControlMachine implements AutoCloseable {
   private static final Map<String, NativeFunction> NATIVES = Natives.all();
+  /** A password such as 123456 turns up in longer numbers by chance. */
+  private static final Pattern FOUND = Pattern.compile("(?<!\\d)<hidden>(?!\\d)");
 
   enum Mode {
     RESUME, RERUN, ABORT;
@@ -67,6 +78,7 @@ final class ControlMachine implements AutoCloseable {
   private Optional<RunFiles> run = Optional.empty();
   private Optional<JournalFile.Contents> journal = Optional.empty();
   private final List<Invocation> invocations = new ArrayList<>();
+  private final Set<String> leaks = new TreeSet<>();
 
   ControlMachine(Stage stage, RehearsalRequest.Playbook playbook, Injector injector, SkippingClock clock,
       KillSwitch cancellation) throws IOException {
@@ -127,7 +139,7 @@ final class ControlMachine implements AutoCloseable {
     process.kill();
     run = front.folder().or(() -> run);
     journal = run.isPresent() ? Optional.of(run.get().contents()) : Optional.empty();
-
+    findLeaks();
     return new Exit(killed, hasStarted() && entries().getLast() instanceof Entry.Ended end
         && Set.of("succeeded", "aborted").contains(end.outcome()), front.failure());
   }
@@ -150,13 +162,60 @@ final class ControlMachine implements AutoCloseable {
 
   /** The run hides secrets in its own events. A violation may also quote what the cluster's scripts print. */
   Violation withoutSecrets(Violation violation) {
-    var bound = stage.bound(playbook);
     var reporter = new Reporter(event -> {}, clock);
-    bound.parameters().values().forEach(reporter::keepSecrets);
-    bound.groups().values().stream().flatMap(List::stream)
-        .forEach(node -> node.variables().values().forEach(reporter::keepSecrets));
+    inputs().forEach(reporter::keepSecrets);
     return new Violation(violation.invariant(), reporter.hideSecrets(violation.subject()),
         reporter.hideSecrets(violation.message()), violation.at());
+  }
+
+  private Stream<Value> inputs() {
+    var bound = stage.bound(playbook);
+    return Stream.concat(bound.parameters().values().stream(),
+        bound.groups().values().stream().flatMap(List::stream).flatMap(node -> node.variables().values().stream()));
+  }
+
+  /** The files that had a secret when a process ended. */
+  Set<String> leaks() {
+    return leaks;
+  }
+
+  private void findLeaks() throws IOException {
+    if (run.isEmpty()) {
+      return;
+    }
+    // A practice password such as `admin` is also an ordinary word.
+    var words = Sources.read(run.get(), 0).texts() + " " + stage.control().nodes();
+    var reporter = new Reporter(event -> {}, clock);
+    inputs().filter(value -> !(value instanceof Value.Secret(var text) && words.contains(text)))
+        .forEach(reporter::keepSecrets);
+    BiConsumer<String, byte[]> scan = (name, bytes) -> {
+      var text = new String(bytes, StandardCharsets.UTF_8).replace("<hidden>", "");
+      if (FOUND.matcher(reporter.hideSecrets(text)).find()) {
+        leaks.add(name);
+      }
+    };
+    try (var file = run.get().open(RunFiles.JOURNAL)) {
+      scan.accept("the journal", file.readAllBytes());
+    }
+    for (var host : stage.control().hosts()) {
+      for (var name : List.of(".upg", "upg-lock")) {
+        read(host.home().resolve(name).toFile(),
+            bytes -> scan.accept("a file in ~/" + name + " on " + host.name(), bytes));
+      }
+    }
+  }
+
+  private static void read(File file, Consumer<byte[]> reader) throws IOException {
+    for (var child : Objects.requireNonNullElse(file.listFiles(), new File[0])) {
+      read(child, reader);
+    }
+    if (file.isFile()) {
+      try {
+        reader.accept(Files.readAllBytes(file.toPath()));
+      } catch (NoSuchFileException e) {
+        // A job that outlived the process has just removed it.
+      }
+    }
   }
 
   /** A rehearsal must not fill a team's store with its runs. */

@@ -121,6 +121,15 @@ final class Servers implements Injector.Observer {
 
   /** Changes the cluster while no upg is running. */
   synchronized void drift() throws IOException, InterruptedException {
+    if (pending && event instanceof Scenario.LeaderMoves) {
+      pending = false;
+      if (cluster.moveLeader()) {
+        happened("the leader moves");
+      }
+      // A simulation has restarted its leader, and would count that against the playbook.
+      monitor.changedExternally(
+          cluster.features().contains(ClusterControl.Feature.SIMULATION) ? cluster.nodes().keySet() : List.of());
+    }
     if (!pending || !(event instanceof Scenario.Drift drift)) {
       return;
     }
@@ -162,7 +171,7 @@ final class Servers implements Injector.Observer {
     if (event instanceof Scenario.Fault(var name, var server)) {
       cluster.heal(name, server);
       story.add("the operator fixes the cause on " + server);
-    } else if (struck && monitor.isDown(event.server())) {
+    } else if (struck && !(event instanceof Scenario.LeaderMoves) && monitor.isDown(event.server())) {
       start(List.of(event.server()));
       story.add("the operator starts " + event.server());
     }

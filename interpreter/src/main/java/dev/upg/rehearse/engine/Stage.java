@@ -25,13 +25,15 @@ import java.util.TreeMap;
 final class Stage implements AutoCloseable {
   private final PracticeCluster cluster;
   private final ClusterControl control;
+  private final boolean isModel;
   private final Clock clock;
   private final RunStore store;
   private final Map<RehearsalRequest.Playbook, Bound> bound = new IdentityHashMap<>();
   private final Map<RehearsalRequest.Playbook, Marks> marks = new IdentityHashMap<>();
 
   Stage(RehearsalRequest request) throws IOException {
-    clock = request.database().isModel() ? Clock.leaping() : Clock.system();
+    isModel = request.database().isModel();
+    clock = isModel ? Clock.leaping() : Clock.system();
     // Virtual time must not race ahead while no run is active.
     clock.atWork(1);
     try {
@@ -77,6 +79,10 @@ final class Stage implements AutoCloseable {
 
   ClusterControl control() {
     return control;
+  }
+
+  boolean isModel() {
+    return isModel;
   }
 
   RunStore store() {

@@ -62,7 +62,11 @@ final class Trial implements AutoCloseable {
   private final Servers servers;
   private final Injector injector;
   private final ControlMachine upg;
+  private final Optional<Set<String>> limit;
+  private final boolean isModel;
   private Optional<Baseline> baseline;
+  /** A failure leaves scopes and may put changes in doubt, so the resume repeats some. */
+  private boolean hasFailed;
   private volatile Remedy remedy = Remedy.NONE;
 
   /** The undisturbed run has neither a scenario nor a baseline. */
@@ -72,6 +76,8 @@ final class Trial implements AutoCloseable {
     this.sources = new SourceMap(playbook.program());
     this.disaster = scenario.map(Scenario::disaster);
     this.baseline = baseline;
+    this.limit = stage.bound(playbook).limit();
+    this.isModel = stage.isModel();
     this.before = baseline.isPresent() ? baseline.get().before() : cluster.state();
     this.clock = new SkippingClock(stage.clock());
     this.monitor = new Monitor(cluster, stage.bound(playbook), sources, stage.marks(playbook), before);
@@ -95,7 +101,8 @@ final class Trial implements AutoCloseable {
     if (baseline.isEmpty()) {
       baseline = Optional.of(new Baseline(before, state, upg.entries(), injector.trace().points(), monitor.takedowns(),
           monitor.stops().keySet(),
-          cluster.maxDown().orElseGet(monitor::intendedDown), Map.copyOf(polls), Inspection.files(cluster)));
+          cluster.maxDown().orElseGet(monitor::intendedDown), Map.copyOf(polls), Inspection.files(cluster),
+          injector.trace().changes()));
     }
     var violations = inspect(exit, state).stream().map(upg::withoutSecrets).toList();
     return story.result(disaster, servers.isTriggered(state), violations,
@@ -123,9 +130,11 @@ final class Trial implements AutoCloseable {
         mode = is(Set.of(Kind.ABORT)) ? ControlMachine.Mode.ABORT : mode;
         continue;
       }
+      hasFailed = true;
       var failure = command + " fails: " + exit.reason();
       if (story.strikes() > strikes) {
         story.add(failure);
+        servers.drift();
         if (is(TRANSPARENT)) {
           continue;
         }
@@ -180,6 +189,9 @@ final class Trial implements AutoCloseable {
     if (!is(Set.of(Kind.DRIFT, Kind.REBOOT))) {
       inspection.availability(exact);
     }
+    limit.ifPresent(inspection::limit);
+    upg.leaks()
+        .forEach(file -> inspection.add(Violation.Invariant.SECRETS, file + " contained a secret", Optional.empty()));
     if (!exit.finished()) {
       inspection.add(Violation.Invariant.SAME_END,
           (disaster.isEmpty() ? "the playbook fails without any disaster: " : "the run can't be finished: ")
@@ -199,6 +211,10 @@ final class Trial implements AutoCloseable {
     }
     if (exact) {
       inspection.changedOnce(!aborted);
+    }
+    // Real servers differ from one cluster to the next, for example in their leader.
+    if (exact && isModel && !hasFailed) {
+      inspection.requests(injector.trace().changes(), !aborted);
     }
     if (!aborted && (exact || is(Set.of(Kind.FAIL, Kind.HANG)))) {
       inspection.noStrayFiles();

@@ -43,9 +43,11 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
         given.upload(),
         generous(given.timeout()), given.job(), given.repl());
     var point = point(command);
-    Call<CommandResult> call = link -> point.type() == Point.Type.PROBE
-        ? link.probe(command, output)
-        : link.execute(command, output);
+    Call<CommandResult> call = link -> {
+      var result = point.type() == Point.Type.PROBE ? link.probe(command, output) : link.execute(command, output);
+      command.job().ifPresent(job -> injector.trace().finished(job, result));
+      return result;
+    };
     var strike = injector.strike(point);
     if (strike.isEmpty()) {
       return send(call);
@@ -68,7 +70,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
 
   private Point point(Command command) {
     if (command.job().isPresent()) {
-      return injector.trace().change(command.job().get());
+      return injector.trace().change(name(), command);
     }
 
     return injector.trace().request(Point.Type.PROBE, name());
@@ -111,8 +113,12 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
   @Override
   public JobAnswer attach(String job, Duration timeout, OutputListener output)
       throws HostFailure, InterruptedException {
-    return sendInternal("a job status request",
+    var answer = sendInternal("a job status request",
         link -> link.runner().attach(job, generous(timeout), held.releasing(job, output)));
+    if (answer instanceof JobAnswer.Finished(var result)) {
+      injector.trace().finished(job, result);
+    }
+    return answer;
   }
 
   @Override

@@ -16,4 +16,5 @@ import java.util.Set;
  */
 public record Baseline(PracticeState before, PracticeState after, List<Entry> entries, List<Point> points,
     List<Takedown> takedowns,
-    Set<String> restarted, int maxDown, Map<String, Integer> polls, Map<String, Set<String>> files) {}
+    Set<String> restarted, int maxDown, Map<String, Integer> polls, Map<String, Set<String>> files,
+    List<Trace.Change> changes) {}

@@ -59,6 +59,12 @@ public final class Catalog {
     }
     baseline.points().stream().dropWhile(point -> point.type() != Point.Type.INTENT)
         .filter(point -> point.type().isEntry() && !point.place().isEmpty()).forEach(this::addDrifts);
+    if (cluster.features().contains(Feature.LEADERS)) {
+      baseline.points().stream().dropWhile(point -> point.type() != Point.Type.INTENT)
+          .filter(point -> point.type() == Point.Type.CHANGE || point.type().isEntry() && !point.place().isEmpty())
+          .forEach(point -> add(Kind.LEADER, point, point.type().isEntry() ? Strike.KILL_AFTER : Strike.FAIL,
+              ", and the leader moves before the resume", Optional.of(new Scenario.LeaderMoves())));
+    }
     var seen = new HashSet<String>();
     baseline.takedowns().stream().filter(takedown -> seen.add(takedown.node()))
         .forEach(takedown -> addServerEvents(takedown, peers));

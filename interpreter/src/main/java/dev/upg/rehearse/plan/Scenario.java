@@ -27,6 +27,14 @@ public record Scenario(Disaster disaster, Supplier<Schedule> schedule, Optional<
   /** The server crashes when the playbook first takes the other node down. */
   public record Crash(String server, String otherNode) implements ServerEvent {}
 
+  /** It happens between the kill or failure and the resume, to whichever server leads then. */
+  public record LeaderMoves() implements ServerEvent {
+    @Override
+    public String server() {
+      return "the leader";
+    }
+  }
+
   /** It happens between the kill and the resume. */
   public record Drift(Change change, String server) implements ServerEvent {
     public enum Change { CRASH, START, RESTART, UPGRADE, DOWNGRADE }

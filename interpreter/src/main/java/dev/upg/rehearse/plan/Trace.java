@@ -1,13 +1,17 @@
 package dev.upg.rehearse.plan;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.machines.host.Command;
+import dev.upg.machines.host.CommandResult;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.History;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -25,8 +29,14 @@ public final class Trace {
   private final Map<Thread, RunEvent.CommandStarted> sending = new HashMap<>();
   /** By key and by job. */
   private final Map<String, Entry.Intent> intents = new HashMap<>();
+  /** By job. */
+  private final Map<String, Change> sent = new HashMap<>();
+  private final Set<String> succeeded = new LinkedHashSet<>();
   /** A request is named after the last entry of its thread, or of the thread that started it. */
   private final InheritableThreadLocal<String> anchor = new InheritableThreadLocal<>();
+
+  /** A command that changes a node, as that node received it. */
+  public record Change(Entry.Intent intent, String host, Command command) {}
 
   public synchronized List<Point> points() {
     return List.copyOf(points.values());
@@ -65,7 +75,20 @@ public final class Trace {
     return point;
   }
 
-  public synchronized Point change(String job) {
+  /** The changes that the nodes reported as successful, in that order. */
+  public synchronized List<Change> changes() {
+    return succeeded.stream().map(sent::get).toList();
+  }
+
+  public synchronized void finished(String job, CommandResult result) {
+    if (result.succeeded()) {
+      succeeded.add(job);
+    }
+  }
+
+  public synchronized Point change(String host, Command command) {
+    var job = command.job().orElseThrow();
+    sent.put(job, new Change(intents.get(job), host, command));
     return ofChange(Point.Type.CHANGE, "", job);
   }
 

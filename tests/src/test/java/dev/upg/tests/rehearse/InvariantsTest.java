@@ -4,6 +4,7 @@ import static dev.upg.tests.rehearse.ToyRehearsal.ROLL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Thorough;
 import dev.upg.rehearse.RehearsalResult;
 import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.Violation;
@@ -11,6 +12,7 @@ import dev.upg.rehearse.Violation.Invariant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,6 +138,69 @@ final class InvariantsTest {
         with maintenance(kv[0]) {
           remote kv[1] "true"
         }""", 1, "kill:29"), Invariant.CHANGED_ONCE, "kv-1 was restarted 2 times, expected once");
+  }
+
+  /** The probe has a side effect, so it answers differently if upg is killed before it records the answer. */
+  private RehearsalResult killedAfterTheProbe(String statements) throws IOException {
+    var text = "let first = (probe kv[0] accept [0, 1] \"mkdir probed.log\").code == 0\n" + statements;
+    return toy.run(text, 2, "kill:24");
+  }
+
+  @Test
+  void aChangeThatRunsTwice() throws IOException {
+    afterDisaster(killedAfterTheProbe("remote kv[1] \"true\"\nif not first { remote kv[1] \"true\" }"),
+        Invariant.CHANGED_ONCE, "`true` on kv-2 ran 2 times, expected once");
+  }
+
+  @Test
+  void aChangeThatAResumeSendsToAnotherNode() throws IOException {
+    var result = killedAfterTheProbe("let node = if first then kv[1] else kv[2]\nremote node \"true\"");
+    afterDisaster(result, Invariant.SAME_REQUESTS, "the run sent `true` on kv-3 instead of `true` on kv-2");
+    afterDisaster(result, Invariant.NO_FALSE_SUCCESS, "the run succeeded without changing kv-2");
+  }
+
+  @Test
+  void aCommandMayHaveARandomPathOrTheTime() throws IOException {
+    assertEquals(TrialResult.Verdict.PASSED, toy.run("""
+        let name = (probe kv[0] "mktemp -u; date +%s").stdout
+        remote kv[0] "echo ${name}\"""", 1, "kill:25").trials().getFirst().verdict());
+  }
+
+  @Thorough
+  @Test
+  void aLoopOverRecordsIgnoresTheLimit() throws IOException {
+    toy.limit("kv-1");
+    assertEquals(List.of(),
+        toy.run(ROLL + "\nrestart(kv[2]); wait until healthy(kv) timeout 1m", 0).undisturbed().violations());
+    find(List.of(toy.run("foreach i in [0, 1] { restart(kv[i]); wait until healthy(kv) timeout 1m }", 0).undisturbed()),
+        Invariant.LIMIT, "a loop took down kv-2, which is outside --limit");
+  }
+
+  @Thorough
+  @Test
+  void aSecretThatAKillLeavesOnANode() throws IOException {
+    Files.writeString(toy.file("cluster.yml"),
+        Files.readString(toy.file("cluster.yml")).replace("version: 2.0", "token: hunter2222"));
+    var result = toy.run("param token: secret\nremote kv[0] env { TOKEN: token } \"echo $TOKEN\"", 9, "kill:25");
+    afterDisaster(result, Invariant.SECRETS, "a file in ~/.upg on kv-1 contained a secret");
+  }
+
+  @Thorough
+  @Test
+  void aLeaderThatIsLookedUpOnlyOnce() throws IOException {
+    Files.writeString(toy.file("install"), "echo kv-3 > ../leader\n", StandardOpenOption.APPEND);
+    Files.writeString(toy.file("move-leader"), "#!/bin/sh\ngrep -x \"$HOST\" ../leader && echo kv-1 > ../leader\n");
+    toy.describe("postcondition:\n  the leader has a snapshot: test -e \"../$(cat ../leader)/snapshot.log\"");
+    var result = toy.run("""
+        let leader = (probe kv[0] "cat ../leader").stdout.trim()
+        remote kv[0] "true"
+        remote kv[0] "touch ../${leader}/snapshot.log\"""", 9, "leader:26");
+    assertEquals(List.of(), result.undisturbed().violations());
+    for (var cause : List.of("upg is killed", "fails")) {
+      find(result.trials().stream()
+          .filter(trial -> trial.story().getFirst().contains(cause) && trial.story().contains("the leader moves"))
+          .toList(), Invariant.CUSTOM, "\"the leader has a snapshot\" doesn't hold");
+    }
   }
 
   @Test

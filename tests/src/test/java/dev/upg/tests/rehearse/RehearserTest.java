@@ -48,6 +48,7 @@ final class RehearserTest {
   void aCarefulPlaybookSurvivesEachKind() throws IOException {
     Files.writeString(toy.file("faults/disk-full"),
         "#!/bin/sh\nif [ \"$1\" = undo ]; then rm disk-full; else touch disk-full; fi\n");
+    Files.writeString(toy.file("move-leader"), "#!/bin/sh\n");
     var trials = toy.run(CAREFUL, Disaster.Kind.values().length).trials();
     assertEquals(List.of(Disaster.Kind.values()),
         trials.stream().map(trial -> trial.disaster().orElseThrow().kind()).toList());

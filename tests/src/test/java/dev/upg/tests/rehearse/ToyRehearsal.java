@@ -27,6 +27,7 @@ final class ToyRehearsal {
 
   private final Path directory;
   private final Path practice;
+  private List<String> limit = List.of();
 
   ToyRehearsal(Path directory) throws IOException {
     this.directory = directory;
@@ -42,6 +43,10 @@ final class ToyRehearsal {
     Files.writeString(file("cluster.yml"), lines + "\n", StandardOpenOption.APPEND);
   }
 
+  void limit(String... nodes) {
+    limit = List.of(nodes);
+  }
+
   RehearsalResult run(String statements, int points, String... only) throws IOException {
     return new Rehearser(request(statements, 1, points, only), new RehearsalListener() {}).execute();
   }
@@ -53,7 +58,7 @@ final class ToyRehearsal {
     var program = compilation.program().orElseThrow(() -> new AssertionError(compilation.diagnostics()));
     var database = PracticeClusters.in(practice,
         new PracticeFolders.Context(directory, name -> Optional.ofNullable(System.getenv(name)), line -> {}));
-    return new RehearsalRequest(new RehearsalRequest.Playbook(program, file, Map.of(), List.of()), List.of(), database,
+    return new RehearsalRequest(new RehearsalRequest.Playbook(program, file, Map.of(), limit), List.of(), database,
         PracticeShape.USUAL, List.of(),
         new RehearsalRequest.Selection(seed, List.of(only), OptionalInt.of(points), Optional.empty()), 1, directory,
         Optional.empty());

@@ -29,6 +29,7 @@ public abstract class SimulationControl<F extends Enum<F> & FaultKind> implement
   private static final int POLLS = 1000;
   /** In the cluster's time. */
   private static final int STARTUP_SECONDS = 600;
+  private static final int ELECTION_SECONDS = 120;
 
   /** @param home where its package is unpacked */
   public record Placement(String node, Path home) {}
@@ -67,6 +68,16 @@ public abstract class SimulationControl<F extends Enum<F> & FaultKind> implement
   /** The database's faults for {@link #NEVER_STARTS} and {@link #SLOW}, as far as they apply to this server. */
   protected abstract Map<String, F> faultsOf(String server);
 
+  /** The server that leads now, if others could take over. The caller holds the model's monitor. */
+  protected abstract Optional<String> leader();
+
+  private Optional<String> currentLeader() {
+    state();
+    synchronized (model) {
+      return leader();
+    }
+  }
+
   @Override
   public Set<Feature> features() {
     var features = EnumSet.allOf(Feature.class);
@@ -75,6 +86,9 @@ public abstract class SimulationControl<F extends Enum<F> & FaultKind> implement
     }
     if (!HostProcesses.isSupported()) {
       features.remove(Feature.CRASHES);
+    }
+    if (!HostProcesses.isSupported() || currentLeader().isEmpty()) {
+      features.remove(Feature.LEADERS);
     }
     return features;
   }
@@ -169,6 +183,29 @@ public abstract class SimulationControl<F extends Enum<F> & FaultKind> implement
         clock.sleepAtWork(Duration.ofSeconds(1));
       }
     }
+  }
+
+  /** None of the simulated databases can hand over leadership, so the leader crashes and is started again after the election. */
+  @Override
+  public boolean moveLeader() throws IOException, InterruptedException {
+    var old = currentLeader();
+    if (old.isEmpty()) {
+      return false;
+    }
+    crash(old.get());
+    awaitLeaderOtherThan(old.get());
+    start(List.of(old.get()));
+    return awaitLeaderOtherThan(old.get());
+  }
+
+  private boolean awaitLeaderOtherThan(String old) throws InterruptedException {
+    for (int second = 0; second < ELECTION_SECONDS; second++) {
+      if (!currentLeader().orElse(old).equals(old)) {
+        return true;
+      }
+      clock.sleepAtWork(Duration.ofSeconds(1));
+    }
+    return false;
   }
 
   private void awaitProcess(String server, boolean exists) {

@@ -154,6 +154,11 @@ public final class DolphindbPractice extends HostedCluster {
       }
 
       @Override
+      protected Optional<String> leader() {
+        return model.leader().filter(any -> layout.controllers().size() > 1).map(Member::alias);
+      }
+
+      @Override
       protected Map<String, Fault> faultsOf(String server) {
         return layout.stores().contains(server)
             ? Map.of(NEVER_STARTS, Fault.NEVER_STARTS, SLOW, Fault.SLOW_DATA_NODE)

@@ -75,6 +75,9 @@ final class FolderControl implements ClusterControl {
     if (HostProcesses.isSupported() && (folder.has("stop") || !folder.isModel())) {
       features.add(Feature.CRASHES);
     }
+    if (folder.has("move-leader")) {
+      features.add(Feature.LEADERS);
+    }
     return features;
   }
 
@@ -242,6 +245,17 @@ final class FolderControl implements ClusterControl {
     for (var name : started) {
       await(name, startup);
     }
+  }
+
+  @Override
+  public boolean moveLeader() throws IOException {
+    for (var name : hosts.keySet()) {
+      if (script(name, "move-leader").succeeded()) {
+        await(name, startup);
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override

@@ -23,6 +23,7 @@ import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -139,6 +140,11 @@ public final class OpenmldbPractice extends HostedCluster {
       @Override
       protected void launch(String server) throws IOException {
         installation.start(OpenmldbLayout.place(server), isMonitored(server));
+      }
+
+      @Override
+      protected Optional<String> leader() {
+        return model.leader().map(Component::name);
       }
 
       @Override

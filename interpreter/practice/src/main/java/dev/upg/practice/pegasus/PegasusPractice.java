@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A practice Pegasus cluster: a server of one version on each host, and the package of another. */
 public final class PegasusPractice extends HostedCluster {
@@ -113,6 +114,11 @@ public final class PegasusPractice extends HostedCluster {
       @Override
       protected void launch(String server) throws IOException {
         Installation.start(servers.get(server).home(), layout.nodes().get(layout.names().indexOf(server)));
+      }
+
+      @Override
+      protected Optional<String> leader() {
+        return model.leader().map(leader -> leader.server().name());
       }
 
       @Override
