@@ -1,0 +1,27 @@
+package dev.upg.tests.resume;
+
+import dev.upg.tests.resume.Event.Request;
+import dev.upg.tests.resume.Statement.Option;
+import java.util.Optional;
+
+/** Checks that upg stops a server only while few enough others are down by its doing. */
+final class Availability {
+  private Availability() {}
+
+  /** @param loop the loop whose node is stopped; empty outside of one */
+  static void check(Request stop, Optional<Statement> loop, Playbook playbook, Cluster cluster) {
+    boolean isBatched = loop.filter(Statement::isBatched).isPresent();
+    // Each `stop after 2 failures` may leave a node down. Only a batch counts that of its own loop, and a node that was given up.
+    long tolerated = playbook.all().filter(it -> it.has(Option.STOP_AFTER) && !(isBatched && it.equals(loop.get())))
+        .count();
+    var down = stop.down().stream().filter(node -> !cluster.node(node).dead
+        || (isBatched && !loop.get().isOverRecords() && !loop.get().has(Option.FILTERED))).toList();
+    if (down.size() >= (isBatched ? 2 : 1) + tolerated) {
+      throw new Violation("availability: too many nodes are down", stop.text() + " while " + down + " are down");
+    }
+    if (isBatched && tolerated == 0 && loop.get().has(Option.SPREAD)
+        && down.stream().anyMatch(node -> Cluster.zone(node).equals(Cluster.zone(stop.node())))) {
+      throw new Violation("availability: two nodes of a zone are down", stop.text() + " while " + down + " are down");
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package dev.upg.tests.resume;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the operator types, with the files that it reads.
+ *
+ * @param playbook its text
+ * @param inventory the nodes, in order
+ * @param edited the value of {@code --edited}
+ */
+record CommandLine(Verb verb, String playbook, List<String> inventory, Map<String, Object> parameters,
+    List<String> limit, boolean acceptsChanges, List<String> givenUp, Optional<String> edited) {
+  enum Verb { RUN, RESUME, ABORT }
+
+  @Override
+  public String toString() {
+    return "upg " + verb.name().toLowerCase(Locale.ROOT) + (acceptsChanges ? " --accept-changes" : "")
+        + (givenUp.isEmpty() ? "" : " --give-up " + String.join(",", givenUp))
+        + edited.map(choice -> " --edited " + choice).orElse("");
+  }
+}

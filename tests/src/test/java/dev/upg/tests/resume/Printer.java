@@ -1,0 +1,256 @@
+package dev.upg.tests.resume;
+
+import dev.upg.tests.resume.Statement.Option;
+import dev.upg.tests.resume.Story.Change;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Makes the text of a playbook. Each change is {@code kv VERB KEY}. The key is the statement's id and the items of the enclosing loops, as in
+ * {@code s3/n1/flush}, so a node can tell what a request is for.
+ */
+final class Printer {
+  static final int WAIT_SECONDS = 20;
+  private static final String TIMEOUT = " every 5s timeout " + WAIT_SECONDS + "s";
+
+  /** Declared if the playbook calls them. */
+  private static final List<Map.Entry<String, String>> HELPERS = List.of(
+      Map.entry("require_turn(", """
+          action require_turn(node: node, key: string) {
+            require ask(node, ["turn", key]) == "yes" or not leads(node) else "the leader must be last"
+          }"""),
+      Map.entry("await(", "action await(node: node, holds: (node) -> bool) { wait until holds(node)" + TIMEOUT + " }"),
+      Map.entry("leader()", """
+          probe leader() -> node {
+            let name = ask(kv[0], ["leader"])
+            return kv.where(one -> one.name == name)[0]
+          }"""),
+      Map.entry("leads(", "probe leads(node: node) -> bool { return ask(node, [\"role\"]) == \"leader\" }"),
+      Map.entry("outdated(", "probe outdated(node: node) -> bool { return is_old(ask(node, [\"version\"])) }"),
+      Map.entry("is_old(", "fun is_old(found: string) -> bool { return found != \"2\" }"),
+      Map.entry("Server(", "record Server { node: node; pid: string = \"\" }"),
+      Map.entry("ask(", """
+          probe ask(node: node, words: list<string>) -> string { return (probe node "kv ${words}").stdout.trim() }"""));
+
+  /** @param node the expression for its node; empty for a task */
+  private record Variable(int id, String name, String type, String node, boolean isItem) {}
+
+  private final List<Change> edits;
+  private final Set<String> declarations = new LinkedHashSet<>();
+
+  private Printer(List<Change> edits) {
+    this.edits = edits;
+  }
+
+  static String print(Playbook playbook, List<Change> edits) {
+    var printer = new Printer(edits);
+    var body = printer.block(playbook.statements(), List.of());
+    var text = Stream.concat(printer.declarations.stream(), body.stream()).collect(Collectors.joining("\n", "", "\n"));
+    for (var helper : HELPERS) {
+      text = text.contains(helper.getKey()) ? helper.getValue() + "\n" + text : text;
+    }
+    return "playbook \"Generated\"\n" + (playbook.has(Statement.Kind.UPLOAD) ? "use package\nparam archive: path\n" : "")
+        + (playbook.has(Option.SECRET) ? "param password: secret\n" : "")
+        + "inventory { group kv { nodes 3..; zone: string } }\n" + text;
+  }
+
+  private List<String> block(List<Statement> statements, List<Variable> scope) {
+    var lines = new ArrayList<String>();
+    statements.forEach(statement -> lines.addAll(lines(statement, scope)));
+    return lines;
+  }
+
+  private List<String> lines(Statement it, List<Variable> scope) {
+    var node = it.target() > 0
+        ? scope.stream().filter(variable -> variable.id == it.target()).map(Variable::node).findFirst().orElse("undefined")
+        : "kv[" + -it.target() + "]";
+    var key = key(it, scope);
+    return switch (it.kind()) {
+      case WORK -> work(it, node, key);
+      case UPLOAD -> List.of("package.upload(" + node + ", archive, \"" + key + "\")");
+      case RESTART -> restart(it, node, key, block(it.body(), scope));
+      case SAVE -> save(it, node, key, block(it.body(), scope));
+      case CHECK -> List.of(it.has(Option.WAIT)
+          ? "wait until " + yes(node, "healthy") + TIMEOUT
+          : "require " + yes(node, "healthy"));
+      case ENSURE -> List.of((it.has(Option.WAIT)
+          ? "wait until " + yes(node, "fixed", key) + TIMEOUT + " repeating"
+          : "ensure " + yes(node, "fixed", key)) + " { " + remote(node, "fix", key) + " }");
+      case NODES -> nodes(it, scope);
+      case TASKS -> {
+        var task = new Variable(it.id(), "task" + it.id(), "string", "", true);
+        var list = it.has(Option.PROBED)
+            ? "(probe " + node + " \"kv tasks\").lines"
+            : it.has(Option.DUPLICATES) ? "[\"flush\", \"compact\", \"flush\"]" : "[\"flush\", \"compact\"]";
+        yield braces("foreach " + task.name + " in " + list, block(it.body(), with(scope, task)));
+      }
+      case PICK -> {
+        var name = "picked" + it.id();
+        yield join(List.of("let " + name + " = " + (it.has(Option.LEADER) ? "leader()" : node)),
+            block(it.body(), with(scope, new Variable(it.id(), name, "node", name, false))));
+      }
+      case SCOPE -> scope(it, node, key, block(it.body(), scope));
+      case TRY -> handlers(it, node, key, block(it.body(), scope));
+      case GUARD -> braces("guard " + yes(node, "healthy") + " every 12s", block(it.body(), scope));
+      case BRANCH -> {
+        var branch = braces("if " + (it.has(Option.LEADER)
+            ? "ask(" + node + ", [\"leader\"]) == " + node + ".name"
+            : "outdated(" + node + ")"), block(it.body(), scope));
+        yield it.otherwise().isEmpty() ? branch : continued(branch, "else", block(it.otherwise(), scope));
+      }
+      case CALL -> call(it, scope);
+      case STEP -> braces("step \"step " + it.id() + "\"", block(it.body(), scope));
+    };
+  }
+
+  private static String key(Statement it, List<Variable> scope) {
+    return "s" + it.id() + scope.stream().filter(Variable::isItem)
+        .map(item -> "/${" + (item.node.isEmpty() ? item.name : item.node + ".name") + "}")
+        .collect(Collectors.joining());
+  }
+
+  private List<String> work(Statement it, String node, String key) {
+    var command = "remote " + node + (it.has(Option.SECRET) ? " env { PASSWORD: password }" : "") + onResume(it) + " \""
+        + (isEdited(it, Change.Kind.COMMAND_PREFIXED) ? "nice " : "") + "kv work " + key
+        + (isEdited(it, Change.Kind.COMMAND_CHANGED) ? " --new" : "") + "\"";
+    return isEdited(it, Change.Kind.COMMAND_INSERTED) ? List.of(remote(node, "insert", key), command) : List.of(command);
+  }
+
+  private boolean isEdited(Statement it, Change.Kind kind) {
+    return edits.contains(new Change(kind, it.id()));
+  }
+
+  private static String onResume(Statement it) {
+    return it.has(Option.RERUN) ? " on resume rerun" : it.has(Option.SKIP) ? " on resume skip" : "";
+  }
+
+  private static List<String> restart(Statement it, String node, String key, List<String> body) {
+    var start = remote(node + onResume(it), "start", key);
+    var undo = " { " + remote(node, "undo", key) + "; fail \"rolled back\" }";
+    var checks = new LinkedHashMap<Option, String>();
+    checks.put(Option.WAIT, "wait until " + yes(node, "awaited") + TIMEOUT);
+    checks.put(Option.WAIT_THRICE, "wait until " + yes(node, "awaited") + " 3 times" + TIMEOUT);
+    checks.put(Option.WAIT_IN_LAMBDA, "await(" + node + ", one -> " + yes("one", "awaited") + ")");
+    checks.put(Option.WAIT_ROLLS_BACK, checks.get(Option.WAIT_THRICE) + " else" + undo);
+    checks.put(Option.IF_ROLLS_BACK, "if not (" + yes(node, "up") + ")" + undo);
+    var check = it.options().stream().filter(checks::containsKey).map(checks::get).findFirst()
+        .orElse("require " + yes(node, "up"));
+    return join(join(List.of(remote(node + onResume(it), "stop", key)), body), it.has(Option.ENSURE_STARTED)
+        ? List.of("ensure " + yes(node, "up") + " { " + start + " }")
+        : List.of(start, check));
+  }
+
+  private static List<String> save(Statement it, String node, String key, List<String> body) {
+    var name = "saved" + it.id();
+    var file = key + (it.has(Option.SECRET) ? " with-password" : "");
+    var read = it.has(Option.FROM_REMOTE)
+        ? List.of("let " + name + " = (" + remote(node, "take", file) + ").stdout")
+        : List.of("let " + name + " = (probe " + node + " \"kv read " + file + "\").stdout", remote(node, "clear", key));
+    return join(join(read, body), List.of(it.has(Option.AS_ARGUMENT)
+        ? remote(node, "write", key + " ${" + name + "}")
+        : remote(node + " stdin " + name, "write", key)));
+  }
+
+  private List<String> nodes(Statement it, List<Variable> scope) {
+    var name = it.has(Option.NAMED_NODE) && scope.stream().noneMatch(variable -> variable.name.equals("node"))
+        ? "node"
+        : "server" + it.id();
+    var node = it.isOverRecords() ? name + ".node" : name;
+    var inside = with(scope, new Variable(it.id(), name, it.isOverRecords() ? "Server" : "node", node, true));
+    var header = new StringBuilder("foreach " + name + " in kv");
+    it.options().forEach(option -> header.append(clause(option, node)));
+    var body = block(it.body(), inside);
+    if (it.has(Option.LEADER_LAST)) {
+      // The check may follow a change, but not one that takes the server down.
+      int before = !it.body().isEmpty() && it.body().getFirst().kind() == Statement.Kind.WORK
+          ? lines(it.body().getFirst(), inside).size()
+          : 0;
+      body.add(before, "require_turn(" + node + ", \"s" + it.id() + "\")");
+      body.add(remote(node, "done", key(it, inside)));
+    }
+    return braces(header.toString(), body);
+  }
+
+  /** The options are declared in the order of their clauses. */
+  private static String clause(Option option, String node) {
+    return switch (option) {
+      case FILTERED -> ".where(one -> outdated(one))";
+      case RECORDS -> ".map(one -> Server(node: one))";
+      case RECORDS_WITH_PID -> ".map(one -> Server(node: one, pid: ask(one, [\"pid\"])))";
+      case DUPLICATES -> " + kv";
+      case WHERE -> " where outdated(" + node + ")";
+      case BY_NAME -> " order by " + node + ".name";
+      case BY_ROLE, LEADER_LAST -> " order by leads(" + node + ")";
+      case BATCH -> " batch 2";
+      case GROWING_BATCH -> " batch [1, 2]";
+      case HALF_BATCH -> " batch 50%";
+      case SPREAD -> " spread by " + node + ".zone";
+      case STOP_AFTER -> " stop after 2 failures";
+      default -> "";
+    };
+  }
+
+  private List<String> scope(Statement it, String node, String key, List<String> body) {
+    var name = "setting" + it.id();
+    var value = "ask(node, [\"get\", key])";
+    var reentry = it.has(Option.ENTER_RERUN)
+        ? " on resume rerun"
+        : it.has(Option.ENTER_ENSURE) ? " on resume ensure " + value + " == \"off\"" : "";
+    boolean expires = !reentry.isEmpty() && !it.has(Option.DRAINS);
+    declarations.add(String.join("\n", braces("scope " + name + "(node: node, key: string)", List.of(
+        "let before = " + value,
+        "enter" + reentry + " { " + remote("node", "set", "${key}" + (expires ? " expiring" : "")) + " }",
+        "leave" + (it.has(Option.STAYS) ? " on failure skip" : "") + " { "
+            + remote("node", "restore", "${key} ${before}") + " }"))));
+    var drain = "wait until " + yes(node, "drained", key) + TIMEOUT + " repeating { " + remote(node, "drain", key) + " }";
+    return braces("with " + name + "(" + node + ", \"" + key + "\")",
+        it.has(Option.DRAINS) ? join(List.of(drain), body) : body);
+  }
+
+  private static List<String> handlers(Statement it, String node, String key, List<String> body) {
+    var lines = braces("try", body);
+    if (it.has(Option.RESCUE) || it.has(Option.RESCUE_FAILS)) {
+      lines = continued(lines, "rescue problem" + it.id(),
+          List.of(remote(node, "rescue", key) + (it.has(Option.RESCUE_FAILS) ? "; fail \"rolled back\"" : "")));
+    }
+    return it.has(Option.ALWAYS) ? continued(lines, "always", List.of(remote(node, "always", key))) : lines;
+  }
+
+  private List<String> call(Statement it, List<Variable> scope) {
+    var name = "part" + it.id();
+    declarations.add(String.join("\n", braces("action " + name + scope.stream()
+        .map(variable -> variable.name + ": " + variable.type).collect(Collectors.joining(", ", "(", ")")),
+        block(it.body(), scope))));
+    return List.of(name + scope.stream().map(Variable::name).collect(Collectors.joining(", ", "(", ")")));
+  }
+
+  private static String remote(String node, String verb, String arguments) {
+    return "remote " + node + " \"kv " + verb + " " + arguments + "\"";
+  }
+
+  private static String yes(String node, String... words) {
+    return "ask(" + node + ", [\"" + String.join("\", \"", words) + "\"]) == \"yes\"";
+  }
+
+  private static List<String> braces(String header, List<String> body) {
+    return join(join(List.of(header + " {"), body.stream().map(line -> "  " + line).toList()), List.of("}"));
+  }
+
+  private static List<String> continued(List<String> block, String header, List<String> body) {
+    return join(block.subList(0, block.size() - 1), braces("} " + header, body));
+  }
+
+  private static List<Variable> with(List<Variable> scope, Variable variable) {
+    return join(scope, List.of(variable));
+  }
+
+  private static <T> List<T> join(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
+  }
+}

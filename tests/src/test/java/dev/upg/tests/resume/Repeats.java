@@ -1,0 +1,36 @@
+package dev.upg.tests.resume;
+
+import dev.upg.tests.resume.Event.Request;
+import java.util.List;
+
+/** Knows when upg may send a change again, or decide something again. */
+record Repeats(List<Request> rollbacks, List<Event.Note> answers) {
+  static Repeats of(Log log) {
+    return new Repeats(log.requests().stream().filter(Request::isRollback).toList(), log.notes(Event.Topic.YES));
+  }
+
+  /** How often the change ran, not counting repeats after a rollback or a yes. */
+  int unexcused(List<Request> applied) {
+    int count = Math.min(1, applied.size());
+    for (int i = 1; i < applied.size(); i++) {
+      var first = applied.get(i - 1);
+      var again = applied.get(i);
+      // A yes also repeats the later changes on that node, so it isn't matched with one command.
+      if (!startedOver(first, again) && answers.stream().noneMatch(yes -> isBetween(yes, first, again))) {
+        count++;
+      }
+    }
+    return count;
+  }
+
+  /** Whether a rollback between the two may have made the work start over. One in another node's turn doesn't. */
+  boolean startedOver(Request one, Request other) {
+    return rollbacks.stream().anyMatch(rollback -> isBetween(rollback, one, other) && (rollback.items().isEmpty()
+        || one.items().isEmpty() || rollback.node().equals(one.node())
+        || rollback.items().stream().anyMatch(one.items()::contains)));
+  }
+
+  private static boolean isBetween(Event event, Request one, Request other) {
+    return event.time() > Math.min(one.time(), other.time()) && event.time() < Math.max(one.time(), other.time());
+  }
+}

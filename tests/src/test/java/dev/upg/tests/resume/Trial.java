@@ -1,0 +1,202 @@
+package dev.upg.tests.resume;
+
+import dev.upg.tests.resume.CommandLine.Verb;
+import dev.upg.tests.resume.Event.Topic;
+import dev.upg.tests.resume.Exit.Status;
+import dev.upg.tests.resume.Story.Change;
+import dev.upg.tests.resume.Story.Disaster;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Plays the operator of one scenario, and asks the oracle after each command. */
+final class Trial {
+  /** A resume may fail once to ask for {@code --edited}, once to finish a rollback, and once to learn that a node must go last. */
+  private static final int ATTEMPTS = 5;
+  /** Longer than a suspension, so time never goes back. */
+  private static final Duration BETWEEN_COMMANDS = Duration.ofHours(2);
+
+  private final Upg upg;
+  private final Playbook playbook;
+  private final Story story;
+  private final Cluster cluster;
+  private final Oracle oracle;
+  private final Map<String, ByteArrayOutputStream> files = MemoryStore.empty();
+  private final Map<String, Object> parameters = new HashMap<>();
+  private final List<Change> edits = new ArrayList<>();
+  private final List<String> givenUp = new ArrayList<>();
+  private String text;
+  private List<String> inventory;
+  private Optional<String> edited = Optional.empty();
+  private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+  private int builds;
+
+  private Trial(Upg upg, Scenario scenario) {
+    this.upg = upg;
+    this.playbook = scenario.playbook();
+    this.story = scenario.story();
+    this.cluster = new Cluster(story);
+    this.oracle = new Oracle(scenario, cluster);
+    this.text = Printer.print(playbook, edits);
+    this.inventory = story.nodes();
+  }
+
+  record Result(Scenario scenario, Log log, Optional<Violation> violation) {
+    boolean breaks(String rule) {
+      return violation.filter(found -> found.rule().equals(rule)).isPresent();
+    }
+
+    @Override
+    public String toString() {
+      return violation.map(Violation::getMessage).orElse("passed") + "\n\n" + scenario + "\n\n" + log + "\n";
+    }
+  }
+
+  static Result play(Upg upg, Scenario scenario) {
+    var trial = new Trial(upg, scenario);
+    try {
+      trial.play();
+      return new Result(scenario, trial.cluster.log, Optional.empty());
+    } catch (Violation violation) {
+      return new Result(scenario, trial.cluster.log, Optional.of(violation));
+    }
+  }
+
+  private void play() {
+    if (playbook.has(Statement.Option.SECRET)) {
+      parameters.put("password", Cluster.PASSWORD);
+    }
+    if (playbook.has(Statement.Kind.UPLOAD)) {
+      parameters.put("archive", upg.archive().toString());
+      build();
+    }
+    var exit = invoke(Verb.RUN, false, story.disasters());
+    if (exit.status() == Status.REFUSED) {
+      return;
+    }
+    var verb = Verb.RESUME;
+    for (var round : story.rounds()) {
+      if (exit.endsRun()) {
+        break;
+      }
+      if (round.fixes()) {
+        fix();
+      }
+      round.changes().forEach(this::apply);
+      verb = round.aborts() ? Verb.ABORT : verb;
+      exit = goOn(verb, round.disasters());
+    }
+    finish(verb, exit);
+  }
+
+  private void finish(Verb verb, Exit last) {
+    var exit = last;
+    for (int attempt = 0; attempt < ATTEMPTS && !exit.endsRun(); attempt++) {
+      fix();
+      if (attempt > 0 && !edits.isEmpty()) {
+        edited = Optional.of(story.rerunsEdits() ? "rerun" : "skip");
+      }
+      // Without the dead node, the playbook may be unable to go on.
+      exit = goOn(attempt > 1 && !givenUp.isEmpty() ? Verb.ABORT : verb, List.of());
+    }
+    if (!exit.endsRun()) {
+      throw new Violation(givenUp.isEmpty() ? "no dead end: the cause is fixed" : "no dead end: the node is given up",
+          exit.toString());
+    }
+    if (!exit.killed() && cluster.nodes().stream().anyMatch(node -> !node.answers())) {
+      startNextRun();
+    }
+  }
+
+  /** On another control machine, after the missing nodes have come back. It is killed as soon as it has the lock. */
+  private void startNextRun() {
+    cluster.nodes().forEach(node -> node.dead = false);
+    givenUp.clear();
+    fix();
+    cluster.log.note(Topic.COMMAND, "upg run, on another machine");
+    var kill = new Disaster(Disaster.Kind.KILL_BEFORE_ENTRY, Disaster.START, 0, 0);
+    var exit = upg.execute(line(Verb.RUN, false), cluster, "20260102-000000-next", MemoryStore.empty(),
+        new Invocation(List.of(kill), new Log()), now.plus(BETWEEN_COMMANDS));
+    if (exit.status() == Status.HELD) {
+      throw new Violation("no dead end: a finished run blocks the next", exit.toString());
+    }
+  }
+
+  /** Accepts changes only after upg has refused them. */
+  private Exit goOn(Verb verb, List<Disaster> disasters) {
+    var exit = invoke(verb, false, disasters);
+    return exit.status() == Status.REFUSED ? invoke(verb, true, disasters) : exit;
+  }
+
+  private Exit invoke(Verb verb, boolean acceptsChanges, List<Disaster> disasters) {
+    var line = line(verb, acceptsChanges);
+    cluster.log.note(Topic.COMMAND, line);
+    now = now.plus(BETWEEN_COMMANDS);
+    cluster.justStarted.clear();
+    var exit = upg.execute(line, cluster, "20260101-000000-test", files, new Invocation(disasters, cluster.log), now);
+    cluster.log.note(Topic.EXIT, exit);
+    oracle.check(line, exit, files.values());
+    return exit;
+  }
+
+  private CommandLine line(Verb verb, boolean acceptsChanges) {
+    return new CommandLine(verb, text, inventory, parameters, story.limit(), acceptsChanges, List.copyOf(givenUp),
+        verb == Verb.RESUME ? edited : Optional.empty());
+  }
+
+  private void fix() {
+    cluster.log.note(Topic.FIX, "");
+    cluster.fix();
+  }
+
+  private void apply(Change change) {
+    var node = cluster.node("n" + Math.min(change.subject(), story.size()));
+    // The lock needs most of the nodes, so only one is missing at a time.
+    boolean othersAnswer = cluster.nodes().stream().allMatch(other -> other.answers() || other.name.equals(node.name));
+    boolean isPossible = switch (change.kind()) {
+      case LEADER_MOVED, UPGRADED_BY_HAND -> node.isUp() && !node.dead;
+      case NODE_DOWN, NODE_DEAD -> othersAnswer && !node.dead;
+      default -> true;
+    };
+    if (!isPossible) {
+      return;
+    }
+    cluster.log.note(Topic.CHANGE, change.kind().isEdit() ? change : new Change(change.kind(), Math.min(change
+        .subject(), story.size())));
+    switch (change.kind()) {
+      case LEADER_MOVED -> cluster.leader = node.name;
+      case NODE_DOWN -> node.unreachable = true;
+      case NODE_DEAD -> {
+        node.dead = true;
+        givenUp.add(node.name);
+        cluster.elect();
+      }
+      case UPGRADED_BY_HAND -> node.upgrade();
+      case INVENTORY_REVERSED -> inventory = List.copyOf(inventory.reversed());
+      case FILE_REPLACED -> build();
+      case OTHER_LOGIN -> cluster.login = "bob";
+      case SETTINGS_EXPIRED -> cluster.nodes().forEach(one -> one.settings.keySet().removeAll(one.expiring));
+      case COMMAND_PREFIXED, COMMAND_CHANGED, COMMAND_INSERTED -> {
+        edits.add(change);
+        text = Printer.print(playbook, edits);
+      }
+    }
+  }
+
+  /** Each build has another size, because a file's time may not change within a trial. */
+  private void build() {
+    try {
+      Files.writeString(upg.archive(), "build-" + "I".repeat(++builds));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

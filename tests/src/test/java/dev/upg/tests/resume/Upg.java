@@ -1,0 +1,233 @@
+package dev.upg.tests.resume;
+
+import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.compile.Compiler;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.library.Library;
+import dev.upg.language.source.SourceFile;
+import dev.upg.machines.clock.Clock;
+import dev.upg.machines.host.Connector;
+import dev.upg.machines.host.Host;
+import dev.upg.machines.host.HostAddress;
+import dev.upg.machines.inventory.Inventory;
+import dev.upg.machines.inventory.InventoryReader;
+import dev.upg.run.bind.Binder;
+import dev.upg.run.builtin.Natives;
+import dev.upg.run.effect.Stoppable;
+import dev.upg.run.eval.NativeFunction;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.execute.Confirmation;
+import dev.upg.run.execute.Operator;
+import dev.upg.run.journal.RunFiles;
+import dev.upg.run.journal.RunRecord;
+import dev.upg.run.session.Continuation;
+import dev.upg.run.session.FrontEnd;
+import dev.upg.run.session.RunRequest;
+import dev.upg.run.session.RunSession;
+import dev.upg.tests.resume.Exit.Status;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs a command line through the session that the real commands use. It serves one trial at a time. */
+final class Upg {
+  private static final Library LIBRARY = Library.standard();
+  private static final Map<String, NativeFunction> NATIVES = Natives.all();
+  private static final Path PLAYBOOK = Path.of("generated.upg");
+  private static final int CACHED_PROGRAMS = 64;
+
+  private final Path directory;
+  private final Map<String, CheckedProgram> programs = new HashMap<>();
+  private final Map<List<String>, Optional<Inventory>> inventories = new HashMap<>();
+
+  /** @param directory for inventories and archives */
+  Upg(Path directory) {
+    this.directory = directory;
+  }
+
+  Path archive() {
+    return directory.resolve("archive");
+  }
+
+  /** The errors in a playbook; empty if it compiles. */
+  Optional<String> check(String playbook) {
+    if (programs.containsKey(playbook)) {
+      return Optional.empty();
+    }
+    if (programs.size() >= CACHED_PROGRAMS) {
+      programs.clear();
+    }
+    var compiled = new Compiler(LIBRARY).compile(new SourceFile(PLAYBOOK.toString(), playbook),
+        directory.resolve(PLAYBOOK));
+    compiled.program().ifPresent(program -> programs.put(playbook, program));
+    return compiled.program().isPresent() ? Optional.empty() : Optional.of(compiled.diagnostics().toString());
+  }
+
+  /** @param files those of the run, which a {@code run} creates */
+  Exit execute(CommandLine line, Cluster cluster, String run, Map<String, ByteArrayOutputStream> files,
+      Invocation invocation, Instant now) {
+    var store = new MemoryStore(run, files, invocation);
+    var front = new Terminal(invocation, cluster.log, !line.givenUp().isEmpty());
+    Status status;
+    try {
+      status = execute(line, cluster, store, front, new SuspendingClock(now, invocation));
+    } catch (IOException | RuntimeException e) {
+      front.error(e + " " + Stream.of(e.getStackTrace()).limit(6).toList());
+      status = Status.CRASHED;
+    }
+    boolean killed = invocation.isKilled();
+    invocation.exit();
+    return killed
+        ? new Exit(afterKill(store), true, "")
+        : new Exit(front.sawBug ? Status.CRASHED : status, false, String.join("; ", front.errors));
+  }
+
+  private Status execute(CommandLine line, Cluster cluster, MemoryStore store, Terminal front, Clock clock)
+      throws IOException {
+    check(line.playbook()).ifPresent(errors -> {
+      throw new AssertionError("A generated playbook doesn't compile:\n" + line.playbook() + errors);
+    });
+    // The only way to give up a node is to remove it from the inventory.
+    var nodes = line.inventory().stream().filter(node -> !line.givenUp().contains(node)).toList();
+    var limit = line.limit().stream().filter(nodes::contains).toList();
+    var diagnostics = new Diagnostics();
+    var bound = Binder.bind(programs.get(line.playbook()), inventories.computeIfAbsent(nodes, this::inventory),
+        line.parameters(), limit.isEmpty() ? line.limit() : limit, diagnostics);
+    if (bound.isEmpty()) {
+      front.show(diagnostics.sorted());
+      return Status.REFUSED;
+    }
+    var continuation = line.verb() == CommandLine.Verb.RUN
+        ? Optional.<Continuation>empty()
+        : Optional.of(Continuation.of(store, line.verb() == CommandLine.Verb.ABORT, line.acceptsChanges(), false));
+    var request = new RunRequest(bound.get(), directory, PLAYBOOK, List.of(Path.of("hosts.ini")),
+        Map.of("title", "Generated"), Optional.empty(), Optional.empty(), List.of(), continuation, Optional.empty(),
+        store);
+    var hosts = new Hosts(cluster, store.invocation(), clock);
+    return Status.valueOf(new RunSession(request, NATIVES, () -> hosts, file -> file, clock, front).execute().name());
+  }
+
+  /** What {@code upg show} says: the kill may have come after the end of the run. */
+  private static Status afterKill(RunFiles run) {
+    try {
+      var state = RunRecord.of(run).state();
+      return state.canGoOn() ? Status.KILLED : state == RunRecord.State.SUCCEEDED ? Status.SUCCEEDED : Status.ABORTED;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Optional<Inventory> inventory(List<String> nodes) {
+    try {
+      return InventoryReader.read(Files.writeString(directory.resolve("hosts.ini"), nodes.stream()
+          .map(node -> node + " zone=" + Cluster.zone(node) + "\n").collect(Collectors.joining("", "[kv]\n", ""))),
+          new Diagnostics());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private record Hosts(Cluster cluster, Invocation invocation, Clock clock) implements Connector {
+    @Override
+    public Host host(HostAddress address) {
+      return new ScriptedHost(cluster, cluster.node(address.host()), invocation, clock);
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  /** The operator agrees to run a command again, and to do without a dead node, but restores nothing by hand and takes over no lock. */
+  private static final class Terminal implements FrontEnd, FrontEnd.Observer {
+    private final Invocation invocation;
+    private final Log log;
+    private final boolean givesUp;
+    private final Collection<String> errors = new ConcurrentLinkedQueue<>();
+    private volatile boolean sawBug;
+
+    Terminal(Invocation invocation, Log log, boolean givesUp) {
+      this.givesUp = givesUp;
+      this.invocation = invocation;
+      this.log = log;
+    }
+
+    @Override
+    public void show(List<Diagnostic> diagnostics) {
+      for (var diagnostic : diagnostics) {
+        boolean isBug = diagnostic.code() == Code.BUG;
+        if (isBug) {
+          sawBug = true;
+        }
+        error(isBug ? diagnostic.toString() : diagnostic.code().id() + " " + diagnostic.title());
+      }
+    }
+
+    @Override
+    public void hint(String text) {}
+
+    @Override
+    public void error(String text) {
+      errors.add(text.replace('\n', ' '));
+    }
+
+    @Override
+    public Confirmation person() {
+      return question -> {
+        throw new Confirmation.CannotAsk("no terminal");
+      };
+    }
+
+    @Override
+    public boolean canConfirm() {
+      return true;
+    }
+
+    @Override
+    public boolean attach(Stoppable work) {
+      invocation.onCtrlC(() -> work.stop("Ctrl-C"));
+      return true;
+    }
+
+    @Override
+    public void stop(String why) {
+      error(why);
+    }
+
+    @Override
+    public FrontEnd.Observer observe(RunFiles run) {
+      return this;
+    }
+
+    @Override
+    public Operator operator() {
+      return new Operator("operator@control", question -> true, true, question -> {
+        if (invocation.isKilled()) {
+          throw new InterruptedException();
+        }
+        boolean agrees = question.endsWith("again?") || givesUp;
+        log.note(agrees ? Event.Topic.YES : Event.Topic.NO, question.replace('\n', ' '));
+        return agrees;
+      }, Optional.empty());
+    }
+
+    @Override
+    public void on(RunEvent event) {
+      if (event instanceof RunEvent.Failed failed) {
+        show(List.of(failed.cause()));
+      }
+    }
+  }
+}
