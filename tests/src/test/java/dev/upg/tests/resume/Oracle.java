@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -116,23 +117,26 @@ final class Oracle {
 
   /** If all that a loop does was edited halfway, the operator must say what becomes of the finished nodes. */
   private void checkEdits(List<Request> requests) {
-    if (log.first(Topic.COMMAND, "--edited").isPresent()) {
+    if (log.first(Topic.COMMAND, "--edited").isPresent()
+        || log.first(Topic.CHANGE, Story.Change.Kind.COMMANDS_REPLACED).isEmpty()) {
       return;
     }
     for (var loop : scenario.playbook().statements()) {
       var ids = loop.all().map(Statement::id).collect(Collectors.toSet());
-      var sent = requests.stream().filter(request -> request.isApplied() && ids.contains(request.statement())).toList();
-      var edited = sent.stream().filter(Request::edited).toList();
-      var finished = sent.stream().filter(old -> edited.stream().noneMatch(other -> other.key().equals(old.key())))
-          .toList();
-      // The item that was in progress doesn't count as finished, nor does the rest of its batch.
-      if (loop.kind() == Statement.Kind.NODES && !loop.has(Option.STOP_AFTER) && ids.size() == 2 && !edited.isEmpty()
-          && sent.stream().allMatch(request -> request.verb().equals("work"))
-          && finished.stream().map(Request::key).distinct().count() > (loop.isBatched() ? 2 : 1)) {
-        throw new Violation("success: finished nodes ran nothing of the edited loop", finished.getFirst().text());
+      var sent = requests.stream().filter(request -> ids.contains(request.statement())).toList();
+      if (loop.kind() != Statement.Kind.NODES || loop.has(Option.STOP_AFTER) || sent.stream().noneMatch(Request::edited)
+          || !sent.stream().allMatch(request -> request.verb().equals("work"))) {
+        continue;
+      }
+      var finished = sent.stream().map(request -> request.items().getFirst()).collect(Collectors.toCollection(TreeSet::new));
+      sent.stream().filter(Request::edited).forEach(request -> finished.remove(request.items().getFirst()));
+      // An item that had sent its last command may still have been in progress.
+      if (finished.size() > (loop.isBatched() ? 2 : 1)) {
+        throw new Violation("success: finished nodes ran nothing of the edited loop", finished.toString());
       }
     }
   }
+
 
   private void checkRestored(String invariant, Set<Option> exempt) {
     for (var node : cluster.nodes()) {

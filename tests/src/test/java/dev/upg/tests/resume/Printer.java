@@ -118,7 +118,7 @@ final class Printer {
   private List<String> work(Statement it, String node, String key) {
     var command = "remote " + node + (it.has(Option.SECRET) ? " env { PASSWORD: password }" : "") + onResume(it) + " \""
         + (isEdited(it, Change.Kind.COMMAND_PREFIXED) ? "nice " : "") + "kv work " + key
-        + (isEdited(it, Change.Kind.COMMAND_CHANGED) ? " --new" : "") + "\"";
+        + (edits.stream().anyMatch(edit -> edit.kind() == Change.Kind.COMMANDS_REPLACED) ? " --new" : "") + "\"";
     return isEdited(it, Change.Kind.COMMAND_INSERTED) ? List.of(remote(node, "insert", key), command) : List.of(command);
   }
 

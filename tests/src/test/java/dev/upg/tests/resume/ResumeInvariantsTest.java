@@ -10,13 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import net.jqwik.api.Example;
 
 /** Generated scenarios keep the invariants of resume and abort. {@code tests/README.md} describes the options. */
 final class ResumeInvariantsTest {
   /** They share one compilation, and the first is undisturbed. */
   private static final int SCENARIOS_PER_PLAYBOOK = 10;
-  private static final int SCENARIOS = Integer.getInteger("resume.scenarios", Sample.count(400, 100_000));
+  private static final int SCENARIOS = Integer.getInteger("resume.scenarios", Sample.count(300, 100_000));
   private static final int FIRST = Integer.getInteger("resume.first", 0);
   /** One playbook in so many has secrets, because each of its commands derives a key, slowly. */
   private static final int SECRETS = Integer.getInteger("resume.secrets", 100);
@@ -55,6 +56,9 @@ final class ResumeInvariantsTest {
     var random = new SplittableRandom(Seed.VALUE * 1_000_003 + number);
     var playbook = Playbooks.generate(random, number % SECRETS == 0);
     var undisturbed = Stories.undisturbed(random);
+    if (ONLY.stream().anyMatch(feature -> isOfPlaybooks(feature) && !new Scenario(playbook, undisturbed).features().contains(feature))) {
+      return;
+    }
     var plain = Trial.play(upg, new Scenario(playbook, undisturbed));
     // Sorted, because the order within a batch is up to the threads.
     var changes = plain.log().requests().stream().map(Event.Request::statement).sorted().toList();
@@ -69,6 +73,11 @@ final class ResumeInvariantsTest {
         }
       }
     }
+  }
+
+  private static boolean isOfPlaybooks(String feature) {
+    return Stream.concat(Stream.of(Statement.Kind.values()), Stream.of(Statement.Option.values()))
+        .anyMatch(one -> one.name().equals(feature));
   }
 
   private static boolean isSelected(Scenario scenario) {

@@ -79,7 +79,7 @@ final class Stories {
       case FILE_REPLACED -> playbook.has(Statement.Kind.UPLOAD);
       case SETTINGS_EXPIRED -> playbook.has(Statement.Kind.SCOPE);
       // Each edit costs two compilations.
-      case COMMAND_PREFIXED, COMMAND_CHANGED, COMMAND_INSERTED -> !work.isEmpty() && chance(25);
+      case COMMAND_PREFIXED, COMMANDS_REPLACED, COMMAND_INSERTED -> !work.isEmpty() && chance(25);
       case NODE_DEAD, OTHER_LOGIN -> chance(50);
       default -> true;
     }).findFirst().orElseThrow();

@@ -66,10 +66,12 @@ record Story(int size, int leader, List<String> limit, List<Disaster> disasters,
   record Change(Kind kind, int subject) {
     enum Kind {
       LEADER_MOVED, NODE_DOWN, NODE_DEAD, UPGRADED_BY_HAND, INVENTORY_REVERSED, FILE_REPLACED, OTHER_LOGIN,
-      SETTINGS_EXPIRED, COMMAND_PREFIXED, COMMAND_CHANGED, COMMAND_INSERTED;
+      SETTINGS_EXPIRED, COMMAND_PREFIXED, COMMAND_INSERTED,
+      /** Every {@code work} command does something else now. */
+      COMMANDS_REPLACED;
 
       boolean isEdit() {
-        return this == COMMAND_PREFIXED || this == COMMAND_CHANGED || this == COMMAND_INSERTED;
+        return this == COMMAND_PREFIXED || this == COMMANDS_REPLACED || this == COMMAND_INSERTED;
       }
     }
 
@@ -77,8 +79,8 @@ record Story(int size, int leader, List<String> limit, List<Disaster> disasters,
     public String toString() {
       return kind + switch (kind) {
         case LEADER_MOVED, NODE_DOWN, NODE_DEAD, UPGRADED_BY_HAND -> " n" + subject;
-        case COMMAND_PREFIXED, COMMAND_CHANGED, COMMAND_INSERTED -> " s" + subject;
-        case INVENTORY_REVERSED, FILE_REPLACED, OTHER_LOGIN, SETTINGS_EXPIRED -> "";
+        case COMMAND_PREFIXED, COMMAND_INSERTED -> " s" + subject;
+        case INVENTORY_REVERSED, FILE_REPLACED, OTHER_LOGIN, SETTINGS_EXPIRED, COMMANDS_REPLACED -> "";
       };
     }
   }

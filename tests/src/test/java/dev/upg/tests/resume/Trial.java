@@ -184,7 +184,7 @@ final class Trial {
       case FILE_REPLACED -> build();
       case OTHER_LOGIN -> cluster.login = "bob";
       case SETTINGS_EXPIRED -> cluster.nodes().forEach(one -> one.settings.keySet().removeAll(one.expiring));
-      case COMMAND_PREFIXED, COMMAND_CHANGED, COMMAND_INSERTED -> {
+      case COMMAND_PREFIXED, COMMANDS_REPLACED, COMMAND_INSERTED -> {
         edits.add(change);
         text = Printer.print(playbook, edits);
       }
