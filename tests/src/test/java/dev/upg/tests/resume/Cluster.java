@@ -31,6 +31,7 @@ final class Cluster {
   String leader;
   String login = "alice";
   boolean unhealthy;
+  boolean hadOutage;
   boolean nextStartFails;
   /** The nodes that this process has started, and not yet waited for. */
   final Set<String> justStarted = new HashSet<>();

@@ -196,9 +196,9 @@ final class Expectations {
     return gap;
   }
 
-  /** After a kill, upg may count an item as begun although no node has seen it. */
+  /** After a kill or an outage, upg may count an item as begun although no node has seen it. */
   private void checkWhere(Statement loop, Context item, Node node) {
-    if (!loop.has(Option.WHERE) || wasKilled || !repeats.rollbacks().isEmpty()) {
+    if (!loop.has(Option.WHERE) || wasKilled || cluster.hadOutage || !repeats.rollbacks().isEmpty()) {
       return;
     }
     cluster.log.first(Topic.CHANGE, Change.Kind.UPGRADED_BY_HAND + " " + node.name).ifPresent(
@@ -241,6 +241,7 @@ final class Expectations {
       throw new Violation("once: a change ran again", applied.getLast().text());
     }
     boolean mayBeSkipped = it.has(Option.SKIP) && (!cluster.login.equals("alice")
+        || cluster.log.first(Topic.DISASTER, Story.Disaster.Kind.SHUTDOWN).isPresent()
         || sent.stream().anyMatch(request -> request.outcome() == Event.Outcome.INTERRUPTED));
     if (applied.size() >= at.times || verb.equals("insert") || mayBeSkipped || mayBeDead(it, at)) {
       return gap;

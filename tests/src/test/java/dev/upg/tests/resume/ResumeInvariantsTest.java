@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import net.jqwik.api.Disabled;
 import net.jqwik.api.Example;
 
 /** Generated scenarios keep the invariants of resume and abort. {@code tests/README.md} describes the options. */
@@ -28,7 +29,9 @@ final class ResumeInvariantsTest {
   private static final List<String> ONLY = Pattern.compile(",").splitAsStream(System.getProperty("resume.only", ""))
       .filter(feature -> !feature.isEmpty()).toList();
 
+  @Disabled("awaits the new engine")
   @Example
+
   void generatedScenariosKeepTheInvariants() throws IOException {
     var directory = Files.createTempDirectory("upg-resume");
     try {

@@ -20,6 +20,7 @@ import java.util.Optional;
 
 /** The connection of one process to one node. Commands take no time. */
 record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clock) implements Host {
+  private static final int TERMINATED = 128 + 15;
   private static final String REBOOTED = "The node was rebooted while the command ran.";
 
   @Override
@@ -88,7 +89,7 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
       requireAlive();
       if (node.diskFull && job.isPresent()) {
         cluster.record(node, words, Outcome.FAILED);
-        throw new HostFailure.CannotWrite(node.name, "can't create the job directory: the disk is full", "Free space.");
+        throw new HostFailure.NoJobDirectory(node.name, "No space left on device");
       }
       disasters.forEach(disaster -> strike(disaster, words));
       if (disasters.contains(Kind.LOST_REQUEST) || disasters.contains(Kind.OUTAGE_BEFORE_EFFECT)) {
@@ -100,7 +101,9 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
         cluster.record(node, words, Outcome.INTERRUPTED);
       } else {
         var exited = cluster.change(node, words);
-        ended = disasters.contains(Kind.REBOOT_AFTER_EFFECT) ? ended : exited;
+        if (!disasters.contains(Kind.REBOOT_AFTER_EFFECT)) {
+          ended = disasters.contains(Kind.SHUTDOWN) ? new Job.Exited(TERMINATED, "") : exited;
+        }
       }
       if (job.isPresent()) {
         node.jobs.put(job.get(), ended);
@@ -151,14 +154,24 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
   @Override
   public void close() {}
 
-  /** Jobs are kept in the home directory of the login. */
+  @Override
+  public String job(String id) throws HostFailure {
+    synchronized (cluster) {
+      node.involved = true;
+      connect();
+      return folder(id);
+    }
+  }
+
+  /** A bare id means the home directory of the current login. */
   private String folder(String job) {
-    return cluster.login + "/" + job;
+    return job.startsWith("/") ? job : "/home/" + cluster.login + "/.upg/jobs/" + job;
   }
 
   private void connect() throws HostFailure {
     requireAlive();
     if (!node.answers()) {
+      cluster.hadOutage = true;
       throw new HostFailure.Unreachable(node.name, "ssh " + node.name, "No route to host", null);
     }
   }

@@ -45,7 +45,9 @@ record Story(int size, int leader, List<String> limit, List<Disaster> disasters,
       /** Checks and guards are false until the cause is fixed. */
       UNHEALTHY, LOST_REQUEST, LOST_REPLY,
       /** The node stays unreachable until the cause is fixed. */
-      OUTAGE_BEFORE_EFFECT, OUTAGE_AFTER_EFFECT, REBOOT_BEFORE_EFFECT, REBOOT_AFTER_EFFECT, FULL_DISK,
+      OUTAGE_BEFORE_EFFECT, OUTAGE_AFTER_EFFECT, REBOOT_BEFORE_EFFECT, REBOOT_AFTER_EFFECT,
+      /** The command has its effect, and then gets SIGTERM. */
+      SHUTDOWN, FULL_DISK,
       /** The control machine sleeps for an hour during the next wait. */
       SUSPENSION;
 

@@ -3,27 +3,39 @@ package dev.upg.tests.resume;
 import dev.upg.machines.clock.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /** The clock of one process. Waits take no time, and a suspension makes them end an hour late. */
 final class SuspendingClock implements Clock {
   private static final Duration SUSPENSION = Duration.ofHours(1);
 
   private final Clock leaping = Clock.leaping();
-  private volatile Duration ahead;
+  private final Duration ahead;
+  private volatile Optional<Instant> woke = Optional.empty();
 
   SuspendingClock(Instant start, Invocation invocation) {
     ahead = Duration.between(leaping.now(), start);
-    var afterSuspension = ahead.plus(SUSPENSION);
+    
     leaping.beforeLeap(() -> {
       if (invocation.suspends()) {
-        ahead = afterSuspension;
+        woke = Optional.of(awake().plus(SUSPENSION));
       }
     });
   }
 
   @Override
   public Instant now() {
+    return awake().plus(woke.isPresent() ? SUSPENSION : Duration.ZERO);
+  }
+
+  @Override
+  public Instant awake() {
     return leaping.now().plus(ahead);
+  }
+
+  @Override
+  public boolean wokeSince(Instant time) {
+    return woke.filter(time::isBefore).isPresent();
   }
 
   @Override
