@@ -135,7 +135,8 @@ final class Cluster {
       case "take", "clear" -> node.files.put(words.key, Node.CLEARED);
       case "write" -> node.files.put(words.key, words.value);
       case "fix", "done" -> node.marks.add(words.key);
-      case "work", "insert", "upload", "rescue", "always" -> {}
+      case "work", "insert", "upload", "rescue", "always" -> {
+      }
       default -> throw new IllegalArgumentException("unknown change: " + words);
     }
     return new Job.Exited(0, output);

@@ -128,7 +128,8 @@ final class Oracle {
           || !sent.stream().allMatch(request -> request.verb().equals("work"))) {
         continue;
       }
-      var finished = sent.stream().map(request -> request.items().getFirst()).collect(Collectors.toCollection(TreeSet::new));
+      var finished = sent.stream().map(request -> request.items().getFirst())
+          .collect(Collectors.toCollection(TreeSet::new));
       sent.stream().filter(Request::edited).forEach(request -> finished.remove(request.items().getFirst()));
       // An item that had sent its last command may still have been in progress.
       if (finished.size() > (loop.isBatched() ? 2 : 1)) {
@@ -136,7 +137,6 @@ final class Oracle {
       }
     }
   }
-
 
   private void checkRestored(String invariant, Set<Option> exempt) {
     for (var node : cluster.nodes()) {

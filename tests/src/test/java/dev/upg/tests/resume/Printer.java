@@ -55,7 +55,8 @@ final class Printer {
     for (var helper : HELPERS) {
       text = text.contains(helper.getKey()) ? helper.getValue() + "\n" + text : text;
     }
-    return "playbook \"Generated\"\n" + (playbook.has(Statement.Kind.UPLOAD) ? "use package\nparam archive: path\n" : "")
+    return "playbook \"Generated\"\n"
+        + (playbook.has(Statement.Kind.UPLOAD) ? "use package\nparam archive: path\n" : "")
         + (playbook.has(Option.SECRET) ? "param password: secret\n" : "")
         + "inventory { group kv { nodes 3..; zone: string } }\n" + text;
   }
@@ -68,7 +69,8 @@ final class Printer {
 
   private List<String> lines(Statement it, List<Variable> scope) {
     var node = it.target() > 0
-        ? scope.stream().filter(variable -> variable.id == it.target()).map(Variable::node).findFirst().orElse("undefined")
+        ? scope.stream().filter(variable -> variable.id == it.target()).map(Variable::node).findFirst()
+            .orElse("undefined")
         : "kv[" + -it.target() + "]";
     var key = key(it, scope);
     return switch (it.kind()) {
@@ -119,7 +121,9 @@ final class Printer {
     var command = "remote " + node + (it.has(Option.SECRET) ? " env { PASSWORD: password }" : "") + onResume(it) + " \""
         + (isEdited(it, Change.Kind.COMMAND_PREFIXED) ? "nice " : "") + "kv work " + key
         + (edits.stream().anyMatch(edit -> edit.kind() == Change.Kind.COMMANDS_REPLACED) ? " --new" : "") + "\"";
-    return isEdited(it, Change.Kind.COMMAND_INSERTED) ? List.of(remote(node, "insert", key), command) : List.of(command);
+    return isEdited(it, Change.Kind.COMMAND_INSERTED)
+        ? List.of(remote(node, "insert", key), command)
+        : List.of(command);
   }
 
   private boolean isEdited(Statement it, Change.Kind kind) {
@@ -151,7 +155,8 @@ final class Printer {
     var file = key + (it.has(Option.SECRET) ? " with-password" : "");
     var read = it.has(Option.FROM_REMOTE)
         ? List.of("let " + name + " = (" + remote(node, "take", file) + ").stdout")
-        : List.of("let " + name + " = (probe " + node + " \"kv read " + file + "\").stdout", remote(node, "clear", key));
+        : List.of("let " + name + " = (probe " + node + " \"kv read " + file + "\").stdout",
+            remote(node, "clear", key));
     return join(join(read, body), List.of(it.has(Option.AS_ARGUMENT)
         ? remote(node, "write", key + " ${" + name + "}")
         : remote(node + " stdin " + name, "write", key)));
@@ -208,7 +213,8 @@ final class Printer {
         "enter" + reentry + " { " + remote("node", "set", "${key}" + (expires ? " expiring" : "")) + " }",
         "leave" + (it.has(Option.STAYS) ? " on failure skip" : "") + " { "
             + remote("node", "restore", "${key} ${before}") + " }"))));
-    var drain = "wait until " + yes(node, "drained", key) + TIMEOUT + " repeating { " + remote(node, "drain", key) + " }";
+    var drain = "wait until " + yes(node, "drained", key) + TIMEOUT + " repeating { " + remote(node, "drain", key)
+        + " }";
     return braces("with " + name + "(" + node + ", \"" + key + "\")",
         it.has(Option.DRAINS) ? join(List.of(drain), body) : body);
   }

@@ -59,7 +59,8 @@ final class ResumeInvariantsTest {
     var random = new SplittableRandom(Seed.VALUE * 1_000_003 + number);
     var playbook = Playbooks.generate(random, number % SECRETS == 0);
     var undisturbed = Stories.undisturbed(random);
-    if (ONLY.stream().anyMatch(feature -> isOfPlaybooks(feature) && !new Scenario(playbook, undisturbed).features().contains(feature))) {
+    if (ONLY.stream().anyMatch(
+        feature -> isOfPlaybooks(feature) && !new Scenario(playbook, undisturbed).features().contains(feature))) {
       return;
     }
     var plain = Trial.play(upg, new Scenario(playbook, undisturbed));

@@ -17,7 +17,7 @@ record Scenario(Playbook playbook, Story story) {
       round.changes().forEach(change -> features.add(change.kind().name()));
       features.addAll(round.aborts() ? List.of("ABORT") : List.of());
     }
-    
+
     features.addAll(story.limit().isEmpty() ? List.of() : List.of("LIMIT"));
     return features;
   }

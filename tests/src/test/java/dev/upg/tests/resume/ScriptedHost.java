@@ -29,7 +29,8 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
       var arguments = ShellWords.of(command.text());
       synchronized (cluster) {
         connect();
-        return result(new Job.Exited(0, LockScript.run(arguments.subList(2, arguments.size()), node.locks, clock.now())),
+        return result(
+            new Job.Exited(0, LockScript.run(arguments.subList(2, arguments.size()), node.locks, clock.now())),
             output);
       }
     }
@@ -119,7 +120,8 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
       case UNHEALTHY -> cluster.unhealthy = true;
       case OUTAGE_BEFORE_EFFECT, OUTAGE_AFTER_EFFECT -> node.unreachable = true;
       case FULL_DISK -> node.diskFull = true;
-      default -> {}
+      default -> {
+      }
     }
   }
 

@@ -45,7 +45,8 @@ final class Shrinker {
     return it.disasters().stream().limit(1)
         .filter(first -> first.skipped() > 0 || playbook.all().noneMatch(one -> one.id() == first.statement()))
         .flatMap(first -> IntStream.range(0, MOVES).mapToObj(skipped -> Stream.concat(
-            Stream.of(new Disaster(first.kind(), Disaster.ANY, skipped, first.entries())), it.disasters().stream().skip(1))))
+            Stream.of(new Disaster(first.kind(), Disaster.ANY, skipped, first.entries())),
+            it.disasters().stream().skip(1))))
         .map(moved -> new Story(it.size(), it.leader(), it.limit(), moved.toList(), it.rounds(), it.rerunsEdits()));
   }
 
@@ -58,11 +59,13 @@ final class Shrinker {
   private static Stream<Statement> statements(Statement it) {
     boolean needsName = it.kind() == Kind.RESTART || it.kind() == Kind.SAVE || it.has(Statement.Option.DRAINS);
     return all(List.of(
-        blocks(it.body()).map(body -> new Statement(it.id(), it.kind(), it.target(), it.options(), body, it.otherwise())),
+        blocks(it.body())
+            .map(body -> new Statement(it.id(), it.kind(), it.target(), it.options(), body, it.otherwise())),
         blocks(it.otherwise())
             .map(other -> new Statement(it.id(), it.kind(), it.target(), it.options(), it.body(), other)),
         without(List.copyOf(it.options())).map(
-            options -> new Statement(it.id(), it.kind(), it.target(), new HashSet<>(options), it.body(), it.otherwise())),
+            options -> new Statement(it.id(), it.kind(), it.target(), new HashSet<>(options), it.body(),
+                it.otherwise())),
         when(it.target() != 0 && !needsName,
             new Statement(it.id(), it.kind(), 0, it.options(), it.body(), it.otherwise())),
         when(it.kind() != Kind.WORK && it.body().isEmpty() && it.otherwise().isEmpty(),
@@ -95,8 +98,10 @@ final class Shrinker {
             new Disaster(Disaster.Kind.FAILED_COMMAND, it.statement(), it.skipped(), 0)),
         when(it.kind() != Disaster.Kind.FAILED_COMMAND && it.statement() != Disaster.START,
             new Disaster(Disaster.Kind.FAILED_COMMAND, it.statement(), it.skipped() + 1, 0)),
-        IntStream.range(0, it.skipped()).mapToObj(fewer -> new Disaster(it.kind(), it.statement(), fewer, it.entries())),
-        IntStream.range(0, it.entries()).mapToObj(fewer -> new Disaster(it.kind(), it.statement(), it.skipped(), fewer))))
+        IntStream.range(0, it.skipped())
+            .mapToObj(fewer -> new Disaster(it.kind(), it.statement(), fewer, it.entries())),
+        IntStream.range(0, it.entries())
+            .mapToObj(fewer -> new Disaster(it.kind(), it.statement(), it.skipped(), fewer))))
         .map(List::of)));
   }
 

@@ -67,8 +67,7 @@ record Story(int size, int leader, List<String> limit, List<Disaster> disasters,
   /** @param subject the id of a statement for an edit, otherwise the number of a node */
   record Change(Kind kind, int subject) {
     enum Kind {
-      LEADER_MOVED, NODE_DOWN, NODE_DEAD, UPGRADED_BY_HAND, INVENTORY_REVERSED, FILE_REPLACED, OTHER_LOGIN,
-      SETTINGS_EXPIRED, COMMAND_PREFIXED, COMMAND_INSERTED,
+      LEADER_MOVED, NODE_DOWN, NODE_DEAD, UPGRADED_BY_HAND, INVENTORY_REVERSED, FILE_REPLACED, OTHER_LOGIN, SETTINGS_EXPIRED, COMMAND_PREFIXED, COMMAND_INSERTED,
       /** Every {@code work} command does something else now. */
       COMMANDS_REPLACED;
 

@@ -15,7 +15,7 @@ final class SuspendingClock implements Clock {
 
   SuspendingClock(Instant start, Invocation invocation) {
     ahead = Duration.between(leaping.now(), start);
-    
+
     leaping.beforeLeap(() -> {
       if (invocation.suspends()) {
         woke = Optional.of(awake().plus(SUSPENSION));

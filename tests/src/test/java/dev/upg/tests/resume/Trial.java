@@ -169,8 +169,10 @@ final class Trial {
     if (!isPossible) {
       return;
     }
-    cluster.log.note(Topic.CHANGE, change.kind().isEdit() ? change : new Change(change.kind(), Math.min(change
-        .subject(), story.size())));
+    cluster.log.note(Topic.CHANGE, change.kind().isEdit()
+        ? change
+        : new Change(change.kind(), Math.min(change
+            .subject(), story.size())));
     switch (change.kind()) {
       case LEADER_MOVED -> cluster.leader = node.name;
       case NODE_DOWN -> node.unreachable = true;
