@@ -29,7 +29,7 @@ record Story(int size, int leader, List<String> limit, List<Disaster> disasters,
    * @param skipped how many such changes pass first
    * @param entries for a kill, how many more journal entries are written first
    */
-  record Disaster(Kind kind, int statement, int skipped, int entries) {
+  record Disaster(Disaster.Kind kind, int statement, int skipped, int entries) {
     static final int ANY = 0;
     /** For a kill: count the entries from the start of the process. */
     static final int START = -1;
@@ -65,7 +65,7 @@ record Story(int size, int leader, List<String> limit, List<Disaster> disasters,
   }
 
   /** @param subject the id of a statement for an edit, otherwise the number of a node */
-  record Change(Kind kind, int subject) {
+  record Change(Change.Kind kind, int subject) {
     enum Kind {
       LEADER_MOVED, NODE_DOWN, NODE_DEAD, UPGRADED_BY_HAND, INVENTORY_REVERSED, FILE_REPLACED, OTHER_LOGIN, SETTINGS_EXPIRED, COMMAND_PREFIXED, COMMAND_INSERTED,
       /** Every {@code work} command does something else now. */
