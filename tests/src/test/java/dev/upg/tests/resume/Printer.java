@@ -23,6 +23,7 @@ final class Printer {
   private static final List<Map.Entry<String, String>> HELPERS = List.of(
       Map.entry("require_turn(", """
           action require_turn(node: node, key: string) {
+            require ask(node, ["healthy"]) == "yes"
             require ask(node, ["turn", key]) == "yes" or not leads(node) else "the leader must be last"
           }"""),
       Map.entry("await(", "action await(node: node, holds: (node) -> bool) { wait until holds(node)" + TIMEOUT + " }"),
