@@ -190,7 +190,8 @@ class CutChangeTest {
   @Test
   void oneThatAShutdownKilledIsInDoubt() throws IOException {
     dieAfter(Entry.Started.class);
-    for (var ending : List.<Looking>of(job -> new JobAnswer.Finished(exit(143)), job -> new JobAnswer.Finished(exit(129)),
+    for (var ending : List.<Looking>of(job -> new JobAnswer.Finished(exit(143)),
+        job -> new JobAnswer.Finished(exit(129)),
         job -> {
           throw new HostFailure.KilledBySignal("web-2", "KILL");
         })) {
