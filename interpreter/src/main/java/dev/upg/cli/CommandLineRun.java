@@ -11,7 +11,6 @@ import dev.upg.run.session.PinnedLibrary;
 import dev.upg.run.session.PlanFile;
 import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunSession;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,7 +40,8 @@ final class CommandLineRun {
     this.display = RunDisplay.of(environment, options, clock);
     this.preparation = new Preparation(environment, options, parts, clock, display, continuation.isPresent()
         ? compilation -> true
-        : new LintErrors(environment, options, display, clock)::permitRun);
+        : new LintErrors(environment, options, display, clock)::permitRun,
+        continuation.map(run -> run.aborting() ? Integer.MAX_VALUE : run.givenUp().size()).orElse(0));
   }
 
   /** @param detached whether another process waits only for the run's beginning */

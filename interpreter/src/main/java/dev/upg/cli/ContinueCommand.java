@@ -1,18 +1,20 @@
 package dev.upg.cli;
 
+import dev.upg.language.diagnostic.Names;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.EarlierRuns;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -52,6 +54,12 @@ abstract class ContinueCommand implements Callable<Integer> {
       + "changed, or another run has changed the nodes.")
   private boolean acceptChanges;
 
+  @Option(names = "--give-up", paramLabel = "NODE", split = ",", description = "Continue without a node that is dead for good; may be repeated. It counts as down.")
+  private List<String> givenUp = List.of();
+
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Why it is given up, for the summary and the report.")
+  private Optional<String> reason = Optional.empty();
+
   @Mixin
   private VaultOptions vault;
 
@@ -78,8 +86,15 @@ abstract class ContinueCommand implements Callable<Integer> {
     return false;
   }
 
+  Entry.Edited.Choice edited() {
+    return Entry.Edited.Choice.DEFAULT;
+  }
+
   @Override
   public Integer call() throws Exception {
+    if (givenUp.isEmpty() ? reason.isPresent() : reason.filter(text -> !text.isBlank()).isEmpty()) {
+      throw new ParameterException(spec.commandLine(), "`--give-up NODE` and `--reason TEXT` must be used together");
+    }
     if (policy.detaches()) {
       return new Detachment(environment).start(spec);
     }
@@ -91,7 +106,14 @@ abstract class ContinueCommand implements Callable<Integer> {
     if (!inventories.isEmpty() && !store.isShared()) {
       return environment.refuse("A run in this directory remembers its inventory; remove `-i`");
     }
-    var continuation = new EarlierRuns(store).continuation(run, aborting, acceptChanges, reruns());
+    var continuation = new EarlierRuns(store).continuation(run, aborting, acceptChanges, reruns()).deciding(edited(),
+        givenUp.stream().collect(Collectors.toMap(node -> node, node -> reason.orElseThrow().strip(),
+            (one, same) -> one, LinkedHashMap::new)));
+    var unknown = givenUp.stream().filter(Predicate.not(continuation.nodes()::contains)).findFirst();
+    if (unknown.isPresent()) {
+      return environment.refuse("Can't give up `" + unknown.get() + "`: the nodes of run "
+          + continuation.folder().name() + " are " + Names.of(continuation.nodes()));
+    }
     var like = new RunOptions(Path.of(""), inventories, Map.of(), settingsFile, List.of(), Optional.empty(),
         sshConfig, transport.given(), vault.ids(), policy.policy(environment));
     var facts = continuation.contents().opened().facts();

@@ -2,7 +2,6 @@ package dev.upg.cli;
 
 import dev.upg.language.value.Value;
 import dev.upg.run.execute.FailurePolicy;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -57,10 +56,11 @@ final class FailurePrompt implements FailurePolicy {
         case "retry" -> {
           return Decision.RETRY;
         }
-        case "skip" -> {
-          var reason = reason();
+        case "skip", "give-up" -> {
+          boolean skips = meant.getFirst().equals("skip");
+          var reason = reason(skips ? "skipping" : "giving up " + matter.node().orElseThrow().name());
           if (reason.isPresent()) {
-            return new Decision(Choice.SKIP, reason.get());
+            return new Decision(skips ? Choice.SKIP : Choice.GIVE_UP, reason.get());
           }
         }
         case "shell" -> shell.open(matter.node().orElseThrow());
@@ -79,6 +79,9 @@ final class FailurePrompt implements FailurePolicy {
     if (matter.node().isPresent()) {
       words.add("shell");
     }
+    if (matter.canGiveUp()) {
+      words.add("give-up");
+    }
     words.add("stop");
     return words;
   }
@@ -91,11 +94,13 @@ final class FailurePrompt implements FailurePolicy {
     }
     matter.node().map(Value.NodeRef::name).ifPresent(node -> tell.accept("  shell  open a shell on " + node
         + ", then return here"));
+    matter.node().filter(node -> matter.canGiveUp()).ifPresent(node -> tell
+        .accept("  give-up  " + node.name() + " is dead for good: continue without it (asks for a reason)"));
     tell.accept("  stop   restore settings and stop; continue later with `upg resume`");
   }
 
   /** Empty: not skipped after all. */
-  private Optional<String> reason() throws InterruptedException {
-    return person.ask("Reason for skipping (empty cancels): ").map(String::strip).filter(text -> !text.isEmpty());
+  private Optional<String> reason(String action) throws InterruptedException {
+    return person.ask("Reason for " + action + " (empty cancels): ").map(String::strip).filter(text -> !text.isEmpty());
   }
 }

@@ -17,10 +17,9 @@ import dev.upg.run.plan.Planning;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.PlanFile;
 import dev.upg.run.worstcase.WorstCase;
-import dev.upg.show.view.ProbeProgress;
 import dev.upg.show.view.PlanJson;
 import dev.upg.show.view.PlanText;
-
+import dev.upg.show.view.ProbeProgress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +48,7 @@ final class PlanSession {
     this.preparation = new Preparation(environment, options, parts, clock, display, compilation -> {
       lint.show(compilation);
       return true;
-    });
+    }, 0);
   }
 
   int execute() {

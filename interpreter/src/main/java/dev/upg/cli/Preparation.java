@@ -15,7 +15,6 @@ import dev.upg.practice.FastConnector;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.bind.SecretVariables;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -25,9 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** From the text of a playbook to a program bound to its nodes and parameters, on a real cluster or a practice one. */
+/**
+ * From the text of a playbook to a program bound to its nodes and parameters, on a real cluster or a practice one.
+ *
+ * @param missingNodes how many nodes the inventory may lack
+ */
 record Preparation(Environment environment, RunOptions options, Parts parts, Clock clock, RunDisplay display,
-    Check check) {
+    Check check, int missingNodes) {
   /** Has a last look at a playbook whose nodes and parameters are known, before any node is touched. */
   @FunctionalInterface
   interface Check { boolean permits(Compilation compilation) throws InterruptedException; }
@@ -112,7 +115,7 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
         .ifPresent(file -> settings.putAll(SettingsFile.read(file, environment.directory(), keys, diagnostics)));
     settings.putAll(options.settings());
     warnOfShownSecrets(program, options.settings().keySet(), environment);
-    return Binder.bind(program, target.inventory(), settings, options.limit(), diagnostics);
+    return Binder.bind(program, target.inventory(), settings, options.limit(), missingNodes, diagnostics);
   }
 
   static boolean isSecret(CheckedProgram program, String name) {

@@ -1,5 +1,7 @@
 package dev.upg.cli;
 
+import dev.upg.run.journal.Entry;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -15,6 +17,13 @@ final class ResumeCommand extends ContinueCommand {
       + "without asking.")
   private boolean rerun;
 
+  private enum Edited {
+    rerun, skip
+  }
+
+  @Option(names = "--edited", paramLabel = "rerun|skip", description = "Whether completed commands that have changed run again, on finished nodes too.")
+  private Optional<Edited> edited = Optional.empty();
+
   ResumeCommand(Environment environment, Parts parts) {
     super(environment, parts, false);
   }
@@ -22,5 +31,11 @@ final class ResumeCommand extends ContinueCommand {
   @Override
   boolean reruns() {
     return rerun;
+  }
+
+  @Override
+  Entry.Edited.Choice edited() {
+    return edited.map(choice -> choice == Edited.rerun ? Entry.Edited.Choice.RERUN : Entry.Edited.Choice.SKIP)
+        .orElse(Entry.Edited.Choice.DEFAULT);
   }
 }

@@ -3,14 +3,13 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The world changes between a failure and {@code upg resume}: a cause is mended, or a person has done the work. The server is a file,
@@ -225,7 +224,8 @@ final class AfterAFailureTest extends CommandsInFolder {
         always { remote node in node.home "echo start >> log" }
         """);
     mended();
-    assertEquals(Exit.FINE, run("resume").code());
+    assertTrue(run("resume").out().contains("Can't tell whether an `always` block has undone a completed command"));
+    assertEquals(Exit.FINE, run("resume", "--rerun").code());
     assertEquals("stop start stop start", String.join(" ", Files.readAllLines(folder.resolve("log"))));
   }
 

@@ -4,12 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.io.IOException;
-import java.nio.file.Files;
 
 /** What becomes of scopes when the work in them fails. */
 final class DrainedServersTest extends ServersInFolders {
@@ -173,9 +172,9 @@ final class DrainedServersTest extends ServersInFolders {
     assertEquals(Exit.STOPPED, run("run", "a.upg", "-i", "hosts.ini", "--set-file", "secret.yml").code());
     write("a/joined", "");
     var resumed = run("resume", "--set-file", "secret.yml");
-    assertEquals(Exit.STOPPED, resumed.code(), resumed.toString());
-    assertTrue(resumed.out().contains("The original value on `a` is unknown"), resumed.out());
-    assertTrue(read("a/conf").startsWith("mode=ro"));
+    assertEquals(Exit.FINE, resumed.code(), resumed.toString());
+    assertEquals("mode=rw token=hunter2-hunter2", read("a/conf"));
+    assertFalse(Files.readString(journal()).contains("hunter2"));
   }
 
   /** The first process had left the scope; the second one entered it again, when the work began anew. */
@@ -237,7 +236,8 @@ final class DrainedServersTest extends ServersInFolders {
         } always { remote db[0] in db[0].home timeout 5s "./db on" }
         """);
     write("b/joined", "");
-    assertEquals(Exit.FINE, run("resume").code());
+    assertEquals(Exit.STOPPED, run("resume").code());
+    assertEquals(Exit.FINE, new Session(folder).answering("y").run("resume").code());
     assertEquals("off restart on off on, restart restart", log("a") + ", " + log("b"));
   }
 

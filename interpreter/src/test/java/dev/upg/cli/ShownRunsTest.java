@@ -8,11 +8,9 @@ import dev.upg.Thorough;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.Place;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.journal.RunRecord;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,6 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** What {@code show} and {@code runs} make of runs that went wrong in odd ways. */
 @Timeout(120)
@@ -204,11 +204,11 @@ final class ShownRunsTest extends CommandsInFolder {
   void afterAnAbortNothingSaysResume() throws IOException {
     journal(journal -> {
       journal.keep(new Entry.Began(AT, "run", "ops", "control", 1));
-      journal.keep(new Entry.Planned(AT, "1", List.of("web-1")));
+      journal.keep(new Entry.Planned(AT, Place.parse("1"), List.of("web-1")));
       journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.STARTED));
       journal.keep(intent("1[web-1]/0#0"));
       journal.keep(intent("1[web-1]/1#0"));
-      journal.keep(new Entry.Dropped(AT, "1[web-1]/1#0", "never started"));
+      journal.keep(new Entry.Dropped(AT, Place.parse("1[web-1]/1#0"), "never started"));
       journal.keep(new Entry.Ended(AT, "aborted", ""));
     });
     var page = run("show").out();
@@ -223,7 +223,7 @@ final class ShownRunsTest extends CommandsInFolder {
       journal.keep(new Entry.Began(AT, "run", "ops", "control", 1));
       journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.STARTED));
       journal.keep(intent("1[web-1]/0#0"));
-      journal.keep(new Entry.Dropped(AT, "1[web-1]/0#0", "cut; a person says: again"));
+      journal.keep(new Entry.Dropped(AT, Place.parse("1[web-1]/0#0"), "cut; a person says: again"));
     });
     for (var page : List.of(run("show").out(), run("report", "--out", "-").out())) {
       assertTrue(page.contains("interrupted; the operator chose to run it again"), page);
@@ -235,11 +235,11 @@ final class ShownRunsTest extends CommandsInFolder {
   void whatCantBeReadIsSaid() throws IOException {
     var damaged = journal(journal -> {
       journal.keep(new Entry.Began(AT, "run", "ops", "control", 1));
-      journal.keep(new Entry.Planned(AT, "1", List.of("web-1", "web-2")));
+      journal.keep(new Entry.Planned(AT, Place.parse("1"), List.of("web-1", "web-2")));
       journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.STARTED));
       journal.keep(scope());
       journal.keep(intent("1[web-1]/0#0"));
-      journal.keep(new Entry.Result(AT, "1[web-1]/0#0", new Answer.OfCommand(0, "", "", false)));
+      journal.keep(new Entry.Result(AT, Place.parse("1[web-1]/0#0"), new Answer.OfCommand(0, "", "", false)));
       journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.DONE));
     });
     var lines = new ArrayList<>(Files.readAllLines(damaged.journal()));
@@ -283,13 +283,13 @@ final class ShownRunsTest extends CommandsInFolder {
   }
 
   private static Entry.ScopeEntered scope() {
-    return new Entry.ScopeEntered(AT, "1[web-1]/scope0", Optional.of("web-1"), "drained(node)",
-        Map.of("weight", "100\u001b[31m"));
+    return new Entry.ScopeEntered(AT, Place.parse("1[web-1]/scope0"), Optional.of("web-1"), "drained(node)",
+        Map.of("weight", "100\u001b[31m"), Optional.empty());
   }
 
   private static Entry.Intent intent(String key) {
-    return new Entry.Intent(AT, key, Optional.of("web-1"), "./kv restart", "a.upg:3", Optional.empty(), List.of("0"),
-        60_000, "ask", Optional.empty(), Optional.empty());
+    return new Entry.Intent(AT, Place.parse(key), Optional.of("web-1"), "./kv restart", "a.upg:3", Optional.empty(),
+        List.of("0"), 60_000, "ask", Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   private RunFolder onlyRun() throws IOException {

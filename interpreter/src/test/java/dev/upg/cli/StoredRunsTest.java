@@ -18,10 +18,10 @@ import dev.upg.machines.local.LocalHost;
 import dev.upg.machines.postgres.PostgresAddress;
 import dev.upg.machines.postgres.PostgresServer;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
 import dev.upg.run.store.Controller;
 import dev.upg.run.store.PostgresStore;
 import dev.upg.run.store.StoreTimeouts;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -214,9 +213,8 @@ final class StoredRunsTest {
             StoreTimeouts.DEFAULT,
             new Controller("ci@elsewhere", "", 1), Clock.system(), notice -> {});
         var journal = paused.run(name).resume(paused.run(name).contents())) {
-      journal.keep(new Entry.Intent(Instant.now(), "9#0", Optional.of("web-1"), "late", "a.upg:1", Optional.of(job),
-          List.of("0"),
-          60_000, "ask", Optional.empty(), Optional.empty()));
+      journal.keep(new Entry.Intent(Instant.now(), Place.parse("9#0"), Optional.of("web-1"), "late", "a.upg:1",
+          Optional.of(job), List.of("0"), 60_000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
     }
     try (var connection = database.connect(); var host = new LocalHost()) {
       connection.createStatement().execute("UPDATE upg.runs SET lease_until = now()");

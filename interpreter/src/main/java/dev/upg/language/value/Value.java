@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A value of the language; immutable. */
 public sealed interface Value {
@@ -142,5 +143,21 @@ public sealed interface Value {
   /** The text of a value as {@code ${…}} writes it. */
   default String show() {
     return Show.text(this);
+  }
+
+  /** This value and all that it contains. A node's variables aren't included. */
+  default Stream<Value> parts() {
+    Stream<Value> inside = switch (this) {
+      case Items items -> items.values().stream();
+      case Entries entries -> Stream.concat(entries.values().keySet().stream(), entries.values().values().stream());
+      case Fields fields -> fields.values().values().stream();
+      default -> Stream.empty();
+    };
+    return Stream.concat(Stream.of(this), inside.flatMap(Value::parts));
+  }
+
+  /** The nodes among its {@link #parts}. */
+  default List<NodeRef> nodes() {
+    return parts().filter(NodeRef.class::isInstance).map(NodeRef.class::cast).toList();
   }
 }

@@ -11,7 +11,6 @@ import dev.upg.rehearse.plan.SourceMap;
 import dev.upg.rehearse.plan.Takedown;
 import dev.upg.rehearse.plan.Trace;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +140,7 @@ public final class Inspection {
   /** Only a takedown counts, because the work for one node may send commands to any other. */
   public void limit(Set<String> nodes) {
     monitor.takedowns().stream()
-        .filter(takedown -> !nodes.contains(takedown.node()) && History.item(takedown.by().key()).isPresent())
+        .filter(takedown -> !nodes.contains(takedown.node()) && takedown.by().key().itemName().isPresent())
         .findFirst().ifPresent(takedown -> add(Invariant.LIMIT,
             "a loop took down " + takedown.node() + ", which is outside --limit",
             sources.statement(takedown.by().key())));
@@ -151,7 +150,7 @@ public final class Inspection {
   public void abortStartedNothing(List<Entry> entries) {
     intents(entries.stream().dropWhile(entry -> !(entry instanceof Entry.Began began && began.how().equals("abort")))
         .toList())
-        .filter(intent -> !intent.key().matches(Monitor.CLEANUP)).findFirst()
+        .filter(intent -> !Monitor.isCleanup(intent)).findFirst()
         .ifPresent(intent -> add(Invariant.CHANGED_ONCE, "the abort ran " + Trace.title(intent),
             sources.statement(intent.key())));
   }

@@ -12,6 +12,8 @@ import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** What the {@code @disrupts} and {@code @gate} marks of a program say about the entries of its journal. */
 public final class Marks {
@@ -128,7 +129,8 @@ public final class Marks {
     return gate.condition().startsWith("not ");
   }
 
-  private boolean isInGateCall(String place) {
-    return Stream.of(place.split("/")).anyMatch(step -> step.contains("~") && gateCalls.contains(step.split("~")[0]));
+  private boolean isInGateCall(Place place) {
+    return place.steps().stream()
+        .anyMatch(step -> step instanceof Step.Call call && gateCalls.contains(call.function()));
   }
 }

@@ -11,7 +11,8 @@ import dev.upg.rehearse.plan.Trace;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,9 +30,6 @@ import java.util.stream.Stream;
 
 /** Follows the journal, and asks the cluster which servers each change took down. Thread-safe. */
 public final class Monitor {
-  /** The keys of changes in {@code leave} and {@code always} blocks. */
-  static final String CLEANUP = ".*/(leave|always)/.*";
-
   private final ClusterControl cluster;
   private final Bound bound;
   private final SourceMap sources;
@@ -39,7 +37,7 @@ public final class Monitor {
   private final boolean simulated;
   private final Map<String, String> nodes;
   private final Map<String, PracticeState.Server> servers = new LinkedHashMap<>();
-  private final Map<String, Entry.Intent> intents = new HashMap<>();
+  private final Map<Place, Entry.Intent> intents = new HashMap<>();
   private final Map<String, Entry.Intent> lastChange = new HashMap<>();
   private final Set<String> batch = new HashSet<>();
   /** Nodes that were in progress when another one crashed. No playbook can notice that in time. */
@@ -101,8 +99,8 @@ public final class Monitor {
     var down = down();
     observe(node -> down.contains(node) && (stale || !node.equals(subject)));
     stale = false;
-    if (down().contains(subject) && !intent.key().matches(CLEANUP)
-        && History.item(intent.key()).isPresent()
+    if (down().contains(subject) && !isCleanup(intent)
+        && intent.key().itemName().isPresent()
         && !takedowns.isEmpty() && takedowns.getLast().others().contains(subject)) {
       parked.add(subject);
     }
@@ -141,7 +139,7 @@ public final class Monitor {
 
   /** The node that a change is for. It may run elsewhere, such as on an admin host. */
   private String subject(Entry.Intent intent) {
-    return History.item(intent.key()).filter(nodes::containsValue).or(intent::node).orElse("");
+    return intent.key().itemName().filter(nodes::containsValue).or(intent::node).orElse("");
   }
 
   /** A simulation is always asked about all of its servers. */
@@ -231,5 +229,9 @@ public final class Monitor {
 
   synchronized List<Violation> brokenInvariants() {
     return List.copyOf(broken);
+  }
+
+  static boolean isCleanup(Entry.Intent intent) {
+    return intent.key().isIn(Step.Part.LEAVE) || intent.key().isIn(Step.Part.ALWAYS);
   }
 }

@@ -9,6 +9,7 @@ import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.Disaster.Kind;
 import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.RehearsalRequest;
+import dev.upg.run.journal.Place;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -50,7 +51,7 @@ public final class Catalog {
     this.cluster = cluster;
     this.sources = sources;
     // A probe belongs to the statement that writes the next entry.
-    var next = "";
+    var next = Place.ROOT;
     for (var point : baseline.points().reversed()) {
       next = point.type().isEntry() ? point.place() : next;
       addStrikes(point.type() == Point.Type.PROBE || point.type() == Point.Type.CALL
@@ -58,10 +59,11 @@ public final class Catalog {
           : point);
     }
     baseline.points().stream().dropWhile(point -> point.type() != Point.Type.INTENT)
-        .filter(point -> point.type().isEntry() && !point.place().isEmpty()).forEach(this::addDrifts);
+        .filter(point -> point.type().isEntry() && !point.place().equals(Place.ROOT)).forEach(this::addDrifts);
     if (cluster.features().contains(Feature.LEADERS)) {
       baseline.points().stream().dropWhile(point -> point.type() != Point.Type.INTENT)
-          .filter(point -> point.type() == Point.Type.CHANGE || point.type().isEntry() && !point.place().isEmpty())
+          .filter(
+              point -> point.type() == Point.Type.CHANGE || point.type().isEntry() && !point.place().equals(Place.ROOT))
           .forEach(point -> add(Kind.LEADER, point, point.type().isEntry() ? Strike.KILL_AFTER : Strike.FAIL,
               ", and the leader moves before the resume", Optional.of(new Scenario.LeaderMoves())));
     }
@@ -148,7 +150,8 @@ public final class Catalog {
       var servers = baseline.restarted().stream().sorted().filter(server -> switch (change) {
         case CRASH, RESTART -> true;
         case START ->
-          point.type() == Point.Type.RESULT && point.place().contains("[" + cluster.nodes().get(server) + "]");
+          point.type() == Point.Type.RESULT
+              && point.place().itemNames().anyMatch(name -> name.equals(cluster.nodes().get(server)));
         case UPGRADE, DOWNGRADE -> cluster.features().contains(Feature.INSTALLS);
       }).toList();
       if (!servers.isEmpty()) {
@@ -207,11 +210,11 @@ public final class Catalog {
       shares(strike).forEach((share, points) -> scenarios.put(new Scenario(disaster(kind, when + "-" + share,
           what + " " + when + " one in " + STRIDE
               + (points.getFirst().type().isEntry() ? " journal entries" : " commands"),
-          ""),
+          Place.ROOT),
           () -> onceAt(points, strike), Optional.empty()), Priority.OTHER));
     }
     IntStream.rangeClosed(1, RANDOM_RUNS).forEach(number -> scenarios.put(new Scenario(
-        disaster(kind, "random-" + number, what + " at random points, also during recovery", ""),
+        disaster(kind, "random-" + number, what + " at random points, also during recovery", Place.ROOT),
         () -> atRandom(number, strikes), Optional.empty()), Priority.OTHER));
   }
 
@@ -220,7 +223,8 @@ public final class Catalog {
     var changes = baseline.points().stream().filter(point -> point.type() == Point.Type.CHANGE).toList();
     shares(Strike.KILL_AFTER).forEach((share,
         entries) -> scenarios.put(new Scenario(disaster(Kind.KILLS, "with-drops:" + share,
-            "upg is killed at one in " + STRIDE + " journal entries, and the connection drops at every change", ""),
+            "upg is killed at one in " + STRIDE + " journal entries, and the connection drops at every change",
+            Place.ROOT),
             () -> {
               var kills = onceAt(entries, share % 2 == 0 ? Strike.KILL_BEFORE : Strike.KILL_AFTER);
               var drops = onceAt(changes, share <= STRIDE / 2 ? Strike.DROP_BEFORE : Strike.DROP_AFTER);
@@ -253,7 +257,7 @@ public final class Catalog {
     };
   }
 
-  private Disaster disaster(Kind kind, String name, String description, String place) {
+  private Disaster disaster(Kind kind, String name, String description, Place place) {
     return new Disaster(kind.id() + ":" + name.replaceAll("[^\\w.:-]", "_"), kind, description,
         sources.statement(place));
   }

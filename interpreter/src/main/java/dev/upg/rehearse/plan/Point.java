@@ -1,13 +1,15 @@
 package dev.upg.rehearse.plan;
 
+import dev.upg.run.journal.Place;
+
 /**
  * A journal entry, or a request to a host.
  *
  * @param name the same in every run of the playbook that gets there
- * @param place as in the journal; empty if it is unknown
+ * @param place as in the journal; the root if it is unknown
  * @param text a noun phrase for people
  */
-public record Point(Type type, String name, String place, String text) {
+public record Point(Type type, String name, Place place, String text) {
   public enum Type {
     /** The journal entry before a change. */
     INTENT,

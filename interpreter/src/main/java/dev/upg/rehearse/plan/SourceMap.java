@@ -6,9 +6,10 @@ import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Finds what the journal refers to in the sources. */
 public final class SourceMap {
@@ -19,19 +20,19 @@ public final class SourceMap {
   }
 
   /** The innermost statement of the playbook itself that contains a place. */
-  public Optional<Span> statement(String place) {
+  public Optional<Span> statement(Place place) {
     Optional<Statement> found = Optional.empty();
-    var part = "";
-    for (var step : place.replaceAll("\\[[^]]*]|#.*", "").split("/")) {
-      if (step.matches("\\d+")) {
+    Step part = Step.Part.BODY;
+    for (var step : place.steps()) {
+      if (step instanceof Step.Statement(var index)) {
         var block = found.isEmpty()
             ? program.unit().statements()
             : block(found.get(), part).map(Block::statements).orElse(List.of());
-        if (Integer.parseInt(step) >= block.size()) {
+        if (index >= block.size()) {
           break;
         }
-        found = Optional.of(block.get(Integer.parseInt(step)));
-      } else if (!Set.of("body", "else", "rescue", "always").contains(step)) {
+        found = Optional.of(block.get(index));
+      } else if (!(step instanceof Step.Part || step instanceof Step.Item)) {
         break;
       }
       part = step;
@@ -39,17 +40,18 @@ public final class SourceMap {
     return found.map(Statement::span);
   }
 
-  private static Optional<Block> block(Statement statement, String part) {
+  private static Optional<Block> block(Statement statement, Step part) {
     return switch (statement) {
       case Foreach loop -> Optional.of(loop.body());
       case Statement.With with -> Optional.of(with.body());
       case Statement.Step step -> Optional.of(step.body());
       case Statement.Guard guard -> Optional.of(guard.body());
       case Statement.Ensure ensure -> Optional.of(ensure.body());
-      case Statement.If branch -> part.equals("else") ? branch.otherwise() : Optional.of(branch.then());
-      case WaitUntil wait -> part.equals("else") ? wait.otherwise() : wait.repeating().map(WaitUntil.Repeating::body);
-      case Statement.Try attempt when part.equals("rescue") -> attempt.rescue().map(Statement.Rescue::body);
-      case Statement.Try attempt -> part.equals("always") ? attempt.always() : Optional.of(attempt.body());
+      case Statement.If branch -> part == Step.Part.ELSE ? branch.otherwise() : Optional.of(branch.then());
+      case WaitUntil wait ->
+        part == Step.Part.ELSE ? wait.otherwise() : wait.repeating().map(WaitUntil.Repeating::body);
+      case Statement.Try attempt when part == Step.Part.RESCUE -> attempt.rescue().map(Statement.Rescue::body);
+      case Statement.Try attempt -> part == Step.Part.ALWAYS ? attempt.always() : Optional.of(attempt.body());
       default -> Optional.empty();
     };
   }

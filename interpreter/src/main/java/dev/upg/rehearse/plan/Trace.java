@@ -5,7 +5,7 @@ import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
+import dev.upg.run.journal.Place;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -20,15 +20,13 @@ import java.util.regex.Pattern;
  */
 public final class Trace {
   private static final int TITLE = 60;
-  /** A loop item that isn't a plain name may hold a port or a path of this cluster. Its position in the loop identifies it instead. */
-  private static final Pattern UNSTABLE_ITEM = Pattern.compile("\\[(?!\\p{L}[\\p{L}\\w.-]*])[^]]*]");
   private static final Pattern DIGITS = Pattern.compile("\\d+");
 
   private final Map<String, Point> points = new LinkedHashMap<>();
   private final Map<String, Integer> occurrences = new HashMap<>();
   private final Map<Thread, RunEvent.CommandStarted> sending = new HashMap<>();
   /** By key and by job. */
-  private final Map<String, Entry.Intent> intents = new HashMap<>();
+  private final Map<Object, Entry.Intent> intents = new HashMap<>();
   /** By job. */
   private final Map<String, Change> sent = new HashMap<>();
   private final Set<String> succeeded = new LinkedHashSet<>();
@@ -63,11 +61,11 @@ public final class Trace {
       case Entry.Rescued e -> at(e.place(), "the start of a `rescue`");
       case Entry.Dropped e -> at(e.place(), "that a statement starts over");
       case Entry.Node e ->
-        at("", "the " + (e.state() == Entry.Node.State.STARTED ? "start" : "end") + " of work on " + e.node());
-      case Entry.VersionSeen e -> at("", "the version of " + e.node());
-      case Entry.Began e -> at("", "the start of the " + e.how());
-      case Entry.Ended e -> at("", "the end of the run");
-      default -> at("", "a decision");
+        at(Place.ROOT, "the " + (e.state() == Entry.Node.State.STARTED ? "start" : "end") + " of work on " + e.node());
+      case Entry.VersionSeen e -> at(Place.ROOT, "the version of " + e.node());
+      case Entry.Began e -> at(Place.ROOT, "the start of the " + e.how());
+      case Entry.Ended e -> at(Place.ROOT, "the end of the run");
+      default -> at(Place.ROOT, "a decision");
     };
     if (!(entry instanceof Entry.Started)) {
       anchor.set(point.name());
@@ -100,12 +98,13 @@ public final class Trace {
     }
     var text = command.input().filter(input -> !input.isBlank()).map(input -> input + " | ").orElse("")
         + command.text();
-    return add(new Point(type, anchor.get() + " " + command.node() + " " + DIGITS.matcher(text).replaceAll(""), "",
-        quoted(text) + " on " + command.node()));
+    return add(
+        new Point(type, anchor.get() + " " + command.node() + " " + DIGITS.matcher(text).replaceAll(""), Place.ROOT,
+            quoted(text) + " on " + command.node()));
   }
 
   public synchronized Point internal(String text) {
-    return add(new Point(Point.Type.INTERNAL, anchor.get() + " " + text, "", text));
+    return add(new Point(Point.Type.INTERNAL, anchor.get() + " " + text, Place.ROOT, text));
   }
 
   /** Events tell the playbook's requests from upg's own, and have their secrets hidden. */
@@ -130,19 +129,19 @@ public final class Trace {
     return "`" + Cells.cut(text.strip().replaceAll("\\s+", " "), TITLE, "…") + "`";
   }
 
-  private Point ofChange(Point.Type type, String prefix, String keyOrJob) {
+  private Point ofChange(Point.Type type, String prefix, Object keyOrJob) {
     var intent = intents.get(keyOrJob);
     return counted(type, prefix + intent.key(), intent.key(), prefix + title(intent));
   }
 
-  private Point at(String place, String text) {
+  private Point at(Place place, String text) {
     return counted(Point.Type.ENTRY, text + place, place,
-        text + History.item(UNSTABLE_ITEM.matcher(place).replaceAll("")).map(item -> " for " + item).orElse(""));
+        text + place.itemName().map(item -> " for " + item).orElse(""));
   }
 
-  private Point counted(Point.Type type, String name, String place, String text) {
-    var stable = UNSTABLE_ITEM.matcher(name).replaceAll("[]");
-    return add(new Point(type, stable + " " + occurrences.merge(stable, 1, Integer::sum), place, text));
+  private Point counted(Point.Type type, String name, Place place, String text) {
+
+    return add(new Point(type, name + " " + occurrences.merge(name, 1, Integer::sum), place, text));
   }
 
   private Point add(Point point) {

@@ -9,7 +9,6 @@ import dev.upg.language.type.Type;
 import dev.upg.language.type.Types;
 import dev.upg.language.value.Value;
 import dev.upg.machines.inventory.Inventory;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +28,12 @@ public final class Binder {
    */
   public static Optional<Bound> bind(CheckedProgram program, Optional<Inventory> inventory,
       Map<String, Object> settings, List<String> limit, Diagnostics diagnostics) {
+    return bind(program, inventory, settings, limit, 0, diagnostics);
+  }
+
+  /** @param missing how many nodes a group may lack, and {@code limit} may name in vain: those that a run has given up, or any for an abort */
+  public static Optional<Bound> bind(CheckedProgram program, Optional<Inventory> inventory,
+      Map<String, Object> settings, List<String> limit, int missing, Diagnostics diagnostics) {
     var parameters = parameters(program, settings, diagnostics);
     if (inventory.isEmpty() && program.groups().values().stream().anyMatch(group -> group.declaration().min() > 0)) {
       var first = program.groups().values().iterator().next();
@@ -36,10 +41,10 @@ public final class Binder {
           "needs the nodes of this group").help("Pass one with `-i FILE`, or try the playbook with `--practice`."));
       return Optional.empty();
     }
-    var nodes = inventory.map(given -> GroupBinder.bind(program, given, true, diagnostics));
+    var nodes = inventory.map(given -> GroupBinder.bind(program, given, true, missing, diagnostics));
     var groups = nodes.map(Bound::groups).orElse(Map.of());
     var addresses = nodes.map(Bound::addresses).orElse(Map.of());
-    var limited = limit(inventory, groups, limit, diagnostics);
+    var limited = limit(inventory, groups, limit, missing > 0, diagnostics);
     return diagnostics.hasErrors()
         ? Optional.empty()
         : Optional.of(new Bound(program, parameters, groups, addresses, limited));
@@ -51,7 +56,7 @@ public final class Binder {
    */
   public static Bound nodesOnly(CheckedProgram program, Inventory inventory,
       Diagnostics diagnostics) {
-    return GroupBinder.bind(program, inventory, false, diagnostics);
+    return GroupBinder.bind(program, inventory, false, 0, diagnostics);
   }
 
   private static Map<String, Value> parameters(CheckedProgram program, Map<String, Object> settings,
@@ -98,7 +103,7 @@ public final class Binder {
   }
 
   private static Optional<Set<String>> limit(Optional<Inventory> inventory,
-      Map<String, List<Value.NodeRef>> groups, List<String> limit, Diagnostics diagnostics) {
+      Map<String, List<Value.NodeRef>> groups, List<String> limit, boolean mayBeGone, Diagnostics diagnostics) {
     if (limit.isEmpty()) {
       return Optional.empty();
     }
@@ -107,7 +112,8 @@ public final class Binder {
       var group = inventory.map(given -> given.groups().get(wanted));
       if (group.isPresent()) {
         group.get().forEach(node -> names.add(node.name()));
-      } else if (inventory.flatMap(given -> given.node(wanted)).isPresent()) {
+      } else if (inventory.flatMap(given -> given.node(wanted)).isPresent()
+          || mayBeGone && !groups.containsKey(wanted)) {
         names.add(wanted);
       } else if (!groups.getOrDefault(wanted, List.of()).isEmpty()) {
         groups.get(wanted).forEach(node -> names.add(node.name()));

@@ -3,12 +3,16 @@ package dev.upg.run.bind;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.HostAddress;
-
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A checked program with its inventory and parameters: all that a run needs to know before it starts.
@@ -28,5 +32,25 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
 
   public HostAddress address(Value.NodeRef node) {
     return addresses.get(node.name());
+  }
+
+  /** The secrets among its parameters and the variables of its nodes. */
+  public Set<String> secrets() {
+    var variables = groups.values().stream().flatMap(List::stream).flatMap(node -> node.variables().values().stream());
+    return Stream.concat(parameters.values().stream(), variables).flatMap(Value::parts)
+        .filter(Value.Secret.class::isInstance).map(secret -> ((Value.Secret) secret).value())
+        .collect(Collectors.toSet());
+  }
+
+  /** @param order by group, the names that come first */
+  public Bound inOrder(Function<String, List<String>> order) {
+    var sorted = new LinkedHashMap<>(groups);
+    sorted.replaceAll((group, nodes) -> {
+      var ranks = new HashMap<String, Integer>();
+      order.apply(group).forEach(name -> ranks.putIfAbsent(name, ranks.size()));
+      return nodes.stream().sorted(Comparator.comparing(node -> ranks.getOrDefault(node.name(), Integer.MAX_VALUE)))
+          .toList();
+    });
+    return new Bound(program, parameters, sorted, addresses, limit);
   }
 }

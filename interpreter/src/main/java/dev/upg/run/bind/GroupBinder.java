@@ -17,7 +17,6 @@ import dev.upg.machines.inventory.Unevaluated;
 import dev.upg.machines.inventory.Variable;
 import dev.upg.machines.inventory.VaultFile;
 import dev.upg.machines.vault.VaultFailure;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,23 +40,25 @@ final class GroupBinder {
   }
 
   /** @param opensVaults whether secrets are wanted that are encrypted; if not, they have no value */
-  static Bound bind(CheckedProgram program, Inventory inventory, boolean opensVaults,
+  static Bound bind(CheckedProgram program, Inventory inventory, boolean opensVaults, int missing,
       Diagnostics diagnostics) {
     var binder = new GroupBinder(opensVaults, diagnostics);
     var finder = new GroupFinder(inventory, diagnostics);
     var groups = new LinkedHashMap<String, List<Value.NodeRef>>();
     program.groups().values().forEach(group -> groups.put(group.name(),
-        finder.find(group).map(found -> binder.group(group, found, inventory)).orElse(List.of())));
+        finder.find(group).map(found -> binder.group(group, found, inventory, missing)).orElse(List.of())));
     NodeProblems.of(binder.used.values()).forEach(diagnostics::add);
     var addresses = new HashMap<String, HostAddress>();
     binder.used.forEach((name, node) -> addresses.put(name, node.address()));
     return new Bound(program, Map.of(), groups, addresses, Optional.empty());
   }
 
-  private List<Value.NodeRef> group(CheckedProgram.Group group, GroupFinder.Found found, Inventory inventory) {
+  private List<Value.NodeRef> group(CheckedProgram.Group group, GroupFinder.Found found, Inventory inventory,
+      int missing) {
     var nodes = found.nodes();
     long min = group.declaration().min();
-    if (nodes.size() < min || group.declaration().max().filter(max -> nodes.size() > max).isPresent()) {
+    if (nodes.size() < min - missing
+        || missing < Integer.MAX_VALUE && group.declaration().max().filter(max -> nodes.size() > max).isPresent()) {
       diagnostics.add(Diagnostic.error(Code.NODE_COUNT, "The group `" + found.name() + "` has " + nodes(nodes.size())
           + ", " + "expected " + count(group), nodes.isEmpty() ? inventory.file() : nodes.getLast().origin(),
           nodes.isEmpty() ? "this group is empty" : "the group's last node").related(group.span(), "required here"));

@@ -18,7 +18,7 @@ import java.util.Map;
  * The SHA-256 of files of this machine. A file that is as it was isn't read again: a package of gigabytes is asked for on each node, also while that
  * node's server is down.
  */
-final class FileSums {
+public final class FileSums {
   interface Opener { InputStream open(Path file) throws IOException; }
 
   /** What tells that a file was written to, or is another one. */
@@ -32,7 +32,7 @@ final class FileSums {
   private final Map<State, String> known = new HashMap<>();
   private final Opener opener;
 
-  FileSums() {
+  public FileSums() {
     this(Files::newInputStream);
   }
 
@@ -41,7 +41,7 @@ final class FileSums {
   }
 
   /** In hexadecimal. Nodes that ask at once wait for one reading. */
-  synchronized String sha256(Path file) throws IOException {
+  public synchronized String sha256(Path file) throws IOException {
     var before = State.of(file);
     var sum = known.get(before);
     if (sum == null) {

@@ -19,9 +19,9 @@ final class PackageNatives {
 
   static Map<String, NativeFunction> all() {
     var sums = new FileSums();
-    return Map.of("package.sha256", call -> sha256(call, sums), "package.damage", PackageNatives::damage,
+    return Map.of("package.sha256", call -> Value.text(sha256(call, 0, sums)), "package.damage", PackageNatives::damage,
         "package.upload",
-        PackageNatives::upload);
+        call -> upload(call, sums));
   }
 
   private static Path localFile(NativeCall call, int argument) throws NativeFailure {
@@ -38,10 +38,12 @@ final class PackageNatives {
     return file;
   }
 
-  private static Value sha256(NativeCall call, FileSums sums) throws NativeFailure {
-    var file = localFile(call, 0);
+  private static String sha256(NativeCall call, int argument, FileSums sums) throws NativeFailure {
+    var file = localFile(call, argument);
     try {
-      return Value.text(sums.sha256(file));
+      var sum = sums.sha256(file);
+      call.reads(file, sum);
+      return sum;
     } catch (IOException e) {
       throw new NativeFailure("`" + file + "` can't be read: " + e.getMessage());
     }
@@ -56,14 +58,14 @@ final class PackageNatives {
     }
   }
 
-  private static Value upload(NativeCall call) throws NativeFailure {
+  private static Value upload(NativeCall call, FileSums sums) throws NativeFailure {
     var file = localFile(call, 1);
     var to = call.text(2);
     var upload = new Upload(file, to + ".part");
     var part = ShellQuote.word(upload.to());
     call.change(RemoteRequest
         .of(call.node(0), "sync " + part + " && mv -f " + part + " " + ShellQuote.word(to), call.duration(3))
-        .withUpload(upload));
+        .withUpload(upload), sha256(call, 1, sums));
     return Value.NOTHING;
   }
 }

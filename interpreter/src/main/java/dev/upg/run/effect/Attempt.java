@@ -3,6 +3,7 @@ package dev.upg.run.effect;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.run.journal.Answer;
+import dev.upg.run.journal.Place;
 import dev.upg.run.state.Ledger;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -10,7 +11,7 @@ import java.util.function.Consumer;
 /** One try of a change, from its intent in the journal to its result. A job that never started on the node is replaced by a new one. */
 final class Attempt {
   private final Ledger ledger;
-  private final String key;
+  private final Place key;
   private final HostAddress machine;
   private final boolean hasJob;
   private final Consumer<Optional<String>> intend;
@@ -20,7 +21,7 @@ final class Attempt {
   private Optional<HostFailure> unreached = Optional.empty();
 
   /** @param intend writes the intent of the change with its job down, before the change is made */
-  Attempt(Ledger ledger, String key, HostAddress machine, boolean hasJob, Consumer<Optional<String>> intend) {
+  Attempt(Ledger ledger, Place key, HostAddress machine, boolean hasJob, Consumer<Optional<String>> intend) {
     this.ledger = ledger;
     this.key = key;
     this.machine = machine;
@@ -108,7 +109,7 @@ final class Attempt {
   /** This process has stopped waiting for it, whatever came of it. */
   void ended() {
     if (mayBeSent) {
-      ledger.mayHaveChanged(key);
+      ledger.sent(key);
     }
   }
 

@@ -11,12 +11,14 @@ import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.run.journal.Answer;
-
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A shell command on a node. One that changes the node runs there as a job, which outlives the connection. */
@@ -28,10 +30,17 @@ public final class CommandEffect extends Effect<Failure> {
   public static final String KNOWN_AFTER = "(known after)";
 
   private final RemoteRequest request;
+  private final String uploaded;
 
   public CommandEffect(RemoteRequest request) {
+    this(request, "");
+  }
+
+  /** @param uploaded the SHA-256 of the request's upload */
+  public CommandEffect(RemoteRequest request, String uploaded) {
     super(Failure.class);
     this.request = request;
+    this.uploaded = uploaded;
   }
 
   public RemoteRequest request() {
@@ -78,10 +87,24 @@ public final class CommandEffect extends Effect<Failure> {
   }
 
   @Override
-  Optional<Value> value(Answer answer) {
-    return answer instanceof Answer.OfCommand result
-        ? Optional.of(new Value.Fields("command_result", fields(result)))
-        : Optional.empty();
+  List<String> parts() {
+    var parts = new ArrayList<>(List.of(request.text(), request.user().orElse(""), request.directory().orElse(""),
+        request.stdin().orElse(""), uploaded));
+    new TreeMap<>(request.environment()).forEach((name, value) -> parts.add(name + "=" + value));
+    return parts;
+  }
+
+  @Override
+  public Optional<Value> value(Answer answer, Span at) {
+    var shown = answer instanceof Answer.Masked masked ? masked.shown() : answer;
+    if (!(shown instanceof Answer.OfCommand result)) {
+      return Optional.empty();
+    }
+    var fields = fields(result);
+    if (answer instanceof Answer.Masked) {
+      fields.keySet().retainAll(Set.of("code"));
+    }
+    return Optional.of(new Value.Fields("command_result", fields));
   }
 
   private Map<String, Value> fields(Answer.OfCommand result) {

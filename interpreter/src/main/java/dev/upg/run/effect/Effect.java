@@ -1,11 +1,15 @@
 package dev.upg.run.effect;
 
+import dev.upg.language.source.Lines;
+import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
 import dev.upg.run.journal.Answer;
-
+import dev.upg.run.state.Request;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Something that is sent to a node: a command, or a request of a native function.
@@ -13,6 +17,9 @@ import java.util.Set;
  * @param <X> what is thrown when it fails
  */
 public abstract sealed class Effect<X extends Exception> permits CommandEffect, NativeEffect {
+  /** What is typed into an admin shell is the change itself, so this much of it is shown. */
+  private static final int TYPED = 200;
+
   private final Class<X> failure;
 
   Effect(Class<X> failure) {
@@ -36,6 +43,9 @@ public abstract sealed class Effect<X extends Exception> permits CommandEffect, 
   /** Equal for two effects that ask the same. */
   abstract Object question();
 
+  /** All that it sends. */
+  abstract List<String> parts();
+
   /** What is typed into it. */
   abstract Optional<String> input();
 
@@ -43,8 +53,16 @@ public abstract sealed class Effect<X extends Exception> permits CommandEffect, 
   abstract Set<Integer> accept();
 
   /** The value of its answer; empty when the journal has an answer of another kind of effect in its place. */
-  abstract Optional<Value> value(Answer answer);
+  public abstract Optional<Value> value(Answer answer, Span at);
 
   /** Sends it and waits for the answer. Of a change that fails, the attempt is told how far it got. */
   abstract Answer send(Dispatch dispatch) throws X, InterruptedException;
+
+  public Request request(RunServices run) {
+    var typed = input().map(stdin -> run.reporter().hideSecrets(stdin).lines().map(Lines::oneLine)
+        .filter(line -> !line.isEmpty()).collect(Collectors.joining("; "))).orElse("");
+    var before = typed.isEmpty() ? "" : (typed.length() > TYPED ? typed.substring(0, TYPED) + "…" : typed) + " | ";
+    return run.ledger().results().request(node().name(), Lines.oneLine(before + run.reporter().hideSecrets(text())),
+        parts());
+  }
 }

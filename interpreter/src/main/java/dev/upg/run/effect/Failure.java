@@ -4,7 +4,6 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Label;
 import dev.upg.language.source.Span;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +28,8 @@ public final class Failure extends RuntimeException {
     record Transport() implements Kind {}
 
     record Guard(Site.Guard guarding) implements Kind {}
+
+    record Gone(String node) implements Kind {}
   }
 
   private Failure(Diagnostic diagnostic, List<Span> calls, Kind kind) {
@@ -60,6 +61,15 @@ public final class Failure extends RuntimeException {
 
   public static Failure of(Code code, String title, Span at, String label) {
     return of(Diagnostic.failed(code, title, at, label));
+  }
+
+  /** The node was given up, or has left the inventory. */
+  public static Failure ofGone(Diagnostic diagnostic, String node) {
+    return new Failure(diagnostic, List.of(), new Kind.Gone(node));
+  }
+
+  public Optional<String> goneNode() {
+    return kind instanceof Kind.Gone(var node) ? Optional.of(node) : Optional.empty();
   }
 
   public boolean isTransport() {

@@ -5,7 +5,6 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.CommandResult;
-
 import java.util.Map;
 import java.util.Optional;
 
@@ -37,5 +36,14 @@ public final class IncompleteOutput {
   /** A pair of surrogates isn't split. */
   private static boolean isTooLong(String kept) {
     return kept.length() >= CommandResult.KEPT_CHARACTERS - 1;
+  }
+
+  /** A recorded result is used that the journal has only in masked form. */
+  public static Failure masked(Span at) {
+    var told = Diagnostic
+        .failed(Code.UNSETTLED, "A recorded value contains a secret and can't be decrypted", at,
+            "it was recorded with other secrets, or was not saved")
+        .help("Pass the secrets that the run started with. Otherwise, run `upg abort`.");
+    return Failure.of(told);
   }
 }

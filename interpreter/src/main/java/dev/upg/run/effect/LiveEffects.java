@@ -10,8 +10,8 @@ import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
 import dev.upg.run.state.Ledger;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -19,13 +19,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Carries effects out: check for a stop, ask the journal, write the intent, report, send, write the result. */
 public final class LiveEffects implements Effects {
-  /** So much of what is typed into a command is in the journal. */
-  private static final int TYPED = 200;
-
   private final RunServices run;
   private final Stopping stopping;
   private final Reporter reporter;
@@ -51,35 +47,36 @@ public final class LiveEffects implements Effects {
   @Override
   public <X extends Exception> Value look(Effect<X> effect, Site site, Span at) throws X {
     stopping.checkpoint(site);
-    if (!site.place().recorded()) {
-      return effect.value(ask(effect, site, at)).orElseThrow();
+    var position = site.position();
+    var request = effect.request(run);
+    ledger.verdicts().probed(position, request);
+    if (!position.recorded()) {
+      return effect.value(ask(effect, site, at), at).orElseThrow();
     }
-    var key = ledger.key(site.place());
-    var known = ledger.known(key).flatMap(effect::value);
+    var key = ledger.key(position);
+    var known = ledger.results().probe(key, request, position.purpose()).flatMap(answer -> effect.value(answer, at));
     if (known.isPresent()) {
       return known.get();
     }
     if (ledger.history().isOldValue(key)) {
       throw oldValueUnknown(effect, at);
     }
-    stopping.looksLive(site);
     var answer = ask(effect, site, at);
-    ledger.look(key, answer);
-    return effect.value(answer).orElseThrow();
+    ledger.results().probed(key, request, position.purpose(), answer);
+    return effect.value(answer, at).orElseThrow();
   }
 
   @Override
   public <X extends Exception> Value change(Effect<X> effect, Site site, Span at, OnResume onResume) throws X {
     stopping.checkpoint(site);
-    var key = ledger.key(site.place());
+    var key = ledger.key(site.position());
     var node = effect.node();
-    var text = reporter.hideSecrets(effect.text());
-    var what = Lines.oneLine(typed(effect) + text);
-    var known = ledger.known(key, node.name(), what).flatMap(effect::value);
+    var request = effect.request(run);
+    var known = new RecordedChange(ledger, key, request, at).answer().flatMap(answer -> effect.value(answer, at));
     if (known.isPresent()) {
       return known.get();
     }
-    stopping.goesLive(site);
+    requirePresent(node, at);
     // A native request has no job on the node, and its guards were checked when its function was called.
     boolean isCommand = effect instanceof CommandEffect;
     if (isCommand) {
@@ -88,14 +85,38 @@ public final class LiveEffects implements Effects {
     var accept = effect.accept().stream().map(String::valueOf).toList();
     var attempt = new Attempt(ledger, key, run.hosts().address(node), isCommand, job -> {
       beforeChange.accept(node, at);
-      writeIntent(now -> new Entry.Intent(now, key, Optional.of(node.name()), what, at.file().name() + ":" + at.line(),
-          job, accept, effect.timeout().toMillis(), onResume.name().toLowerCase(Locale.ROOT), site.place().within(),
-          Lines.openingComment(text)),
+      writeIntent(now -> new Entry.Intent(now, key, Optional.of(node.name()), request.what(),
+          at.file().name() + ":" + at.line(),
+          job, accept, effect.timeout().toMillis(), onResume.name().toLowerCase(Locale.ROOT), site.position().within(),
+          Lines.openingComment(reporter.hideSecrets(effect.text())), Optional.of(request.fingerprint())),
           key, node, site, at);
     });
-    var answer = send(effect, Optional.of(attempt), site, at);
-    attempt.succeeded(answer);
-    return effect.value(answer).orElseThrow();
+    try {
+      var answer = send(effect, Optional.of(attempt), site, at);
+      attempt.succeeded(answer);
+      return effect.value(answer, at).orElseThrow();
+    } catch (Failure failure) {
+      throw ledger.history().keepsValues(key)
+          ? failure.with(failure.bare()
+              .help("It ran with the values of its first attempt. If they are out of date, run `upg resume --rerun`."))
+          : failure;
+    }
+  }
+
+  private void requirePresent(Value.NodeRef node, Span at) {
+    var name = node.name();
+    if (ledger.isGivenUp(name)) {
+      throw Failure.ofGone(Diagnostic
+          .failed(Code.HOST_UNREACHABLE, "`" + name + "` was given up", at, "this needs the node")
+          .help(
+              "To continue without it, remove it from the inventory and run `upg resume --accept-changes`. Otherwise, run `upg abort`."),
+          name);
+    }
+    if (run.hosts().address(node) == null) {
+      throw Failure.ofGone(Diagnostic
+          .failed(Code.HOST_UNREACHABLE, "`" + name + "` is no longer in the inventory", at, "this needs the node")
+          .help("Add it again, or run `upg abort`."), name);
+    }
   }
 
   /**
@@ -103,7 +124,7 @@ public final class LiveEffects implements Effects {
    *
    * @throws Failure when it can't be written; the change must not be made then, unless it restores a setting
    */
-  private void writeIntent(Function<Instant, Entry.Intent> intent, String key, Value.NodeRef node, Site site, Span at) {
+  private void writeIntent(Function<Instant, Entry.Intent> intent, Place key, Value.NodeRef node, Site site, Span at) {
     requireJournal(site, at);
     ledger.keep(now -> {
       var entry = intent.apply(now);
@@ -131,6 +152,7 @@ public final class LiveEffects implements Effects {
 
   /** Another thread may have the answer ready. A failure is an answer, too. */
   private <X extends Exception> Answer ask(Effect<X> effect, Site site, Span at) throws X {
+    requirePresent(effect.node(), at);
     if (site.asking().isEmpty()) {
       return send(effect, Optional.empty(), site, at);
     }
@@ -172,23 +194,12 @@ public final class LiveEffects implements Effects {
     }
   }
 
-  /** What is sent to an admin shell is the change itself; a whole file is only to be recognized. */
-  private String typed(Effect<?> effect) {
-    var text = effect.input().map(stdin -> reporter.hideSecrets(stdin).lines().map(Lines::oneLine).filter(
-        line -> !line.isEmpty()).collect(Collectors.joining("; "))).orElse("");
-    return text.isEmpty()
-        ? ""
-        : (text.length() > TYPED ? text.substring(0, TYPED) + "…" : text) + " | ";
-  }
-
-  /** By now its scope's own value is there. A person is asked about the scope when the run is aborted. */
-  private RuntimeException oldValueUnknown(Effect<?> effect, Span at) {
-    return ledger.isAborting()
-        ? new Stopped()
-        : Failure.of(Diagnostic.failed(Code.LEAVE_FAILED,
-            "The original value on `" + effect.node().name()
-                + "` is unknown: it contains a secret, so it wasn't saved in the journal",
-            at, "can't be read again while the temporary setting is in place").help(
-                "Restore it manually, then run `upg abort` in a terminal to confirm."));
+  /** By now the node has the scope's own value. */
+  private static Failure oldValueUnknown(Effect<?> effect, Span at) {
+    return Failure.of(Diagnostic
+        .failed(Code.LEAVE_FAILED,
+            "The original value on `" + effect.node().name() + "` is unknown: the journal doesn't have it", at,
+            "can't be read again while the temporary setting is in place")
+        .help("Restore it manually, then run `upg abort` in a terminal to confirm."));
   }
 }

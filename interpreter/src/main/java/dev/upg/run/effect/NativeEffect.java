@@ -1,12 +1,12 @@
 package dev.upg.run.effect;
 
+import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.Way;
 import dev.upg.run.journal.Answer;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -76,9 +76,17 @@ public final class NativeEffect extends Effect<NativeFailure> {
     return Set.of();
   }
 
+  @Override
+  List<String> parts() {
+    return List.of(text);
+  }
+
   /** A change that was skipped left no value. */
   @Override
-  Optional<Value> value(Answer answer) {
+  public Optional<Value> value(Answer answer, Span at) {
+    if (answer instanceof Answer.Masked) {
+      throw IncompleteOutput.masked(at);
+    }
     return Optional.of(answer instanceof Answer.OfValue(var value) ? value : new Value.Json(Optional.empty(), "$"));
   }
 

@@ -3,6 +3,8 @@ package dev.upg.run.effect;
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
+import dev.upg.run.journal.History;
+import dev.upg.run.journal.Journal;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Recording;
 
@@ -14,7 +16,7 @@ public record RunServices(Hosts hosts, Clock clock, Reporter reporter, Ledger le
 
   private static RunServices of(Hosts hosts, Clock clock, Reporter reporter, Recording recording, boolean isAhead) {
     var ledger = new Ledger(recording, hosts.connector(), reporter, clock);
-    return new RunServices(hosts, clock, reporter, ledger, new Stopping(clock, ledger, isAhead));
+    return new RunServices(hosts, clock, reporter, ledger, new Stopping(clock, isAhead));
   }
 
   /** For a thread that probes ahead: nothing is journaled, and only its commands are reported. */
@@ -25,5 +27,12 @@ public record RunServices(Hosts hosts, Clock clock, Reporter reporter, Ledger le
   /** For a check after the run: nothing is journaled, and what stopped the run doesn't stop it. */
   public RunServices afterwards(EventListener listener) {
     return of(hosts, clock, reporter.to(listener), Recording.none(), false);
+  }
+
+  /** For retracing what the journal has: nothing is written or reported. */
+  public RunServices retracing(History history) {
+    var services = of(hosts, clock, reporter.to(event -> {}), new Recording(Journal.none(), history, "", false), true);
+    services.ledger.results().unlock(ledger.results().key());
+    return services;
   }
 }

@@ -1,7 +1,7 @@
 package dev.upg.run.effect;
 
-import dev.upg.run.state.Place;
-
+import dev.upg.run.journal.Place;
+import dev.upg.run.state.Position;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,7 +20,11 @@ public interface Site {
   }
 
   /** The place in the journal. */
-  Place place();
+  Position position();
+
+  default Place place() {
+    return position().place();
+  }
 
   /** The node of the innermost loop over nodes. */
   Optional<String> node();

@@ -1,22 +1,18 @@
 package dev.upg.run.effect;
 
 import dev.upg.machines.clock.Clock;
-import dev.upg.run.state.Ledger;
-import dev.upg.run.state.Place;
-
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** Brings the threads of a run to a stop: after Ctrl-C, a failure in their batch, or when the run is only aborted. Thread-safe. */
+/** Brings the threads of a run to a stop: after Ctrl-C, or a failure in their batch. Thread-safe. */
 public final class Stopping {
   /** How long a stop may go unnoticed while nothing runs. */
   private static final Duration SLICE = Duration.ofSeconds(1);
 
   private final Clock clock;
-  private final Ledger ledger;
   private final boolean isAhead;
   /** Those that a stop interrupts; its own lock, so that none is interrupted that has just left. */
   private final Set<Thread> threads = new HashSet<>();
@@ -26,9 +22,9 @@ public final class Stopping {
   private volatile boolean stopAsked;
 
   /** @param isAhead for a thread that probes ahead, which is stopped by the thread that uses its answers */
-  Stopping(Clock clock, Ledger ledger, boolean isAhead) {
+  Stopping(Clock clock, boolean isAhead) {
     this.clock = clock;
-    this.ledger = ledger;
+
     this.isAhead = isAhead;
   }
 
@@ -189,33 +185,4 @@ public final class Stopping {
     checkpoint.run();
   }
 
-  /** Whether an abort that has left the scopes of one part of the program goes on to those of another. */
-  public boolean abortGoesOnTo(Place place) {
-    return ledger.isAborting() && !stopAsked && ledger.leadsToScope(place);
-  }
-
-  /**
-   * Before anything that the journal doesn't answer.
-   *
-   * @throws Stopped when the run is only to be aborted
-   */
-  public void goesLive(Site site) {
-    if (ledger.isAborting() && !site.shielded()) {
-      throw new Stopped();
-    }
-  }
-
-  /**
-   * Before a look that the journal doesn't answer. What lies before a scope that is to be left may look, and need not be met.
-   *
-   * @return whether the run is only on its way to such a scope
-   * @throws Stopped when the run is only to be aborted, and has arrived at all of them
-   */
-  public boolean looksLive(Site site) {
-    if (ledger.isAborting() && !site.shielded() && !ledger.unreached().isEmpty()) {
-      return true;
-    }
-    goesLive(site);
-    return false;
-  }
 }

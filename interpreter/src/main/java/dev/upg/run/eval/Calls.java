@@ -4,6 +4,7 @@ import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.Resolution;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.source.Span;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.OnResume;
@@ -11,15 +12,16 @@ import dev.upg.language.type.Effect;
 import dev.upg.language.type.Signature;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
+import dev.upg.run.effect.IncompleteOutput;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.effect.Site;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.journal.Answer;
-import dev.upg.run.state.Place;
-
+import dev.upg.run.state.Position;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -104,7 +106,7 @@ public final class Calls {
     var arguments = frame.module().resolution(call).arguments();
     for (int i = 0; i < arguments.size(); i++) {
       var name = function.signature().parameters().get(i).name();
-      arguments.get(i).ifPresent(value -> own.madeOf(name, new Environment.Origin(Place.nowhere(), value, frame
+      arguments.get(i).ifPresent(value -> own.madeOf(name, new Environment.Origin(Position.NOWHERE, value, frame
           .environment(), frame.module())));
     }
   }
@@ -130,27 +132,28 @@ public final class Calls {
     return new Value.Fields(function.signature().name(), fields);
   }
 
-  /** A native probe is asked once; one that gives nothing back only tells something. */
-  private static Value look(NativeFunction java, NativeCall call, Frame frame)
-      throws NativeFailure, InterruptedException {
-    var ledger = frame.ledger();
-    var key = ledger.key(frame.place());
-    if (ledger.known(key).orElse(null) instanceof Answer.OfValue(var value)) {
-      return value;
+  /** A native probe is journaled as a whole; one that returns nothing only reports something. */
+  private static Value look(CheckedFunction function, NativeFunction java, List<Value> arguments, NativeCall call,
+      Frame frame, Span at) throws NativeFailure, InterruptedException {
+    var results = frame.ledger().results();
+    var key = frame.ledger().key(frame.position());
+    var request = results.request("", function.qualifiedName(), arguments.stream().map(Value::show).toList());
+    var known = results.probe(key, request, frame.position().purpose());
+    if (known.isPresent()) {
+      return results.value(known.get()).orElseThrow(() -> IncompleteOutput.masked(at));
     }
-    frame.stopping().looksLive(frame);
     var value = java.call(call);
-    if (value != Value.NOTHING && Answer.OfValue.canBeWritten(value)) {
-      ledger.look(key, new Answer.OfValue(value));
+    if (value != Value.NOTHING && value.nodes().isEmpty()) {
+      results.probed(key, request, frame.position().purpose(), new Answer.OfValue(value));
     }
     return value;
   }
 
   /** A pure function has the same value each time, so nothing of it is journaled. */
-  private static Place place(CheckedFunction function, Frame frame) {
+  private static Position place(CheckedFunction function, Frame frame) {
     return function.signature().kind().effect() == Effect.PURE
-        ? Place.nowhere()
-        : frame.ledger().call(frame.place(), function.signature().name());
+        ? frame.position().unrecorded()
+        : frame.ledger().call(frame.position(), function.signature().name());
   }
 
   private static Value nativeCall(CheckedFunction function, OnResume onResume, List<Value> arguments,
@@ -174,8 +177,8 @@ public final class Calls {
         return overList(function, java, arguments, call, lambda.get(), frame);
       }
       var nativeCall = new NativeCall(arguments, at, call.span(), onResume);
-      return function.signature().kind() == Signature.Kind.PROBE && at.place().recorded()
-          ? look(java, nativeCall, at)
+      return function.signature().kind() == Signature.Kind.PROBE && at.position().recorded()
+          ? look(function, java, arguments, nativeCall, at, call.span())
           : java.call(nativeCall);
     } catch (NativeFailure e) {
       var diagnostic = Diagnostic.failed(Code.BAD_VALUE, e.getMessage(),
@@ -219,5 +222,14 @@ public final class Calls {
     var resolution = frame.module().resolution(call);
     var function = resolution.function().orElseThrow();
     return frame.called(function.module(), environment(function, arguments(call, resolution, frame), frame));
+  }
+
+  /** Inside a scope, with the values that it was entered with. */
+  public static Frame insideScope(CheckedFunction scope, Map<String, Value> values, Frame frame) {
+    var environment = scope.module() == frame.program().bound().program().module()
+        ? frame.program().globals().inner()
+        : new Environment();
+    values.forEach(environment::set);
+    return frame.called(scope.module(), environment);
   }
 }

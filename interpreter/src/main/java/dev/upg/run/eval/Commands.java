@@ -12,7 +12,6 @@ import dev.upg.run.effect.CommandEffect;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Limits;
 import dev.upg.run.effect.RemoteRequest;
-
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,6 +36,9 @@ final class Commands {
 
   private static RemoteRequest request(Expression.RemoteCommand command, Frame frame) {
     var node = (Value.NodeRef) Evaluator.evaluate(command.node(), frame);
+    if (command.changes()) {
+      LoopItems.requireInLimit(node, command.node(), frame);
+    }
     return new RemoteRequest(node, text(command.command(), frame),
         command.user().map(user -> Evaluator.text(user, frame)),
         command.directory().map(directory -> Evaluator.text(directory, frame)),

@@ -1,10 +1,10 @@
 package dev.upg.run.eval;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.value.Value;
-import dev.upg.run.state.Place;
-
+import dev.upg.run.state.Position;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +21,7 @@ public final class Environment {
   /** The condition on whose account a block runs. */
   private Optional<Expression> reason = Optional.empty();
   private boolean isHandler;
+  private Optional<String> item = Optional.empty();
 
   Environment() {
     this.outer = Optional.empty();
@@ -51,10 +52,10 @@ public final class Environment {
   /**
    * What a name's value was made of.
    *
-   * @param place of the statement that made it; nowhere for an argument, whose parts say more
+   * @param position of the statement that made it; nowhere for an argument, whose parts say more
    * @param module in which that stands
    */
-  public record Origin(Place place, Expression value, Environment names, CheckedModule module) {}
+  public record Origin(Position position, Expression value, Environment names, CheckedModule module) {}
 
   public void madeOf(String name, Origin origin) {
     origins.put(name, origin);
@@ -71,7 +72,7 @@ public final class Environment {
     var reasons = new ArrayList<Origin>();
     for (var at = Optional.of(this); at.isPresent() && !at.get().isHandler; at = at.get().outer) {
       var names = at.get();
-      names.reason.ifPresent(condition -> reasons.add(new Origin(Place.nowhere(), condition, names, module)));
+      names.reason.ifPresent(condition -> reasons.add(new Origin(Position.NOWHERE, condition, names, module)));
     }
     return reasons;
   }
@@ -83,6 +84,22 @@ public final class Environment {
   public void set(String name, Value value, Optional<String> certain) {
     set(name, value);
     certain.ifPresent(change -> since.put(name, change));
+  }
+
+  /** Sets a loop's variable. */
+  void setItem(String name, Value value) {
+    set(name, value);
+    item = Optional.of(name);
+  }
+
+  /** Whether an expression depends on the item of a loop, also through variables and arguments. */
+  boolean dependsOnItem(Expression expression) {
+    return Children.any(expression, node -> node instanceof Expression.NameUse use && (isItem(use.name())
+        || origin(use.name()).filter(origin -> origin.names().dependsOnItem(origin.value())).isPresent()));
+  }
+
+  private boolean isItem(String name) {
+    return item.filter(name::equals).isPresent() || outer.filter(environment -> environment.isItem(name)).isPresent();
   }
 
   public void unknown(String name, String certain) {

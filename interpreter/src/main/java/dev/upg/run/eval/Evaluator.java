@@ -9,7 +9,6 @@ import dev.upg.run.effect.CommandEffect;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.IncompleteOutput;
 import dev.upg.run.effect.Limits;
-
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,6 +102,9 @@ public final class Evaluator {
         if (fields.get(CommandEffect.TRUNCATED) instanceof Value.Str(var node) && !name.equals("code")) {
           throw IncompleteOutput.used(fields, node, member.name().span());
         }
+        if (!fields.containsKey(name)) {
+          throw IncompleteOutput.masked(member.name().span());
+        }
         yield fields.get(name);
       }
       case Value other -> throw new IllegalStateException("no field " + name + " in " + other);
@@ -160,10 +162,10 @@ public final class Evaluator {
 
   /** @param frame where the lambda was written */
   private record Closure(Expression.Lambda lambda, Frame frame) implements Value.Function {
-    /** Under a wait or a guard, its probes are like those of the condition: limited, and not journaled. */
+    /** Its probes belong to the statement that uses it: they are journaled there, and limited by a wait or a guard around it. */
     Closure usedIn(Frame user) {
-      return user.deadline().map(end -> new Closure(lambda, frame.shieldedIfRestoring().unrecorded().until(end)))
-          .orElse(this);
+      var used = frame.shieldedIfRestoring().in(user.context()).at(user.position());
+      return new Closure(lambda, user.deadline().map(used::until).orElse(used));
     }
 
     @Override

@@ -11,9 +11,9 @@ import dev.upg.run.effect.Asking;
 import dev.upg.run.effect.Site;
 import dev.upg.run.effect.Stopping;
 import dev.upg.run.event.Reporter;
+import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
-import dev.upg.run.state.Place;
-
+import dev.upg.run.state.Position;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,30 +32,29 @@ import java.util.function.BooleanSupplier;
 public record Frame(Context context, CheckedModule module, Environment environment, Optional<String> node,
     Optional<String> step,
     boolean shielded, BooleanSupplier cancelled, Optional<Watched> watched,
-    Optional<Instant> deadline, List<Site.Guard> guards, Place place, boolean attended, boolean looks,
+    Optional<Instant> deadline, List<Site.Guard> guards, Position position, boolean attended, boolean looks,
     Optional<Asking> asking) implements Site {
 
   static Frame top(Context context, CheckedModule module, Environment environment) {
     return new Frame(context, module, environment, Optional.empty(), Optional.empty(), false, () -> false,
         Optional.empty(),
-        Optional.empty(), List.of(), Place.nowhere(), true, false, Optional.empty());
+        Optional.empty(), List.of(), Position.NOWHERE, true, false, Optional.empty());
   }
 
-  public Frame at(Place place) {
-    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, place,
+  public Frame at(Position position) {
+    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, position,
         attended,
         looks, asking);
   }
 
-  /** In a part of the statement that is here. */
-  public Frame part(String name) {
-    return at(place.part(name));
+  public Frame then(Step step) {
+    return at(position.then(step));
   }
 
   /** In something that is asked again whenever a run goes on. */
   @Override
   public Frame unrecorded() {
-    return at(Place.nowhere());
+    return at(position.unrecorded());
   }
 
   public Frame inner() {
@@ -68,14 +67,15 @@ public record Frame(Context context, CheckedModule module, Environment environme
   }
 
   public Frame with(Environment inner) {
-    return new Frame(context, module, inner, node, step, shielded, cancelled, watched, deadline, guards, place,
+    return new Frame(context, module, inner, node, step, shielded, cancelled, watched, deadline, guards, position,
         attended, looks,
         asking);
   }
 
   /** Inside a function: its module, its names; the node, the step and the shield stay. */
   Frame called(CheckedModule callee, Environment own) {
-    return new Frame(context, callee, own, node, step, shielded, cancelled, watched, deadline, guards, place, attended,
+    return new Frame(context, callee, own, node, step, shielded, cancelled, watched, deadline, guards, position,
+        attended,
         looks,
         asking);
   }
@@ -83,18 +83,18 @@ public record Frame(Context context, CheckedModule module, Environment environme
   public Frame onNode(String name) {
     return new Frame(context, module, environment, Optional.of(name), step, shielded, cancelled, watched, deadline,
         guards,
-        place, attended, looks, asking);
+        position, attended, looks, asking);
   }
 
   public Frame inStep(String title) {
     return new Frame(context, module, environment, node, Optional.of(title), shielded, cancelled, watched, deadline,
         guards,
-        place, attended, looks, asking);
+        position, attended, looks, asking);
   }
 
   public Frame shield() {
     return new Frame(context, module, environment, node, step, true, () -> false, watched, Optional.empty(),
-        List.of(), place, attended, looks, asking);
+        List.of(), position, attended, looks, asking);
   }
 
   /** Shielded if this thread puts things back. A frame that is shielded already keeps the deadline of a wait that began since. */
@@ -105,32 +105,32 @@ public record Frame(Context context, CheckedModule module, Environment environme
   public Frame cancelledBy(AtomicBoolean flag) {
     return new Frame(context, module, environment, node, step, shielded, () -> flag.get() || cancelled.getAsBoolean(),
         watched,
-        deadline, guards, place, attended, looks, asking);
+        deadline, guards, position, attended, looks, asking);
   }
 
   Frame watching(Watched condition) {
     return new Frame(context, module, environment, node, step, shielded, cancelled, Optional.of(condition), deadline,
         guards,
-        place, attended, looks, asking);
+        position, attended, looks, asking);
   }
 
   /** Inside a condition that is asked until then; a wait around this one may end sooner. */
   public Frame until(Instant end) {
     var sooner = deadline.filter(known -> known.isBefore(end)).orElse(end);
     return new Frame(context, module, environment, node, step, shielded, cancelled, watched, Optional.of(sooner),
-        guards, place, attended, looks, asking);
+        guards, position, attended, looks, asking);
   }
 
   /** Where the playbook itself says what becomes of a failure. */
   public Frame unattended() {
-    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, place,
+    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, position,
         false,
         looks, asking);
   }
 
   /** Inside a function that may only look. */
-  Frame looking() {
-    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, place,
+  public Frame looking() {
+    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, position,
         false,
         true, asking);
   }
@@ -139,19 +139,19 @@ public record Frame(Context context, CheckedModule module, Environment environme
     var more = new ArrayList<>(guards);
     more.add(guarding);
     return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline,
-        List.copyOf(more), place,
+        List.copyOf(more), position,
         attended, looks, asking);
   }
 
   /** Where a guard asks: what it finds isn't for another guard to stop. */
   public Frame unguarded() {
     return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, List.of(),
-        Place.nowhere(), false, looks, asking);
+        Position.NOWHERE, false, looks, asking);
   }
 
   /** Where everything for an item of a list is evaluated. */
   Frame asking(Asking item) {
-    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, place,
+    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, position,
         attended,
         looks, Optional.of(item));
   }
@@ -161,19 +161,19 @@ public record Frame(Context context, CheckedModule module, Environment environme
     return new Frame(context, module, environment, node, step, shielded,
         () -> unwanted.getAsBoolean() || cancelled.getAsBoolean(), Optional
             .empty(),
-        deadline, List.of(), Place.nowhere(), false, looks, Optional.of(item));
+        deadline, List.of(), Position.NOWHERE, false, looks, Optional.of(item));
   }
 
   /** The same names in another context: for probes ahead of the run, or after it. */
   public Frame in(Context other) {
-    return new Frame(other, module, environment, node, step, shielded, cancelled, watched, deadline, guards, place,
+    return new Frame(other, module, environment, node, step, shielded, cancelled, watched, deadline, guards, position,
         attended, looks, asking);
   }
 
   /** Inside a loop, with its variable set. */
   public Frame forItem(Foreach loop, Value item) {
     var inner = inner();
-    inner.environment().set(loop.variable().text(), item);
+    inner.environment().setItem(loop.variable().text(), item);
     return inner;
   }
 

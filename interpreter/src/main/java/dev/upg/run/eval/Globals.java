@@ -3,11 +3,12 @@ package dev.upg.run.eval;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Parameter;
 import dev.upg.language.value.Value;
-import dev.upg.run.state.Place;
-
+import dev.upg.run.state.Position;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The parameters and groups of a playbook, with defaults filled in. */
 public final class Globals {
@@ -27,7 +28,7 @@ public final class Globals {
           .map(node -> complete(node, group.declaration().variables(), constants)).toList()));
     }
     bound.parameters().values().forEach(context.run().reporter()::keepSecrets);
-    return constants.with(globals.inner()).at(Place.start());
+    return constants.with(globals.inner()).at(Position.START);
   }
 
   private static Value complete(Value.NodeRef node, List<Parameter> variables, Frame constants) {
@@ -42,5 +43,43 @@ public final class Globals {
 
   private static Value orDefault(Value given, Optional<Expression> defaultValue, Frame constants) {
     return given != null ? given : Evaluator.evaluate(defaultValue.orElseThrow(), constants);
+  }
+
+  /** A recorded value with its nodes as the inventory has them now. A node that has left it stays as recorded. */
+  public static Value current(Value value, Frame frame) {
+    return switch (value) {
+      case Value.NodeRef node ->
+        nodes(node.name(), frame).filter(now -> now.variables().keySet().containsAll(node.variables().keySet()))
+            .max(Comparator.comparing((Value.NodeRef now) -> now.variables().entrySet().stream()
+                .filter(node.variables().entrySet()::contains).count()))
+            .orElse(node);
+      case Value.Items(var items) -> new Value.Items(items.stream().map(item -> current(item, frame)).toList());
+      case Value.Entries(var entries) -> {
+        var now = new LinkedHashMap<Value, Value>();
+        entries.forEach((key, item) -> now.put(current(key, frame), current(item, frame)));
+        yield new Value.Entries(now);
+      }
+      case Value.Fields(var type, var fields) -> {
+        var now = new LinkedHashMap<>(fields);
+        now.replaceAll((name, item) -> current(item, frame));
+        yield new Value.Fields(type, now);
+      }
+      default -> value;
+    };
+  }
+
+  /** A node with the variables of all its groups. */
+  public static Optional<Value.NodeRef> node(String name, Frame frame) {
+    return nodes(name, frame).reduce((one, other) -> {
+      var variables = new LinkedHashMap<>(other.variables());
+      variables.putAll(one.variables());
+      return new Value.NodeRef(name, one.host(), one.become(), variables);
+    });
+  }
+
+  private static Stream<Value.NodeRef> nodes(String name, Frame frame) {
+    return frame.program().bound().groups().keySet().stream()
+        .flatMap(group -> ((Value.Items) frame.program().globals().get(group)).values().stream())
+        .map(Value.NodeRef.class::cast).filter(node -> node.name().equals(name));
   }
 }

@@ -10,8 +10,11 @@ import dev.upg.run.effect.CommandEffect;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RemoteRequest;
 import dev.upg.run.journal.Answer;
-
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
+import dev.upg.run.state.Position;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -56,12 +59,14 @@ final class HomeFolders {
   /** The journal has it, too: what was done on a node that is down by now is still known to be done. */
   private String folder(String home, Value.NodeRef node, Frame frame, Span at) {
     var key = home + "@" + node.name();
-    var ledger = frame.ledger();
-    var folder = Optional.ofNullable(known.get(key)).or(() -> ledger.known(key)
-        .map(answer -> ((Answer.OfValue) answer).value().show()));
+    var place = Place.ROOT.then(new Step.Home(key));
+    var results = frame.ledger().results();
+    var folder = Optional.ofNullable(known.get(key))
+        .or(() -> frame.ledger().history().answer(place).flatMap(results::value).map(Value::show));
     if (folder.isEmpty()) {
       folder = Optional.of(ask(home, node, frame, at));
-      ledger.look(key, new Answer.OfValue(Value.text(folder.get())));
+      results.probed(place, results.request(node.name(), home, List.of()), Position.START.purpose(),
+          new Answer.OfValue(Value.text(folder.get())));
     }
     known.put(key, folder.get());
     return folder.get();

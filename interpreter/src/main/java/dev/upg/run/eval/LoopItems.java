@@ -1,23 +1,48 @@
 package dev.upg.run.eval;
 
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.value.Value;
-
+import dev.upg.run.effect.Failure;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Which items a {@code foreach} takes, and in which order: {@code --limit}, {@code where}, {@code order by}. */
 public final class LoopItems {
   private LoopItems() {}
 
+  /** An item that holds nodes is within {@code --limit} if one of them is. */
   public static boolean isInLimit(Value item, Frame frame) {
-    return !(item instanceof Value.NodeRef node)
-        || frame.program().bound().limit().map(limit -> limit.contains(node.name())).orElse(true);
+    return frame.program().bound().limit()
+        .map(
+            limit -> item.nodes().isEmpty() || item.nodes().stream().map(Value.NodeRef::name).anyMatch(limit::contains))
+        .orElse(true);
+  }
+
+  /** @throws Failure if a loop over other values than nodes has led a change to a node outside {@code --limit} */
+  static void requireInLimit(Value.NodeRef node, Expression target, Frame frame) {
+    if (!isInLimit(node, frame) && frame.node().isEmpty() && !frame.shielded()
+        && frame.environment().dependsOnItem(target)) {
+      throw Failure.of(Diagnostic
+          .failed(Code.BAD_VALUE, "`" + node.name() + "` is outside `--limit`", target.span(),
+              "this node is chosen by the item of a loop, and was not changed")
+          .help(
+              "`--limit` applies to loops over nodes, or over values that hold their node. Loop over nodes, or run without it."));
+    }
+  }
+
+  /** The items that a loop takes, in their order. */
+  public static List<Value> chosen(Foreach loop, List<Value> all, Frame header) {
+    var limited = all.stream().filter(item -> isInLimit(item, header)).toList();
+    var wanted = wanted(loop, limited, header);
+    var items = IntStream.range(0, limited.size()).filter(wanted::get).mapToObj(limited::get).toList();
+    var keys = keys(loop, items, header);
+    return IntStream.range(0, items.size()).boxed().sorted(Comparator.comparing(keys::get, Arithmetic::compare))
+        .map(items::get).toList();
   }
 
   /** Whether the {@code where} of a loop takes each of the items. */
@@ -26,14 +51,9 @@ public final class LoopItems {
         .map(Value.bool(true)::equals).toList()).orElseGet(() -> Collections.nCopies(items.size(), true));
   }
 
-  /** @return the items that are to come last: those for which a condition holds, such as that the node leads */
-  public static Set<Value> sort(Foreach loop, List<Value> items, Expression key, Frame header) {
-    record Keyed(Value key, Value item) {}
-    var keys = AskedAhead.each(key, loop, items, header);
-    var keyed = IntStream.range(0, items.size()).mapToObj(i -> new Keyed(keys.get(i), items.get(i))).toList();
-    items.clear();
-    keyed.stream().sorted(Comparator.comparing(Keyed::key, Arithmetic::compare)).map(Keyed::item).forEach(items::add);
-    return keyed.stream().filter(item -> item.key().equals(new Value.Bool(true))).map(Keyed::item).collect(Collectors
-        .toSet());
+  /** What {@code order by} says of each item; without it, all are level. */
+  public static List<Value> keys(Foreach loop, List<Value> items, Frame header) {
+    return loop.orderBy().map(key -> AskedAhead.each(key, loop, items, header))
+        .orElseGet(() -> Collections.nCopies(items.size(), Value.bool(false)));
   }
 }

@@ -7,7 +7,7 @@ import dev.upg.run.effect.CommandEffect;
 import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.effect.RemoteRequest;
-
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -79,11 +79,23 @@ public final class NativeCall {
     return frame.context().effects().change(effect, frame, at, onResume);
   }
 
-  /** Runs a command as {@code remote} does. */
-  public Value change(RemoteRequest request) {
+  /**
+   * Runs a command as {@code remote} does.
+   *
+   * @param uploaded the SHA-256 of its upload
+   */
+  public Value change(RemoteRequest request, String uploaded) {
     var context = frame.context();
     return context.interpreter()
-        .traced(() -> context.effects().change(new CommandEffect(request), frame, at, OnResume.ASK)).value();
+        .traced(() -> context.effects().change(new CommandEffect(request, uploaded), frame, at, OnResume.ASK)).value();
+  }
+
+  /** The run depends on a file of this machine, which must not change unnoticed. */
+  public void reads(Path file, String sha256) throws NativeFailure {
+    if (!frame.ledger().results().read(file.toString(), sha256)) {
+      throw new NativeFailure("`" + file + "` has changed during the run",
+          "Restore it and run `upg resume`, or run `upg resume --accept-changes` to use the new file.");
+    }
   }
 
   /** Runs a command as {@code probe} does; for a function that returns its result. */

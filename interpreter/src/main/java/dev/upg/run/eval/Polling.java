@@ -91,7 +91,7 @@ public final class Polling {
       held = poll();
       return held;
     } catch (Stopped stopped) {
-      frame.ledger().verdicts().unmet(frame.place());
+      frame.ledger().verdicts().unmet(frame.position());
       throw stopped;
     } finally {
       boolean ended = held;
@@ -117,7 +117,7 @@ public final class Polling {
         return true;
       }
       if (inARow == 0) {
-        frame.ledger().requireScopes(frame.place());
+        frame.ledger().requireScopes(frame.position());
       }
       var elapsed = elapsed();
       var left = timeout.minus(elapsed);
@@ -132,7 +132,7 @@ public final class Polling {
       }
       if (wait.repeating().isPresent() && inARow == 0 && !clock.awake().isBefore(nextNudge)) {
         nextNudge = clock.awake().plus(nudgeEvery);
-        returned = frame.at(frame.place().settling()).run(wait.repeating().get().body());
+        returned = frame.at(frame.position().settling()).run(wait.repeating().get().body());
         if (returned.isPresent()) {
           return false;
         }

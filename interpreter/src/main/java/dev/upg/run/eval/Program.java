@@ -2,7 +2,6 @@ package dev.upg.run.eval;
 
 import dev.upg.language.source.Span;
 import dev.upg.run.bind.Bound;
-
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 
@@ -23,6 +22,10 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
 
   public Program(Bound bound, Map<String, NativeFunction> natives, int atOnce) {
     this(bound, natives, new Environment(), new HomeFolders(bound.program()), new SideBySide(atOnce));
+  }
+
+  public Program oneAtATime() {
+    return new Program(bound, natives, globals, homes, new SideBySide(1));
   }
 
   /** Where a failure of the whole run points. */

@@ -5,7 +5,11 @@ import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Stopped;
-
+import dev.upg.run.journal.Answer;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
+import dev.upg.run.state.Request;
+import java.util.List;
 import java.util.Optional;
 
 /** {@code try}, {@code rescue} and {@code always}, in a run and in a plan. */
@@ -17,7 +21,7 @@ public final class Tries {
     Optional<RuntimeException> failed = Optional.empty();
     var rollbacks = frame.ledger().rollbacks();
     if (attempt.rescue().isPresent()) {
-      rollbacks.attempt(frame.place());
+      rollbacks.attempt(frame.position());
     }
     try {
       returned = attemptOrRescue(attempt, frame);
@@ -26,27 +30,28 @@ public final class Tries {
     }
     if (attempt.always().isPresent()) {
       try {
-        var last = frame.stopping().undisturbed(() -> frame.part("always").shield().run(attempt.always().get()));
+        var last = frame.stopping()
+            .undisturbed(() -> frame.then(Step.Part.ALWAYS).shield().run(attempt.always().get()));
         returned = last.isPresent() ? last : returned;
       } catch (Failure | Stopped second) {
         failed = Optional.of(failed.map(first -> beside(first, second)).orElse(second));
       }
     }
-    rollbacks.attempted(frame.place(), failed.filter(Failure.class::isInstance).isPresent());
+    rollbacks.attempted(frame.position(), failed.filter(Failure.class::isInstance).isPresent());
     if (failed.isPresent()) {
-      frame.ledger().notRescued(frame.place(), failed.get() instanceof Stopped);
+      frame.ledger().notRescued(frame.position(), failed.get() instanceof Stopped);
       throw failed.get();
     }
-    if (attempt.always().isPresent() && !frame.ledger().isComplete(frame.place())) {
+    if (attempt.always().isPresent() && !frame.ledger().isComplete(frame.position())) {
       // A loop in it went on without a node: whoever tries that again needs what was set before, and the `always` after it.
-      frame.ledger().notRescued(frame.place(), true);
+      frame.ledger().notRescued(frame.position(), true);
     }
     return returned;
   }
 
   private static Optional<Value> attemptOrRescue(Statement.Try attempt, Frame frame) {
     var ledger = frame.ledger();
-    var rescued = attempt.rescue().flatMap(rescue -> ledger.rescued(frame.place()));
+    var rescued = attempt.rescue().flatMap(rescue -> rescued(frame));
     if (rescued.isPresent()) {
       return rescue(attempt.rescue().get(), rescued.get(), frame);
     }
@@ -57,13 +62,37 @@ public final class Tries {
         throw failure;
       }
       var text = frame.reporter().hideSecrets(failure.text());
-      ledger.rescued(frame.place(), text);
+      if (!frame.looks()) {
+        ledger.rescued(frame.position(), text);
+      } else if (frame.position().recorded()) {
+        ledger.results().probed(errorKey(frame), errorRequest(frame), frame.position().purpose(),
+            new Answer.OfValue(Value.text(text)));
+      }
       return rescue(attempt.rescue().get(), text, frame);
     }
   }
 
+  /** The recorded error of a {@code try}. In a probe function it is an answer, and is kept as long as the others. */
+  public static Optional<String> rescued(Frame frame) {
+    var position = frame.position();
+    var results = frame.ledger().results();
+    var kept = frame.ledger().rescued(position).filter(text -> !frame.looks() || !position.purpose().isCheck());
+    return frame.looks() && position.recorded()
+        ? results.probe(errorKey(frame), errorRequest(frame), position.purpose()).flatMap(results::value)
+            .map(Value::show).or(() -> kept)
+        : kept;
+  }
+
+  private static Place errorKey(Frame frame) {
+    return frame.place().then(Step.Part.RESCUE).then(new Step.Effect(0));
+  }
+
+  private static Request errorRequest(Frame frame) {
+    return frame.ledger().results().request("", "rescue", List.of());
+  }
+
   private static Optional<Value> rescue(Statement.Rescue rescue, String text, Frame frame) {
-    var inner = frame.part("rescue").with(frame.environment().handler());
+    var inner = frame.then(Step.Part.RESCUE).with(frame.environment().handler());
     inner.environment().set(rescue.error().text(), Value.text(text));
     return inner.run(rescue.body());
   }

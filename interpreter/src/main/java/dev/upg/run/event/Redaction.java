@@ -3,7 +3,6 @@ package dev.upg.run.event;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Label;
 import dev.upg.language.diagnostic.Note;
-
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -15,6 +14,9 @@ final class Redaction {
     return switch (event) {
       case RunEvent.RunStarted e -> e;
       case RunEvent.RunResumed e -> e;
+      // Both come from the journal, where secrets are masked.
+      case RunEvent.GivenUp e -> e;
+      case RunEvent.Edited e -> e;
       case RunEvent.Drifted e -> new RunEvent.Drifted(e.at(), secrets.hide(e.text()));
       case RunEvent.LoopStarted e -> e;
       case RunEvent.NodeStarted e -> e;

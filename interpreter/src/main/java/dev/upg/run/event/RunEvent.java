@@ -5,7 +5,6 @@ import dev.upg.language.diagnostic.Note;
 import dev.upg.machines.host.OutputListener.Stream;
 import dev.upg.run.json.JsonField;
 import dev.upg.run.json.JsonField.Written;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,6 +33,27 @@ public sealed interface RunEvent {
 
   /** The cluster or its inventory isn't as the earlier process left it. */
   record Drifted(Instant at, String text) implements RunEvent {}
+
+  /**
+   * The operator has declared a node dead for good, now or in an earlier process. Reported before the run's end.
+   *
+   * @param by as {@code user@host}
+   * @param notRestored the scopes that couldn't be left without it
+   */
+  record GivenUp(Instant at, String node, String by, String reason, List<String> notRestored) implements RunEvent {
+    public String text() {
+      return node + " was given up by " + by + ": " + reason
+          + (notRestored.isEmpty() ? "" : "; not restored: " + String.join(", ", notRestored));
+    }
+  }
+
+  /** These nodes ran a command before it changed, and not again. Reported before the run's end. */
+  record Edited(Instant at, List<String> nodes, String where, String was, String now) implements RunEvent {
+    public String text() {
+      return "Not repeated: " + String.join(", ", nodes) + " ran the old command at " + where + ": " + was
+          + (was.equals(now) ? " (with other input or environment)" : "; it is now: " + now);
+    }
+  }
 
   /** A {@code foreach} over nodes begins; {@code nodes} are those that {@code where} left, in order. */
   record LoopStarted(Instant at, String loop, List<String> nodes, List<String> skipped) implements RunEvent {}

@@ -15,8 +15,8 @@ import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.History;
 import dev.upg.run.state.Ledger;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -62,7 +62,7 @@ final class Decisions {
   }
 
   Optional<Value> run(Statement statement, Frame frame, Supplier<Optional<Value>> once) {
-    if (ledger.isSkipped(frame.place()) && !stopping.abortGoesOnTo(frame.place())) {
+    if (ledger.isSkipped(frame.position())) {
       return Optional.empty();
     }
     boolean again = false;
@@ -77,7 +77,7 @@ final class Decisions {
           throw failure;
         }
         switch (decide(statement, frame, failure)) {
-          case RETRY -> again = true;
+          case RETRY, GIVE_UP -> again = true;
           case SKIP -> {
             return Optional.empty();
           }
@@ -88,13 +88,14 @@ final class Decisions {
   }
 
   private boolean isAsked(Statement statement, Frame frame, Failure failure) {
-    boolean isOwn = frame.attended() && frame.place().recorded() && !frame.shielded()
+    boolean isOwn = frame.attended() && frame.position().recorded() && !frame.shielded()
         && frame.isInPlaybook();
     boolean isOpen = !failure.isDecided() && !FINAL.contains(failure.bare().code())
         && frame.guards().stream().noneMatch(failure::isOf)
         && (!failure.isGuard() || statement instanceof Statement.Guard);
     boolean saysItself = statement instanceof Statement.Fail || statement instanceof Statement.Confirm;
-    return isOwn && isOpen && !saysItself && policy.isPresent() && !stopping.isStopAsked() && !ledger.isAborting()
+    return isOwn && isOpen && !saysItself && policy.isPresent() && !stopping.isStopAsked()
+        && failure.goneNode().isEmpty()
         && !frame.cancelled().getAsBoolean();
   }
 
@@ -106,14 +107,20 @@ final class Decisions {
             .split(" ")[0])
         .or(frame::node);
     var matter = new FailurePolicy.Matter(diagnostic, node.flatMap(this::node),
-        canSkip(statement) && !failure.isGuard());
+        canSkip(statement) && !failure.isGuard(),
+        node.flatMap(this::node).filter(lost -> ledger.jobs().isLost(bound.address(lost))).isPresent());
     var decision = askPolicy(matter, frame.node());
     var shown = Lines.oneLine(statement.span().text());
+    if (decision.choice() == FailurePolicy.Choice.GIVE_UP) {
+      ledger.giveUp(node.orElseThrow(), questions.operator(), decision.reason(), List.of());
+      reporter.report(now -> new RunEvent.Said(now, node, "given up: " + decision.reason()));
+      return decision.choice();
+    }
     if (decision.choice() == FailurePolicy.Choice.SKIP) {
-      ledger.skip(frame.place(), shown, decision.reason());
+      ledger.skip(frame.position(), shown, decision.reason());
     }
     reporter.report(now -> new RunEvent.Decided(now, frame.node(), shown, switch (decision.choice()) {
-      case RETRY -> RunEvent.Decision.RETRY;
+      case RETRY, GIVE_UP -> RunEvent.Decision.RETRY;
       case SKIP -> RunEvent.Decision.SKIP;
       case STOP -> RunEvent.Decision.STOP;
     }, decision.reason()));
@@ -134,9 +141,10 @@ final class Decisions {
   /** As if the run were resumed at this statement: what it finished isn't done again, and what was cut is settled. */
   private void tryAgain(Frame frame) {
     try {
-      new InterruptedChanges(run, bound, questions, false).settle(ledger.cut(frame.place()));
-      ledger.verdicts().unsettle(frame.place());
-      ledger.again(List.of(frame.place()));
+      new InterruptedChanges(run, bound, questions, false).settle(History.of(ledger.entries()).open().stream()
+          .filter(intent -> frame.position().contains(intent.key())).toList());
+      ledger.verdicts().unsettle(frame.position());
+      ledger.again(List.of(frame.position()));
     } catch (IOException e) {
       throw unreadable(e);
     }

@@ -1,12 +1,8 @@
 package dev.upg.run.execute;
 
-import dev.upg.language.check.CheckedModule;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Lines;
-import dev.upg.language.tree.Block;
-import dev.upg.language.tree.Children;
-import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
@@ -32,11 +28,10 @@ import dev.upg.run.eval.Watch;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
+import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
-import dev.upg.run.state.Place;
+import dev.upg.run.state.Position;
 import dev.upg.run.state.Rerun;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -77,7 +72,7 @@ final class Executor implements Interpreter {
     this.repeatPolicy = new RepeatPolicy(run, questions);
     this.waits = new Waits(run, gates, repeatPolicy);
     this.guards = new Guards(run, gates);
-    this.scopes = new Scopes(run);
+    this.scopes = new Scopes(run, gates);
   }
 
   /** For conditions that are evaluated beside the run: nothing is changed there, and nobody is asked. */
@@ -96,7 +91,7 @@ final class Executor implements Interpreter {
   @Override
   public void versionSeen(String node, Optional<String> before, Optional<String> after, Site site) {
     reporter.report(now -> new RunEvent.VersionSeen(now, node, before, after));
-    if (site.place().recorded()) {
+    if (site.position().recorded()) {
       ledger.write(
           now -> new Entry.VersionSeen(now, node, before.map(reporter::hideSecrets), after.map(reporter::hideSecrets)));
     }
@@ -104,31 +99,25 @@ final class Executor implements Interpreter {
 
   @Override
   public Optional<Value> run(List<Statement> statements, Frame frame) {
-    Optional<RuntimeException> aborted = Optional.empty();
     for (int i = 0; i < statements.size(); i++) {
       decisions.awaitDecision(frame);
       stopping.checkpoint(frame);
       var statement = statements.get(i);
-      var at = frame.at(frame.place().statement(i));
+      var at = Purposes.frame(statements, i, frame);
       try {
-        var returned = decisions.run(statement, at, () -> repeatPolicy.run(statement, at, () -> runOnce(
-            statement, at)));
+        var returned = decisions.run(statement, at,
+            () -> repeatPolicy.run(statement, at, () -> runOnce(statement, at)));
         if (returned.isPresent()) {
           return returned;
         }
       } catch (Rerun rerun) {
-        i = goBack(rerun, frame.place(), i, statements.size()) - 1;
-      } catch (Stopped | Failure ended) {
-        // The run had gone on behind it, and a scope stayed there, too.
-        if (IntStream.range(i + 1, statements.size()).noneMatch(later -> stopping.abortGoesOnTo(frame
-            .place().statement(later)))) {
-          throw ended;
-        }
-        aborted = Optional.of(ended);
+        i = goBack(rerun, frame.position(), i, statements.size()) - 1;
+      } catch (Failure failure) {
+        // Restoring continues on the other nodes, unless it needs a value from this one.
+        var gone = failure.goneNode().filter(ledger::isGivenUp).filter(node -> frame.shielded() && !frame.looks()
+            && !(statement instanceof Statement.Let) && !Purposes.mayReturn(statement));
+        ledger.progress().leftOut(at.place(), gone.orElseThrow(() -> failure));
       }
-    }
-    if (aborted.isPresent()) {
-      throw aborted.get();
     }
     return Optional.empty();
   }
@@ -138,12 +127,12 @@ final class Executor implements Interpreter {
    *
    * @throws Rerun when not all of them are in this block
    */
-  private int goBack(Rerun rerun, Place block, int last, int size) {
+  private int goBack(Rerun rerun, Position block, int last, int size) {
     int first = last;
     int furthest = last;
     for (var place : rerun.places()) {
       int at = 0;
-      while (at < size && !(block.recorded() && History.isUnder(place, block.statement(at).path()))) {
+      while (at < size && !block.statement(at).contains(place)) {
         at++;
       }
       if (at == size) {
@@ -163,30 +152,24 @@ final class Executor implements Interpreter {
 
   /** A statement that came to its end before the run was resumed isn't entered again, if nothing depends on its values. */
   private Optional<Value> runOnce(Statement statement, Frame frame) {
+    // A probe function is answered probe by probe, since it may have to be repeated.
     boolean hasEnd = switch (statement) {
       case WaitUntil wait -> true;
-      case Foreach loop -> false;
-      case Statement.Ensure ensure -> true;
-      case Statement.Guard guard -> true;
-      case Statement.With with -> true;
-      case Statement.Step step -> true;
-      case Statement.Try attempt -> true;
       case Statement.Pause pause -> true;
       case Statement.Say say -> true;
       case Statement.Confirm confirm -> true;
-      case Statement.Let let -> false;
-      case Statement.Env env -> false;
-      case Statement.Evaluate evaluate -> false;
-      case Statement.Require require -> false;
-      case Statement.If branch -> false;
-      case Statement.Fail fail -> false;
-      case Statement.Return back -> false;
+      case Statement.Ensure ensure -> true;
+      case Statement.With with -> true;
+      case Statement.Guard guard -> !frame.looks();
+      case Statement.Step step -> !frame.looks();
+      case Statement.Try attempt -> !frame.looks();
+      default -> false;
     };
     if (!hasEnd) {
       return run(statement, frame);
     }
-    boolean isOver = !(statement instanceof Statement.Pause) || !ledger.needsPauseAgain(frame.place());
-    if (ledger.isDone(frame.place()) && isOver) {
+    boolean isOver = !(statement instanceof Statement.Pause) || !ledger.needsPauseAgain(frame.position());
+    if (ledger.isDone(frame.position()) && isOver) {
       if (statement instanceof WaitUntil wait) {
         gates.asked(wait.condition(), true, frame);
       }
@@ -194,7 +177,7 @@ final class Executor implements Interpreter {
     }
     var returned = run(statement, frame);
     if (returned.isEmpty()) {
-      ledger.done(frame.place());
+      ledger.done(frame.position());
     }
     return returned;
   }
@@ -203,7 +186,7 @@ final class Executor implements Interpreter {
     return switch (statement) {
       case Statement.Let let -> {
         frame.environment().set(let.name().text(), Evaluator.evaluate(let.value(), frame));
-        frame.environment().madeOf(let.name().text(), new Environment.Origin(frame.place(), let.value(), frame
+        frame.environment().madeOf(let.name().text(), new Environment.Origin(frame.position(), let.value(), frame
             .environment(), frame.module()));
         yield Optional.empty();
       }
@@ -219,22 +202,20 @@ final class Executor implements Interpreter {
       case Statement.Guard guard -> guards.run(guard, frame);
       case Statement.With with -> scopes.run(with, frame);
       case Statement.Step step -> step(step, frame);
-      case Statement.Try attempt -> Tries.run(attempt, frame);
+      case Statement.Try attempt -> {
+        repeatPolicy.afterAlways(attempt, frame);
+        yield Tries.run(attempt, frame);
+      }
       case Statement.If branch -> branch(branch, frame);
       case Statement.Fail fail -> throw Failures.of(fail, frame);
-      case Statement.Confirm confirm -> {
-        stopping.goesLive(frame);
-        yield confirm(confirm, frame);
-      }
+      case Statement.Confirm confirm -> confirm(confirm, frame);
       case Statement.Pause pause -> {
         var length = Evaluator.duration(pause.duration(), frame);
-        stopping.goesLive(frame);
         stopping.sleep(length, frame);
         yield Optional.empty();
       }
       case Statement.Say say -> {
         var text = Evaluator.text(say.message(), frame);
-        stopping.looksLive(frame);
         reporter.report(now -> new RunEvent.Said(now, frame.node(), text));
         yield Optional.empty();
       }
@@ -245,46 +226,28 @@ final class Executor implements Interpreter {
   private Optional<Value> branch(Statement.If branch, Frame frame) {
     boolean holds = Evaluator.truth(branch.condition(), frame);
     var other = holds ? branch.otherwise() : Optional.of(branch.then());
-    if (endsInFailure(other, frame.module())) {
+    if (Purposes.endsInFailure(other, frame.module())) {
       confirmed(branch.condition(), frame);
     }
     var taken = holds ? Optional.of(branch.then()) : branch.otherwise();
-    var place = holds ? frame : frame.part("else");
+    var place = holds ? frame : frame.then(Step.Part.ELSE);
     var inside = place.because(branch.condition());
-    if (!endsInFailure(taken, frame.module())) {
+    if (!Purposes.endsInFailure(taken, frame.module())) {
       return taken.flatMap(block -> run(block.statements(), inside));
     }
-    ledger.requireScopes(frame.place());
+    ledger.requireScopes(frame.position());
     try {
       return run(taken.get().statements(), inside);
     } catch (Failure failure) {
-      ledger.rollbacks().ended(frame.place(), place.place());
+      ledger.rollbacks().ended(frame.position(), place.position());
       throw failure;
     }
-  }
-
-  /** Then the condition is that of a {@code require}, written in another way. A block that may return isn't one that always fails. */
-  private static boolean endsInFailure(Optional<Block> block, CheckedModule module) {
-    if (block.isEmpty() || block.get().statements().isEmpty()
-        || block.get().statements().stream()
-            .anyMatch(statement -> Children.any(statement, Statement.Return.class::isInstance))) {
-      return false;
-    }
-    return switch (block.get().statements().getLast()) {
-      case Statement.Fail ignored -> true;
-      case Statement.Step step -> endsInFailure(Optional.of(step.body()), module);
-      case Statement.Evaluate(var span, Expression.Call call) -> module.resolution(call).function()
-          .filter(function -> function.declaration() instanceof Declaration.Function declared
-              && endsInFailure(declared.body(), function.module()))
-          .isPresent();
-      case Statement other -> false;
-    };
   }
 
   /** A condition on which the run goes on speaks for the changes before it, if it looks at the cluster. */
   private void confirmed(Expression condition, Frame frame) {
     if (!frame.looks() && LookingParts.looks(condition, frame.module())) {
-      ledger.verdicts().met(frame.place(), Lines.oneLine(condition.span().text()));
+      ledger.verdicts().met(frame.position(), Lines.oneLine(condition.span().text()));
     }
   }
 
@@ -296,9 +259,7 @@ final class Executor implements Interpreter {
       confirmed(require.condition(), frame);
     }
     if (!holds) {
-      ledger.requireScopes(frame.place());
-    }
-    if (!holds && !stopping.looksLive(frame)) {
+      ledger.requireScopes(frame.position());
       throw Failures.notMet(require, watched, frame);
     }
     return Optional.empty();
@@ -306,22 +267,21 @@ final class Executor implements Interpreter {
 
   private Optional<Value> ensure(Statement.Ensure ensure, Frame frame) {
     var condition = Lines.oneLine(ensure.condition().span().text());
-    if (ledger.verdicts().hasFailed(frame.place())) {
+    if (ledger.verdicts().hasFailed(frame.position())) {
       // Its block was carried out in vain: it begins anew.
-      ledger.forget(frame.place());
+      ledger.forget(frame.position());
     }
     if (Evaluator.truth(ensure.condition(), frame)) {
       gates.asked(ensure.condition(), true, frame);
-      ledger.verdicts().gate(frame.place(), condition, Entry.Gate.Verdict.HELD);
+      ledger.verdicts().gate(frame.position(), condition, Entry.Gate.Verdict.HELD);
       return Optional.empty();
     }
-    ledger.requireScopes(frame.place());
+    ledger.requireScopes(frame.position());
     repeatPolicy.reconsider(frame, ensure.condition(), () -> false);
-    var returned = frame.at(frame.place().settling()).run(ensure.body());
+    var returned = frame.at(frame.position().settling()).run(ensure.body());
     if (returned.isPresent()) {
       return returned;
     }
-    stopping.goesLive(frame);
     var limit = ensure.timeout().map(timeout -> Evaluator.duration(timeout, frame))
         .orElse(Duration.ZERO);
     var end = clock.awake().plus(limit);
@@ -336,7 +296,7 @@ final class Executor implements Interpreter {
       }
       stopping.sleep(left.compareTo(ENSURE_INTERVAL) < 0 ? left : ENSURE_INTERVAL, frame);
     }
-    ledger.verdicts().gate(frame.place(), condition, Entry.Gate.Verdict.HELD);
+    ledger.verdicts().gate(frame.position(), condition, Entry.Gate.Verdict.HELD);
     gates.asked(ensure.condition(), true, frame);
     return Optional.empty();
   }

@@ -2,15 +2,14 @@ package dev.upg.run.execute;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.value.Value;
-
 import java.util.Optional;
 
 /** Says what becomes of a statement that failed: the person at the terminal, or what that one said before. */
 @FunctionalInterface
 public interface FailurePolicy {
-  enum Choice { RETRY, SKIP, STOP }
+  enum Choice { RETRY, SKIP, STOP, GIVE_UP }
 
-  /** @param reason why it is skipped, or tried again without a person; empty otherwise */
+  /** @param reason why it is skipped, given up, or tried again without a person; empty otherwise */
   record Decision(Choice choice, String reason) {
     public static final Decision RETRY = new Decision(Choice.RETRY, "");
     public static final Decision STOP = new Decision(Choice.STOP, "");
@@ -21,8 +20,9 @@ public interface FailurePolicy {
    *
    * @param node where it failed, as far as that is known
    * @param canSkip false where a later statement, or the cluster's safety, depends on this one
+   * @param canGiveUp whether the node is unreachable
    */
-  record Matter(Diagnostic failure, Optional<Value.NodeRef> node, boolean canSkip) {}
+  record Matter(Diagnostic failure, Optional<Value.NodeRef> node, boolean canSkip, boolean canGiveUp) {}
 
   /** What was decided before anything failed; empty: somebody is asked. */
   default Optional<Decision> beforehand(Matter matter) {

@@ -7,19 +7,15 @@ import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
-import dev.upg.run.journal.History;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.OpenScope;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Recording;
-
-import java.io.IOException;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -86,23 +82,13 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
     return nodes.stream().filter(node -> !pending.contains(node)).toList();
   }
 
-  /** What earlier processes entered, and this one didn't come to. */
+  /** Scopes that stay on purpose, and those of earlier processes that this one didn't reach. */
   private List<String> stillSet() {
-    Map<String, OpenScope> known;
-    try {
-      known = recording.history().isEmpty() ? Map.of() : OpenScope.entered(recording.journal().entries());
-    } catch (IOException e) {
-      // Then without the old values.
-      known = Map.of();
-    }
-    var stillSet = new ArrayList<>(ledger.progress().staying());
-    for (var scope : new TreeMap<>(ledger.unreachedPlaces()).entrySet()) {
-      if (!ledger.progress().isNotPutBack(scope.getKey())) {
-        stillSet.add(known.getOrDefault(scope.getKey(), new OpenScope(scope.getValue(), History.item(scope.getKey()),
-            Map.of())).text());
-      }
-    }
-    return stillSet;
+    var unreached = ledger.history().enteredScopes().values().stream()
+        .filter(scope -> ledger.unreached().contains(scope.place()))
+        .sorted(Comparator.comparing(Entry.ScopeEntered::place));
+    return Stream.concat(ledger.progress().staying().stream(), unreached.map(scope -> OpenScope.of(scope).text()))
+        .toList();
   }
 
   private String next(Code code, boolean allPutBack) {
@@ -150,6 +136,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
     known.removeAll(ledger.progress().done());
     known.removeAll(ledger.progress().failed());
     known.removeAll(ledger.progress().skipped());
+    known.removeIf(ledger::isGivenUp);
     return List.copyOf(known);
   }
 }

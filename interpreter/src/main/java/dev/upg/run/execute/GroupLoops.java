@@ -4,8 +4,8 @@ import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
-import dev.upg.run.state.Place;
-
+import dev.upg.run.journal.Step;
+import dev.upg.run.state.Position;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,21 +22,21 @@ public final class GroupLoops {
   /** The names of the groups by the places of the loops. */
   public static Map<String, String> of(CheckedProgram program) {
     var loops = new GroupLoops(program);
-    loops.add(program.unit().statements(), Place.start());
+    loops.add(program.unit().statements(), Position.START);
     return loops.groups;
   }
 
-  private void add(List<Statement> statements, Place block) {
+  private void add(List<Statement> statements, Position block) {
     for (int i = 0; i < statements.size(); i++) {
       var place = block.statement(i);
       switch (statements.get(i)) {
         case Foreach loop when loop.where().isEmpty() && loop.items() instanceof Expression.NameUse name
             && program.groups()
                 .containsKey(name.name()) ->
-          groups.put(place.path(), name.name());
+          groups.put(place.place().toString(), name.name());
         case Statement.Step step -> add(step.body().statements(), place);
         case Statement.Guard guard -> add(guard.body().statements(), place);
-        case Statement.With with -> add(with.body().statements(), place.part("body"));
+        case Statement.With with -> add(with.body().statements(), place.then(Step.Part.BODY));
         default -> {
         }
       }

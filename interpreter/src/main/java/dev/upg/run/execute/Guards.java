@@ -6,27 +6,21 @@ import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.eval.Frame;
-import dev.upg.run.state.Ledger;
-
 import java.util.Optional;
 
 /** {@code guard}: what must hold all through a block. */
 final class Guards {
   private final RunServices run;
-  private final Ledger ledger;
   private final HealthGates gates;
 
   Guards(RunServices run, HealthGates gates) {
     this.run = run;
-    this.ledger = run.ledger();
+
     this.gates = gates;
   }
 
   Optional<Value> run(Statement.Guard guard, Frame frame) {
-    if (ledger.isAborting()) {
-      // Only what was entered inside is to be left, and no guard stops that.
-      return frame.run(guard.body());
-    }
+
     var guarding = new Guarding(guard, frame, run);
     gates.asked(guard.condition(), true, frame);
     guarding.ask();

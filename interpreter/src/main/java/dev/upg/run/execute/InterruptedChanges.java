@@ -17,6 +17,7 @@ import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reasons;
 import dev.upg.run.state.Ledger;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ final class InterruptedChanges {
   private final Bound bound;
   private final Questions questions;
   private final boolean aborting;
-  private final Set<String> neverStarted = new HashSet<>();
+  private final Set<Place> neverStarted = new HashSet<>();
   private final List<Entry.Intent> unreached = new ArrayList<>();
   private boolean keepsCancelledJobs;
 
@@ -82,7 +83,7 @@ final class InterruptedChanges {
         case JobAnswer.NeverStarted never when ledger.jobs().hasBegun(intent.job().get()) ->
           decide(intent, Reconnection.lost(intent.job().get()));
         case JobAnswer.NeverStarted never -> {
-          drop(intent.key(), "never started");
+          drop(intent.key(), Entry.Dropped.NEVER_STARTED);
           // What forbids it to start is in its folder, and a shell that was to start it may still be slow.
           neverStarted.add(intent.key());
           if (keepsCancelledJobs) {
@@ -138,7 +139,7 @@ final class InterruptedChanges {
 
   private void finished(Entry.Intent intent, CommandResult result) {
     if (intent.accept().contains(Integer.toString(result.code()))) {
-      var answer = ledger.hidden(
+      var answer = ledger.results().stored(
           new Answer.OfCommand(result.code(), result.stdout(), result.stderr(), result.truncated()));
       ledger.settle(now -> new Entry.Result(now, intent.key(), answer));
     } else {
@@ -151,7 +152,7 @@ final class InterruptedChanges {
     ledger.settle(now -> new Entry.Failed(now, intent.key(), said));
   }
 
-  private void drop(String place, String why) {
+  private void drop(Place place, String why) {
     ledger.settle(now -> new Entry.Dropped(now, place, why));
   }
 

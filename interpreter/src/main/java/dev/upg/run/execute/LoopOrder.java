@@ -1,58 +1,122 @@
 package dev.upg.run.execute;
 
-import dev.upg.language.source.Lines;
-import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.value.Value;
+import dev.upg.run.effect.Failure;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LoopItems;
+import dev.upg.run.eval.Order;
+import dev.upg.run.execute.LoopList.Item;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.RefusedWork;
+import dev.upg.run.journal.Entry.Look.Use;
+import dev.upg.run.journal.Place;
 import dev.upg.run.state.Ledger;
-import dev.upg.run.state.Place;
-
+import dev.upg.run.state.Position;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
-/** The order in which a loop takes its items: that of {@code order by}, and in a run that goes on what was begun first. */
+/** Which of its remaining items a loop takes, and in which order. What was begun goes first; only the rest is subject to its clauses. */
 final class LoopOrder {
   private final Ledger ledger;
   private final Foreach loop;
   private final Frame header;
+  private final List<Item> begun = new ArrayList<>();
+  private final List<Item> others = new ArrayList<>();
+  /** Begun items that a check has left for later, and what was waited for there. */
+  private final Map<Item, List<Place>> deferred = new HashMap<>();
+  private final Set<Item> undecided = new HashSet<>();
+  private final boolean isResumed;
 
-  /** @param header where the clauses of the loop are evaluated */
-  LoopOrder(Ledger ledger, Foreach loop, Frame header) {
+  /** @param isResumed then a node that doesn't answer blocks only its own turn */
+  LoopOrder(Ledger ledger, Foreach loop, Frame frame, List<Item> left, boolean isResumed) {
     this.ledger = ledger;
     this.loop = loop;
-    this.header = header;
+    this.header = frame.unrecorded();
+    this.isResumed = isResumed;
+    var history = ledger.history();
+    for (var item : left) {
+      (history.isStarted(item.place()) && !defer(item) ? begun : others).add(item);
+    }
+    var unfinished = history.unfinished();
+    var started = history.started(frame.place());
+    begun.sort(Comparator.comparing((Item item) -> !unfinished.contains(item.place()))
+        .thenComparing(item -> started.indexOf(item.place())));
   }
 
-  /**
-   * The same for a run that goes on. What was begun is finished before anything else is touched.
-   *
-   * @param frame that of the loop
-   * @return which items may be down as long as they wait
-   */
-  Predicate<Value> resume(List<Value> items, Frame frame) {
-    var refused = new HashMap<Value, RefusedWork>();
-    loop.orderBy().ifPresent(key -> LoopItems.sort(loop, items, key, header)
-        .forEach(item -> refused(frame.place().item(item.show()), key).ifPresent(work -> refused.put(item, work))));
-    Predicate<Value> mayBeDown = item -> ledger.isStarted(frame.place().item(item.show()))
-        && !refused.containsKey(item);
-    items.sort(Comparator.comparing(item -> !mayBeDown.test(item)));
-    // Others come before a refused one: what was waited for there may not be so any more.
-    items.stream().skip(1).filter(refused::containsKey).flatMap(item -> refused.get(item).checks().stream())
+  /** An item waits for its turn if the check that stopped it probed what {@code order by} probes, such as who leads, and no scope is in force there. */
+  private boolean defer(Item item) {
+    var refused = ledger.history().refused(item.place());
+    if (loop.orderBy().isEmpty() || refused.isEmpty()
+        || ledger.unreached().stream().anyMatch(scope -> scope.isUnder(item.place()))) {
+      return false;
+    }
+    try {
+      var own = header.at(header.position().serving(new Position.Purpose(item.place(), Use.CHECK)));
+      ledger.verdicts().takeProbes(item.place());
+      var key = LoopItems.keys(loop, List.of(item.value()), own).getFirst();
+      if (key.equals(Value.bool(false))
+          || Collections.disjoint(ledger.verdicts().takeProbes(item.place()), refused.get().probes())) {
+        return false;
+      }
+    } catch (Failure failure) {
+      return false;
+    }
+    deferred.put(item, refused.get().checks());
+    return true;
+  }
+
+  /** These may be down. */
+  List<Item> begun() {
+    return begun;
+  }
+
+  List<Item> others() {
+    return others;
+  }
+
+  /** The others that {@code where} takes now, in the order of {@code order by}. One whose key is unknown goes last. */
+  List<Item> chosen() {
+    var asked = others.stream().filter(item -> !deferred.containsKey(item)).toList();
+    var wanted = each(asked, values -> LoopItems.wanted(loop, values, header));
+    undecided.clear();
+    asked.stream().filter(item -> !wanted.containsKey(item)).forEach(undecided::add);
+    var taken = others.stream().filter(item -> wanted.getOrDefault(item, true)).toList();
+    var keys = each(taken, values -> LoopItems.keys(loop, values, header));
+    var chosen = taken.stream().sorted(Comparator.comparing(keys::get, Comparator.nullsLast(Order::compare))).toList();
+    // What was waited for before other nodes were changed may no longer hold.
+    chosen.stream().skip(begun.isEmpty() ? 1 : 0).filter(deferred::containsKey)
+        .flatMap(item -> deferred.getOrDefault(item, List.of()).stream())
+        .filter(ledger.history()::isDone)
         .forEach(check -> ledger.settle(now -> new Entry.Dropped(now, check, Entry.Dropped.OTHERS_FIRST)));
-    return mayBeDown;
+    return chosen;
   }
 
-  /** How an earlier process had to leave an item as it was, since it isn't its turn. No scope is in force there. */
-  private Optional<RefusedWork> refused(Place item, Expression key) {
-    return item.recorded() && !ledger.isAborting() && !ledger.leadsToScope(item)
-        ? ledger.history().refused(item.path(), Lines.oneLine(key.span().text()))
-        : Optional.empty();
+  /** At an item's turn: false if {@code where} couldn't be evaluated before, and excludes it now. */
+  boolean isStillWanted(Item item) {
+    return !undecided.contains(item) || LoopItems.wanted(loop, List.of(item.value()), header).getFirst();
+  }
+
+  private <T> Map<Item, T> each(List<Item> items, Function<List<Value>, List<T>> clause) {
+    var answers = new HashMap<Item, T>();
+    try {
+      var all = clause.apply(items.stream().map(Item::value).toList());
+      IntStream.range(0, items.size()).forEach(at -> answers.put(items.get(at), all.get(at)));
+    } catch (Failure failure) {
+      if (!isResumed || failure.isGuard()) {
+        throw failure;
+      }
+      if (items.size() > 1) {
+        items.forEach(item -> answers.putAll(each(List.of(item), clause)));
+      }
+    }
+    return answers;
   }
 }

@@ -5,10 +5,8 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.source.Lines;
-import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
-import dev.upg.language.type.Effect;
 import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.clock.WorkLatch;
@@ -23,14 +21,16 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LoopItems;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.execute.LoopList.Item;
 import dev.upg.run.execute.NodeFailures.NodeFailure;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
-import dev.upg.run.state.Place;
 import dev.upg.run.state.Rerun;
-
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,72 +65,117 @@ final class Loops {
   }
 
   Optional<Value> run(Foreach loop, Frame frame) {
-    // Which nodes there are, and what they need, is asked anew by a run that goes on.
-    var header = frame.unrecorded();
-    var all = ((Value.Items) Evaluator.evaluate(loop.items(), header)).values();
-    var items = new ArrayList<Value>();
-    var skipped = new ArrayList<String>();
-    var left = all.stream().filter(item -> LoopItems.isInLimit(item, frame) && !ledger.isDone(place(item, frame)))
-        .toList();
-    var asked = left.stream().filter(item -> !ledger.isStarted(place(item, frame))).toList();
-    var wanted = LoopItems.wanted(loop, asked, header).iterator();
-    for (var item : left) {
-      if (ledger.isStarted(place(item, frame)) || wanted.next()) {
-        items.add(item);
-      } else if (item instanceof Value.NodeRef node) {
-        skipped.add(node.name());
+    var list = new LoopList(loop, frame);
+    if (frame.looks() || !frame.position().recorded()) {
+      var items = list.ofProbeFunction();
+      return run(new Work(loop, items, failuresAllowed(loop, frame), frame, item -> true), items, List.of(), 0);
+    }
+    var all = list.items();
+    var left = new ArrayList<Item>();
+    for (var item : all) {
+      if (LoopItems.isInLimit(item.value(), frame) && !ledger.history().isDone(item.place())) {
+        list.goneNode(item.value()).ifPresentOrElse(node -> ledger.progress().leftOut(item.place(), node),
+            () -> left.add(item));
       }
     }
-    var mayBeDown = new LoopOrder(ledger, loop, header).resume(items, frame);
-    var limit = failuresAllowed(loop, frame);
-    if (items.stream().anyMatch(Value.NodeRef.class::isInstance)) {
-      requireFailuresLeft(loop, limit, all, frame);
+    var order = new LoopOrder(ledger, loop, frame, left, !ledger.history().started(frame.place()).isEmpty());
+    var begun = order.begun();
+    var chosen = order.chosen();
+    var items = Stream.concat(begun.stream(), chosen.stream()).toList();
+    long limit = failuresAllowed(loop, frame);
+    if (items.stream().anyMatch(item -> item.value() instanceof Value.NodeRef)) {
+      requireFailuresLeft(loop, limit, values(all), frame);
     }
-    if (all.stream().allMatch(Value.NodeRef.class::isInstance)) {
-      var names = items.stream().map(Value::show).toList();
-      Drift.of(ledger.planned(frame.place()), all.stream().map(Value::show).toList(), names, skipped, name -> ledger
-          .isDone(frame.place().item(name)), name -> ledger.isStarted(frame.place().item(name)))
-          .forEach(text -> reporter.report(now -> new RunEvent.Drifted(now, text)));
-      ledger.progress().planned(names, skipped);
-      ledger.write(now -> new Entry.Planned(now, frame.place().path(), names));
-      reporter.report(now -> new RunEvent.LoopStarted(now, "foreach " + loop.variable().text() + " in "
-          + Lines.oneLine(loop.items().span().text()), names, skipped));
+    var work = new Work(loop, all, limit, frame, order::isStillWanted);
+    announce(work, items, order.others(), ledger.history().planned(frame.place()));
+    if (begun.isEmpty() || !list.clausesProbe()) {
+      return run(work, items, begun, 0);
     }
-    var work = new Work(loop, items.size(), limit, frame);
-    var batches = new Batches(loop, items, mayBeDown, frame);
-    int begun = 0;
-    Optional<RuntimeException> aborted = Optional.empty();
+    // While a begun node is down, the cluster may answer differently.
+    return run(work.of(items.size()), begun, begun, 0).or(() -> {
+      var rest = order.chosen();
+      if (!rest.equals(chosen)) {
+        announce(work, rest, order.others(), Optional.empty());
+      }
+      return run(work, rest, List.of(), begun.size());
+    });
+  }
+
+  /**
+   * @param asked the items that {@code where} was asked about
+   * @param before the nodes that an earlier process had left
+   */
+  private void announce(Work work, List<Item> items, List<Item> asked, Optional<List<String>> before) {
+    if (!work.all.stream().allMatch(item -> item.value() instanceof Value.NodeRef)) {
+      return;
+    }
+    var place = work.frame.place();
+    var names = shown(items.stream());
+    var skipped = shown(asked.stream().filter(Predicate.not(new HashSet<>(items)::contains)));
+    var history = ledger.history();
+    Drift
+        .of(before, shown(work.all.stream()).stream().filter(hosts.addresses()::containsKey).toList(), names, skipped,
+            name -> history.isDone(place.then(new Step.Item(name, 0))) || ledger.isGivenUp(name),
+            name -> history.isStarted(place.then(new Step.Item(name, 0))))
+        .forEach(text -> reporter.report(now -> new RunEvent.Drifted(now, text)));
+    ledger.progress().planned(names, skipped);
+    ledger.write(now -> new Entry.Planned(now, place, names));
+    reporter.report(now -> new RunEvent.LoopStarted(now,
+        "foreach " + work.loop.variable().text() + " in " + Lines.oneLine(work.loop.items().span().text()), names,
+        skipped));
+  }
+
+  private static List<String> shown(Stream<Item> items) {
+    return items.map(item -> item.value().show()).toList();
+  }
+
+  private static List<Value> values(List<Item> items) {
+    return items.stream().map(Item::value).toList();
+  }
+
+  /**
+   * @param begun those that may be down
+   * @param first how many items came before
+   */
+  private Optional<Value> run(Work whole, List<Item> items, List<Item> begun, int first) {
+    var work = whole.of(Math.max(whole.total, first + items.size()));
+    var all = values(work.all);
+    var batches = new Batches(work.loop, values(items), values(begun)::contains, work.frame);
+    var waiting = new ArrayList<>(items);
     while (!batches.isEmpty()) {
+      int index = first + items.size() - waiting.size();
       var down = down(all);
-      var batch = batches.next(all.stream().filter(item -> down.contains(item.show())).toList());
+      var batch = new ArrayList<Item>();
+      for (var value : batches.next(all.stream().filter(item -> down.contains(item.show())).distinct().toList())) {
+        batch.add(waiting.remove(IntStream.range(0, waiting.size()).filter(at -> waiting.get(at).value().equals(value))
+            .findFirst().orElseThrow()));
+      }
       if (batch.isEmpty()) {
-        throw noRoom(loop, down);
+        throw noRoom(work.loop, down);
       }
       approach(batches.waiting(batch.size()));
-      try {
-        var returned = batch.size() == 1 ? alone(work, batch.getFirst(), begun) : together(work, batch, begun);
-        if (returned.isPresent()) {
-          ledger.done(frame.place());
-          return returned;
-        }
-      } catch (Stopped | Failure ended) {
-        if (!stopping.abortGoesOnTo(frame.place())) {
-          throw ended;
-        }
-        aborted = Optional.of(ended);
+      var returned = batch.size() == 1 ? alone(work, batch.getFirst(), index) : together(work, batch, index);
+      if (returned.isPresent()) {
+        done(work.frame.place(), work.frame);
+        return returned;
       }
-      begun += batch.size();
-    }
-    if (aborted.isPresent()) {
-      throw aborted.get();
     }
     return Optional.empty();
   }
 
-  /** Nodes of the loop that failed, here or in an earlier one, while the run went on. */
+  private void done(Place place, Frame frame) {
+    if (!frame.looks()) {
+      ledger.done(frame.position().at(place));
+    }
+  }
+
+  /** Nodes of the loop that were given up, or that failed while the run continued. */
   private Set<String> down(List<Value> all) {
-    return NodeFailures.names(nodeFailures.down(names(all))).collect(Collectors
-        .toCollection(LinkedHashSet::new));
+    var names = names(all);
+    return Stream
+        .concat(NodeFailures.names(nodeFailures.down(names)),
+            ledger.history().givenUp().keySet().stream().filter(names::contains))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   private static Set<String> names(List<Value> all) {
@@ -139,7 +185,16 @@ final class Loops {
   private Failure noRoom(Foreach loop, Set<String> down) {
     var clauses = Stream.concat(loop.batch().map(batch -> "`" + Lines.oneLine(batch.span().text()) + "`").stream(),
         loop.spreadBy().map(key -> "`spread by " + Lines.oneLine(key.span().text()) + "`").stream()).toList();
-    return Failure.of(NodeFailures.together(nodeFailures.down(down)).with(new Note("batch",
+    var failed = nodeFailures.down(down);
+    var told = failed.isEmpty()
+        ? Diagnostic
+            .failed(Code.NODES_FAILED,
+                Names.of(List.copyOf(down)) + (down.size() == 1 ? " was" : " were") + " given up", loop.items().span(),
+                "a given-up node counts as down")
+            .help(
+                "If the cluster can do without it, remove it from the inventory and run `upg resume --accept-changes`. Otherwise, run `upg abort`.")
+        : NodeFailures.together(failed);
+    return Failure.of(told.with(new Note("batch",
         String.join(" and ", clauses) + (clauses.size() == 1 ? " leaves" : " leave")
             + " no room for another node while "
             + (down.size() == 1 ? "this one" : "these") + " may be down")));
@@ -154,17 +209,22 @@ final class Loops {
     }
   }
 
-  private static Place place(Value item, Frame frame) {
-    return frame.place().item(item.show());
-  }
-
   /**
    * A loop at work.
    *
-   * @param total how many items it goes through
    * @param limit with how many failed nodes nothing new starts
+   * @param isWanted is asked at an item's turn
+   * @param total how many items it goes through
    */
-  private record Work(Foreach loop, int total, long limit, Frame frame) {}
+  private record Work(Foreach loop, List<Item> all, long limit, Frame frame, Predicate<Item> isWanted, int total) {
+    Work(Foreach loop, List<Item> all, long limit, Frame frame, Predicate<Item> isWanted) {
+      this(loop, all, limit, frame, isWanted, 0);
+    }
+
+    Work of(int count) {
+      return new Work(loop, all, limit, frame, isWanted, count);
+    }
+  }
 
   private long failuresAllowed(Foreach loop, Frame frame) {
     if (loop.stopAfter().isEmpty()) {
@@ -187,7 +247,7 @@ final class Loops {
     var failures = nodeFailures;
     var before = loop.stopAfter().isPresent()
         ? failures.usedUp(limit)
-        : loop.batch().isEmpty() && !frame.place().isInHandler() && changes(loop, frame)
+        : loop.batch().isEmpty() && !frame.position().isInHandler() && Purposes.changes(loop.body(), frame.module())
             ? failures.down(names(all))
             : List.<NodeFailure>of();
     if (!before.isEmpty()) {
@@ -201,54 +261,75 @@ final class Loops {
     }
   }
 
-  private static boolean changes(Foreach loop, Frame frame) {
-    return Children.any(loop.body(), node -> node instanceof Expression.RemoteCommand command && command.changes()
-        || node instanceof Expression.Call call && frame.module().resolution(call).effect() == Effect.ACTION);
-  }
-
-  private Optional<Value> alone(Work work, Value item, int index) {
+  private Optional<Value> alone(Work work, Item item, int index) {
     try {
       return one(work, item, index, work.frame, () -> {});
     } catch (Failure failure) {
-      throw ended(List.of(item), List.of(failure));
+      throw ended(List.of(item.value()), List.of(failure));
     }
   }
 
   /** @param onFailure is told of one that ends the loop, before the node counts as ended */
-  private Optional<Value> one(Work work, Value item, int index, Frame frame, Runnable onFailure) {
+  private Optional<Value> one(Work work, Item item, int index, Frame frame, Runnable onFailure) {
     stopping.checkpoint(frame);
-    if (!(item instanceof Value.NodeRef node)) {
-      var returned = body(work.loop, item, frame);
-      if (returned.isEmpty()) {
-        ledger.done(place(item, frame));
-      }
-      return returned;
+    if (!work.isWanted.test(item)) {
+      item.value().nodes().forEach(node -> ledger.progress().passedOver(node.name()));
+      return Optional.empty();
     }
+    var inside = frame.forItem(work.loop, item.value()).at(frame.position().at(item.place()));
+    Optional<Value> returned;
+    try {
+      if (item.value() instanceof Value.NodeRef node) {
+        // Probing a node is no work on it, and doesn't make it done.
+        returned = frame.looks() && work.limit == 1
+            ? inside.onNode(node.name()).run(work.loop.body())
+            : onNode(work, node, index, inside, onFailure);
+      } else {
+        returned = inside.run(work.loop.body());
+      }
+    } catch (Failure failure) {
+      // The operator has just given it up.
+      var gone = failure.goneNode()
+          .filter(name -> item.value().nodes().stream().anyMatch(node -> node.name().equals(name)))
+          .orElseThrow(() -> failure);
+      ledger.progress().leftOut(item.place(), gone);
+      ledger.progress().passedOver(gone);
+      return Optional.empty();
+    }
+    // Last, as nobody comes here again after that.
+    if (returned.isEmpty()) {
+      done(item.place(), frame);
+    }
+    return returned;
+  }
+
+  private Optional<Value> onNode(Work work, Value.NodeRef node, int index, Frame frame, Runnable onFailure) {
     pause.await(node.name(), frame);
     var start = clock.now();
     reporter.report(now -> new RunEvent.NodeStarted(now, node.name(), index + 1, work.total));
     boolean succeeded = false;
     boolean goesOn = false;
     boolean stopped = false;
-    Optional<Value> returned = Optional.empty();
     try {
       ledger.write(now -> new Entry.Node(now, node.name(), Entry.Node.State.STARTED));
       var onNode = frame.onNode(node.name());
-      returned = body(work.loop, item, work.limit > 1 ? onNode.unattended() : onNode);
+      var returned = (work.limit > 1 ? onNode.unattended() : onNode).run(work.loop.body());
       succeeded = true;
-      ledger.failedItem(place(item, frame), false);
+      ledger.unfinished(frame.place(), false);
       nodeFailures.recovered(node.name());
       ledger.jobs().forgetOn(hosts.address(node));
+      return returned;
     } catch (Stopped | Rerun stop) {
       stopped = true;
       throw stop;
     } catch (Failure failure) {
-      goesOn = isTolerated(failure, node.name(), work.limit);
-      if (!goesOn) {
+      boolean isGone = failure.goneNode().equals(Optional.of(node.name()));
+      goesOn = isGone || isTolerated(failure, node.name(), work.limit);
+      if (isGone || !goesOn) {
         throw failure;
       }
       ledger.progress().tolerated(node.name());
-      ledger.failedItem(place(item, frame), true);
+      ledger.unfinished(frame.place(), true);
       reporter.report(now -> new RunEvent.Failed(now, Optional.of(node.name()), failure.diagnostic()));
       return Optional.empty();
     } finally {
@@ -257,20 +338,10 @@ final class Loops {
       if (!ended && !goesOn) {
         onFailure.run();
       }
-      ledger.write(now -> new Entry.Node(now, node.name(),
-          ended ? Entry.Node.State.DONE : Entry.Node.State.FAILED));
+      ledger.write(now -> new Entry.Node(now, node.name(), ended ? Entry.Node.State.DONE : Entry.Node.State.FAILED));
       ledger.progress().ended(node.name(), ended);
       reporter.report(now -> new RunEvent.NodeEnded(now, node.name(), ended, unfinished, Duration.between(start, now)));
     }
-    // Last, as nobody comes here again after that.
-    if (returned.isEmpty()) {
-      ledger.done(place(item, frame));
-    }
-    return returned;
-  }
-
-  private Optional<Value> body(Foreach loop, Value item, Frame frame) {
-    return frame.forItem(loop, item).at(place(item, frame)).run(loop.body());
   }
 
   /** A broken guard, and a setting that wasn't put back, are more than a matter of one node. */
@@ -280,7 +351,7 @@ final class Loops {
   }
 
   /** A batch: when one fails and the loop isn't to go on, the others finish their statement and stop. */
-  private Optional<Value> together(Work work, List<Value> batch, int first) {
+  private Optional<Value> together(Work work, List<Item> batch, int first) {
     var cancelled = new AtomicBoolean();
     // By place in the batch: which failure comes first in the report doesn't depend on chance.
     var outcomes = new ConcurrentSkipListMap<Integer, RuntimeException>();
@@ -288,11 +359,10 @@ final class Loops {
     var running = new WorkLatch(clock, batch.size());
     for (int i = 0; i < batch.size(); i++) {
       int at = i;
-      var thread = Thread.ofVirtual().name("upg-" + batch.get(i).show()).unstarted(() -> {
+      var thread = Thread.ofVirtual().name("upg-" + batch.get(i).value().show()).unstarted(() -> {
         try {
-          // An abort comes to each node's scopes, whatever it finds on the others.
-          var own = ledger.isAborting() ? work.frame : work.frame.cancelledBy(cancelled);
-          one(work, batch.get(at), first + at, own, () -> cancelled.set(true))
+
+          one(work, batch.get(at), first + at, work.frame.cancelledBy(cancelled), () -> cancelled.set(true))
               .ifPresent(value -> results.put(at, value));
         } catch (RuntimeException e) {
           cancelled.set(true);
@@ -311,7 +381,7 @@ final class Loops {
     }
     // After an interrupt, the threads of the batch still have to leave their scopes.
     boolean interrupted = running.awaitUninterruptibly(() -> cancelled.set(true));
-    var returned = settle(outcomes, results, batch);
+    var returned = settle(outcomes, results, values(batch));
     if (interrupted) {
       throw new Stopped();
     }
@@ -322,7 +392,7 @@ final class Loops {
       List<Value> batch) {
     var items = new ArrayList<Value>();
     var failures = new ArrayList<Failure>();
-    var again = new LinkedHashSet<String>();
+    var again = new LinkedHashSet<Place>();
     Optional<RuntimeException> other = Optional.empty();
     for (var outcome : outcomes.entrySet()) {
       if (outcome.getValue() instanceof Failure failure) {

@@ -7,7 +7,6 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.GivenAnswer;
 import dev.upg.run.state.Ledger;
-
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -39,6 +38,15 @@ final class Questions {
     return ask(question, operator.personConfirms());
   }
 
+  /** The same; empty if nobody can be asked, or the run is stopped meanwhile. */
+  Optional<Boolean> answer(String question) {
+    try {
+      return Optional.of(askPerson(question));
+    } catch (Confirmation.CannotAsk | InterruptedException e) {
+      return Optional.empty();
+    }
+  }
+
   private boolean ask(String question, Confirmation who) throws Confirmation.CannotAsk, InterruptedException {
     return stopping.unlessStopped(() -> inTurn(question, who));
   }
@@ -61,5 +69,10 @@ final class Questions {
     } finally {
       ledger.write(now -> new Entry.Moment(now, Entry.Moment.ANSWER, shown));
     }
+  }
+
+  /** As {@code user@host}. */
+  String operator() {
+    return operator.name();
   }
 }

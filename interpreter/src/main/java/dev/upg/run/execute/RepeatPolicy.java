@@ -1,5 +1,6 @@
 package dev.upg.run.execute;
 
+import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.source.Lines;
@@ -19,11 +20,12 @@ import dev.upg.run.eval.LookingParts;
 import dev.upg.run.eval.Watch;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
 import dev.upg.run.journal.Unconfirmed;
 import dev.upg.run.state.Ledger;
-import dev.upg.run.state.Place;
+import dev.upg.run.state.Position;
 import dev.upg.run.state.Rerun;
-
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -49,15 +51,15 @@ final class RepeatPolicy {
   private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
   private final Ledger ledger;
   private final Questions questions;
-
   RepeatPolicy(RunServices run, Questions questions) {
     this.ledger = run.ledger();
     this.questions = questions;
+
   }
 
   /** Runs a statement; where it finds a value or a state wanting, what brought that about may be made again. */
   Optional<Value> run(Statement statement, Frame frame, Supplier<Optional<Value>> once) {
-    var rolledBack = ledger.rollbacks().before(frame.place());
+    var rolledBack = ledger.rollbacks().before(frame.position());
     if (!rolledBack.isEmpty()) {
       throw new Rerun(rolledBack);
     }
@@ -65,13 +67,10 @@ final class RepeatPolicy {
       return once.get();
     } catch (Failure failure) {
       // The innermost statement knows what its value was made of. A probe has made nothing.
-      if (!failure.isJudgement() || !frame.place().recorded() || frame.looks()) {
+      if (!failure.isJudgement() || !frame.position().recorded() || frame.looks()) {
         throw failure;
       }
-      if (ledger.isAborting() && !frame.shielded()) {
-        // What ended the run before ends it here, too; nobody wants it to hold.
-        throw new Stopped();
-      }
+
       rerun(withLater(causesOf(statement, frame), frame));
       var seen = seen(frame, asked(statement));
       boolean isOthers = isAboutOthers(frame, seen);
@@ -80,7 +79,7 @@ final class RepeatPolicy {
           reconsider(frame, condition(statement), seen);
         }
         if (!(statement instanceof WaitUntil)) {
-          ledger.verdicts().gate(frame.place(), condition(statement),
+          ledger.verdicts().gate(frame.position(), condition(statement),
               Entry.Gate.Verdict.FAILED);
         }
       }
@@ -92,7 +91,7 @@ final class RepeatPolicy {
 
   /** What keeps a check from passing that failed before; empty where that isn't known. */
   private Optional<Watch> seen(Frame gate, Optional<Expression> condition) {
-    if (condition.isEmpty() || !ledger.verdicts().hasFailed(gate.place())
+    if (condition.isEmpty() || !ledger.verdicts().hasFailed(gate.position())
         || !LookingParts.looks(condition.get(), gate.module())) {
       return Optional.empty();
     }
@@ -106,7 +105,7 @@ final class RepeatPolicy {
 
   /** Whether it is other nodes that keep a check from passing: what was done on this one needn't be done again then. */
   private boolean isAboutOthers(Frame gate, Optional<Watch> seen) {
-    return gate.node().isPresent() && !ledger.repeatsAll()
+    return gate.node().isPresent() && !ledger.instructions().rerun()
         && seen.filter(watch -> watch.isAboutOthers(gate.node()
             .get())).isPresent();
   }
@@ -128,7 +127,7 @@ final class RepeatPolicy {
     }
     var machines = wanting.stream().map(change -> change.intent().node()).toList();
     var all = new LinkedHashSet<>(wanting);
-    ledger.verdicts().repeatable(frame.place(), Set.of()).stream().dropWhile(change -> !wanting
+    ledger.verdicts().repeatable(frame.position(), Set.of()).stream().dropWhile(change -> !wanting
         .contains(change)).filter(change -> machines.contains(change.intent().node())
             && !change.intent().onResume()
                 .equals("skip"))
@@ -140,14 +139,14 @@ final class RepeatPolicy {
   private Diagnostic withKept(Diagnostic diagnostic, Frame gate, Optional<Watch> seen) {
     var verdicts = ledger.verdicts();
     var told = diagnostic;
-    var kept = verdicts.kept(gate.place());
+    var kept = verdicts.kept(gate.position());
     for (var change : kept) {
       told = told.with(new Note("not repeated", shown(change)));
     }
-    if (!verdicts.hasFailed(gate.place()) || ledger.rollbacks().has(gate.place())) {
+    if (!verdicts.hasFailed(gate.position()) || ledger.rollbacks().has(gate.position())) {
       return kept.isEmpty() ? told : told.help("Run `upg resume --rerun` to repeat it.");
     }
-    if (!verdicts.isAnythingLeftToRepeat(gate.place(), named(seen))) {
+    if (!verdicts.isAnythingLeftToRepeat(gate.position(), named(seen))) {
       return told.help(
           "There is nothing to repeat. Fix the cause and run `upg resume`, or run `upg abort` and start over.");
     }
@@ -176,23 +175,47 @@ final class RepeatPolicy {
    * down. So the last one comes first.
    */
   private void reconsider(Frame gate, String condition, Optional<Watch> seen) {
+    var doubtful = inDoubt(gate, named(seen));
+    if (ledger.instructions().rerun()
+        || doubtful.stream().anyMatch(change -> !gate.place().isBefore(change.intent().key()))) {
+      rerun(decide(doubtful, "This check still fails: " + condition));
+    }
+  }
+
+  /** An {@code always} is no rollback, but it may have restored what the body of its {@code try} had set. Only the operator knows. */
+  void afterAlways(Statement.Try attempt, Frame frame) {
+    var doubtful = ledger.verdicts().cleanedUp(frame.position());
+    var again = decide(doubtful, "An `always` block has run since, and may have undone it.");
+    var unanswered = doubtful.stream().filter(ledger.verdicts().kept(frame.position())::contains).toList();
+    if (!unanswered.isEmpty()) {
+      var told = Diagnostic.failed(Code.UNSETTLED,
+          "Can't tell whether an `always` block has undone a completed command", attempt.always().orElseThrow().span(),
+          "this ran after the failure");
+      throw Failure.of(unanswered.stream().map(change -> new Note("completed", shown(change)))
+          .reduce(told, Diagnostic::with, (a, b) -> b)
+          .help("Run `upg resume --rerun` to repeat it, or `upg resume` in a terminal to choose.")).decided();
+    }
+    rerun(again);
+  }
+
+  /** @return those that are to run again */
+  private List<Unconfirmed.Change> decide(List<Unconfirmed.Change> doubtful, String why) {
     var verdicts = ledger.verdicts();
     var again = new ArrayList<Unconfirmed.Change>();
     var left = new HashSet<String>();
-    var doubtful = inDoubt(gate, named(seen));
     var made = doubtful.isEmpty() ? Optional.<Unconfirmed>empty() : Optional.of(verdicts.made());
     for (var change : doubtful.reversed()) {
       var node = made.orElseThrow().node(change.intent().key());
       boolean isCutOff = node.isEmpty() ? !left.isEmpty() : left.contains(node) || left.contains("");
       if (isCutOff) {
         verdicts.settled(change);
-      } else if (decideRepeat(change, condition)) {
+      } else if (decideRepeat(change, why)) {
         again.addFirst(change);
       } else if (!change.intent().onResume().equals("skip")) {
         left.add(node);
       }
     }
-    rerun(again);
+    return again;
   }
 
   /** The nodes that a check names. */
@@ -202,11 +225,11 @@ final class RepeatPolicy {
 
   private List<Unconfirmed.Change> inDoubt(Frame gate, Set<String> named) {
     var verdicts = ledger.verdicts();
-    boolean isKnown = ledger.history().hasGates() || ledger.repeatsAll();
-    return isKnown && verdicts.hasFailed(gate.place())
-        ? ledger.repeatsAll()
-            ? verdicts.repeatable(gate.place(), named)
-            : verdicts.unconfirmed(gate.place())
+    boolean isKnown = ledger.history().hasGates() || ledger.instructions().rerun();
+    return isKnown && verdicts.hasFailed(gate.position())
+        ? ledger.instructions().rerun()
+            ? verdicts.repeatable(gate.position(), named)
+            : verdicts.unconfirmed(gate.position())
         : List.of();
   }
 
@@ -221,14 +244,14 @@ final class RepeatPolicy {
     throw new Rerun(changes.stream().map(Unconfirmed.Change::again).distinct().toList());
   }
 
-  private boolean decideRepeat(Unconfirmed.Change change, String condition) {
-    if (ledger.repeatsAll() || change.intent().onResume().equals("rerun")) {
+  private boolean decideRepeat(Unconfirmed.Change change, String why) {
+    if (ledger.instructions().rerun() || change.intent().onResume().equals("rerun")) {
       return true;
     }
     boolean again = false;
     if (!change.intent().onResume().equals("skip")) {
       try {
-        again = questions.askPerson(shown(change) + ".\nThis check still fails: " + condition
+        again = questions.askPerson(shown(change) + ".\n" + why
             + "\nRun the command again?");
       } catch (Confirmation.CannotAsk e) {
         ledger.verdicts().kept(change);
@@ -245,15 +268,17 @@ final class RepeatPolicy {
     var at = change.ended().atZone(ZoneId.systemDefault());
     var today = at.toLocalDate().equals(LocalDate.now(ZoneId.systemDefault()));
     return change.intent().node().map(node -> node + ": ").orElse("") + change.intent().title()
-        + (change.answer() instanceof Answer.OfCommand command
-            ? " exited with status " + command.code()
-            : " completed")
+        + ((change.answer() instanceof Answer.Masked masked
+            ? masked.shown()
+            : change.answer()) instanceof Answer.OfCommand command
+                ? " exited with status " + command.code()
+                : " completed")
         + " at " + (today ? TIME : DAY).format(at);
   }
 
   /** Changes of earlier processes that made the values which a statement found wanting. */
   private List<Unconfirmed.Change> causesOf(Statement statement, Frame frame) {
-    var places = new LinkedHashSet<String>();
+    var places = new LinkedHashSet<Place>();
     for (var used : used(statement, frame)) {
       origins(used, places);
     }
@@ -263,12 +288,12 @@ final class RepeatPolicy {
   /** A condition that looks at the cluster says nothing of an answer, although it may have been asked with one. */
   private static List<Environment.Origin> used(Statement statement, Frame frame) {
     return switch (statement) {
-      case Statement.Let let -> List.of(origin(frame.place(), let.value(), frame));
-      case Statement.Evaluate evaluate -> List.of(origin(frame.place(), evaluate.expression(), frame));
-      case Statement.Say say -> List.of(origin(frame.place(), say.message(), frame));
-      case Statement.Return back -> back.value().map(value -> origin(frame.place(), value, frame)).stream().toList();
-      case Statement.Require require -> judged(List.of(origin(Place.nowhere(), require.condition(), frame)));
-      case Statement.If branch -> judged(List.of(origin(Place.nowhere(), branch.condition(), frame)));
+      case Statement.Let let -> List.of(origin(frame.position(), let.value(), frame));
+      case Statement.Evaluate evaluate -> List.of(origin(frame.position(), evaluate.expression(), frame));
+      case Statement.Say say -> List.of(origin(frame.position(), say.message(), frame));
+      case Statement.Return back -> back.value().map(value -> origin(frame.position(), value, frame)).stream().toList();
+      case Statement.Require require -> judged(List.of(origin(Position.NOWHERE, require.condition(), frame)));
+      case Statement.If branch -> judged(List.of(origin(Position.NOWHERE, branch.condition(), frame)));
       case Statement.Fail fail ->
         frame.environment().reasons(frame.module()).stream().takeWhile(reason -> !LookingParts.looks(
             reason.value(), reason.module())).toList();
@@ -276,7 +301,7 @@ final class RepeatPolicy {
     };
   }
 
-  private static Environment.Origin origin(Place place, Expression value, Frame frame) {
+  private static Environment.Origin origin(Position place, Expression value, Frame frame) {
     return new Environment.Origin(place, value, frame.environment(), frame.module());
   }
 
@@ -286,8 +311,8 @@ final class RepeatPolicy {
         : conditions;
   }
 
-  private static void origins(Environment.Origin of, Set<String> places) {
-    if (of.place().recorded() && !places.add(of.place().path()) || asksCluster(of)) {
+  private static void origins(Environment.Origin of, Set<Place> places) {
+    if (of.position().recorded() && !places.add(of.position().place()) || asksCluster(of)) {
       return;
     }
     Children.walk(of.value(), node -> {
@@ -295,7 +320,7 @@ final class RepeatPolicy {
         of.names().origin(use.name()).ifPresent(origin -> origins(origin, places));
       } else if (node instanceof Expression.RemoteCommand command) {
         command.inherited()
-            .forEach(env -> origins(new Environment.Origin(Place.nowhere(), env, of.names(), of.module()), places));
+            .forEach(env -> origins(new Environment.Origin(Position.NOWHERE, env, of.names(), of.module()), places));
       }
     });
   }
@@ -313,7 +338,7 @@ final class RepeatPolicy {
       case Statement.Require require -> true;
       case Statement.Ensure ensure -> true;
       case Statement.Fail fail -> !frame.environment().reasons(frame.module()).isEmpty()
-          || frame.place().isInFunction() && !frame.place().isInHandler();
+          || !frame.place().around(Step.Call.class::isInstance).isEmpty() && !frame.position().isInHandler();
       case Statement other -> false;
     };
   }

@@ -13,6 +13,7 @@ import dev.upg.run.effect.Stoppable;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Context;
+import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Globals;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.ClusterStatus;
@@ -21,12 +22,13 @@ import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.RunKey;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Recording;
-
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
@@ -100,123 +102,97 @@ public final class Run implements Stoppable {
   private Outcome run() {
     try {
       var frame = Globals.firstFrame(context);
-      resume();
-      frame.run(program.bound().program().unit().statements());
+      ledger.results().unlock(key());
+      resume(frame);
+      if (!recording.aborting()) {
+        frame.inner().run(program.bound().program().unit().statements());
+      }
+      new Undo(frame, questions, recording.selector()).run(recording.aborting());
+      // The cluster is released after an abort, so nothing of this run may still be running there.
+      interruptedChanges.filter(any -> recording.aborting()).ifPresent(InterruptedChanges::settleUnreached);
+      requireComplete();
+      return recording.aborting() ? Outcome.ABORTED : Outcome.SUCCEEDED;
     } catch (Failure failure) {
       failed(nodeFailures.beside(failure.diagnostic()));
       return Outcome.FAILED;
     } catch (Stopped stopped) {
-      if (recording.aborting()) {
-        return aborted();
-      }
-      failed(nodeFailures
-          .beside(Diagnostic.failed(Code.INTERRUPTED, "The run was stopped", program.title(), "did not finish")));
-      return Outcome.STOPPED;
+      failed(nodeFailures.beside(Diagnostic.failed(Code.INTERRUPTED,
+          "The " + (recording.aborting() ? "abort" : "run") + " was stopped", program.title(), "did not finish")));
+      return recording.aborting() ? Outcome.FAILED : Outcome.STOPPED;
     }
-    return ended();
   }
 
-  /** The cluster is given to others after that, so nothing of this run may be at work there. */
-  private Outcome aborted() {
-    try {
-      interruptedChanges.ifPresent(InterruptedChanges::settleUnreached);
-    } catch (Failure failure) {
-      failed(failure.diagnostic());
-      return Outcome.FAILED;
-    } catch (Stopped stopped) {
-      failed(Diagnostic.failed(Code.INTERRUPTED, "The abort was stopped", program.title(), "did not finish"));
-      return Outcome.FAILED;
-    }
-    return ended() == Outcome.SUCCEEDED ? Outcome.ABORTED : Outcome.FAILED;
+  private Optional<RunKey> key() {
+    var secrets = program.bound().secrets();
+    return secrets.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new RunKey(secrets, ledger.now().flatMap(all -> all.all(Entry.Opened.class).findFirst())));
   }
 
-  private Outcome ended() {
-    ledger.unreachedPlaces().forEach(this::leftByHand);
+  private void requireComplete() {
     if (!ledger.progress().notPutBack().isEmpty()) {
-      failed(Diagnostic.failed(Code.LEAVE_FAILED, "Some settings were not restored", program.title(),
-          "the playbook continued anyway"));
-      return Outcome.FAILED;
+      throw Failure.of(Code.LEAVE_FAILED, "Some settings were not restored", program.title(),
+          recording.aborting() ? "they are listed below" : "the playbook continued anyway");
     }
     var failedNodes = nodeFailures.and(List.of());
     if (!failedNodes.isEmpty()) {
-      failed(NodeFailures.together(failedNodes));
-      return Outcome.FAILED;
+      throw Failure.of(NodeFailures.together(failedNodes));
     }
-    var staying = ledger.progress().staying();
-    if (!staying.isEmpty()) {
-      failed(Diagnostic.failed(Code.LEAVE_FAILED, "Temporary settings are still in place", program.title(),
-          "their `with` block failed, and the playbook continued"));
-      return Outcome.FAILED;
+    if (!ledger.progress().staying().isEmpty()) {
+      throw Failure.of(Code.LEAVE_FAILED, "Temporary settings are still in place", program.title(),
+          "their `with` block failed, and the playbook continued");
     }
-    return Outcome.SUCCEEDED;
+    if (!recording.aborting() && !recording.history().isEmpty()) {
+      audit().requireFinished(program.title());
+    }
   }
 
-  /** A scope that no process comes to any more, as when its node left the inventory: a person can say that it is put back. */
-  private void leftByHand(String place, String scope) {
-    var where = History.item(place).map(node -> " on " + node).orElse("");
-    boolean isPutBack;
-    try {
-      var question = "`" + scope + "`" + where
-          + " was set earlier in this run and can't be restored automatically.\n"
-          + "Was it restored manually, or is it no longer needed?";
-      isPutBack = questions.askPerson(question);
-    } catch (Confirmation.CannotAsk e) {
-      isPutBack = false;
-    } catch (InterruptedException e) {
-      // Whoever stops the run here leaves it open; the run ends anyway.
-      isPutBack = false;
-    }
-    if (isPutBack) {
-      ledger.leftByHand(place, scope);
-      reporter.report(now -> new RunEvent.Drifted(now, scope + where + ": restored manually"));
-    } else {
-      ledger.progress().notPutBack(place,
-          scope + where
-              + ": set earlier in this run and can't be restored automatically; restore it manually, then run `upg "
-              + "abort" + recording.selector() + "` in a terminal to confirm");
-    }
+  private Audit audit() {
+    return new Audit(run, program.bound(), questions);
   }
 
   /** What earlier processes did is told again, and what they left unsettled is settled. */
-  private void resume() {
+  private void resume(Frame top) {
     var history = recording.history();
     if (history.isEmpty()) {
       return;
     }
-    var nodes = history.nodes();
+    recording.instructions().givenUp().forEach((node, reason) -> ledger.giveUp(node, questions.operator(), reason,
+        Optional.ofNullable(history.givenUp().get(node)).map(Entry.GivenUp::notRestored).orElse(List.of())));
+    var nodes = new LinkedHashMap<>(history.nodes());
+    nodes.keySet().removeIf(ledger::isGivenUp);
     var asked = recording.aborting()
-        ? Optional.<String>empty()
-        : history.lastHeld().filter(this::mayBeTheLast);
+        ? Optional.<Place>empty()
+        : history.lastHeld().filter(gate -> gate.itemNames().noneMatch(ledger::isGivenUp)).filter(this::mayBeTheLast);
     // Perhaps nothing comes after it that notices what has become of the cluster since.
     asked.ifPresent(gate -> ledger.settle(now -> new Entry.Dropped(now, gate, Entry.Dropped.ASKED_AGAIN)));
-    var done = nodes.keySet().stream().filter(node -> ledger.status().isDone(node) && !asked.flatMap(History::item)
+    var done = nodes.keySet().stream().filter(node -> ledger.status().isDone(node) && !asked.flatMap(Place::itemName)
         .equals(Optional.of(node))).toList();
     var begun = nodes.keySet().stream().filter(node -> !done.contains(node) && history.hasChanged(node)).toList();
-    ledger.progress().earlier(done, begun, recording.aborting());
+    ledger.progress().earlier(done, begun);
     reporter.report(now -> new RunEvent.RunResumed(now, recording.aborting(), done, begun));
     if (!recording.aborting()) {
       recording.edits().forEach(text -> reporter.report(now -> new RunEvent.Drifted(now, text)));
     }
-    history.versions().forEach(seen -> reporter.report(
+    history.all(Entry.VersionSeen.class).forEach(seen -> reporter.report(
         now -> new RunEvent.VersionSeen(now, seen.node(), seen.before(), seen.after())));
-    history.skipped()
+    history.all(Entry.Skipped.class)
         .forEach(skip -> skip.what().ifPresent(statement -> reporter.report(now -> new RunEvent.Decided(now,
-            History.item(skip.key()), statement, RunEvent.Decision.SKIP, skip.why()))));
-    // First, so that who is stopped while this settles doesn't say that all was put back.
-    ledger.mustLeave();
+            skip.key().itemName(), statement, RunEvent.Decision.SKIP, skip.why()))));
+
     interruptedChanges = Optional.of(new InterruptedChanges(run, program.bound(), questions, recording.aborting()));
     interruptedChanges.get().settle(cluster.permission().predecessorMayBeAlive());
-    if (recording.aborting()) {
-      ledger.abort();
+    if (!recording.aborting() && history.all(Entry.Revised.class).findAny().isPresent()) {
+      new EditReview(top, questions).run();
     }
   }
 
   /** Whether all nodes are done but the one that a check is for, or that one's work was cut right after the check. */
-  private boolean mayBeTheLast(String gate) {
+  private boolean mayBeTheLast(Place gate) {
     var history = recording.history();
     return history.isLeftAfter(gate)
-        ? ledger.status().isAllDoneBut(History.item(gate).orElse(""))
-        : history.isInOpenItem(gate) || ledger.status().isAllDoneBut("");
+        ? ledger.status().isAllDoneBut(gate.itemName().orElse(""))
+        : gate.branch().isItem() && !history.isDone(gate.branch()) || ledger.status().isAllDoneBut("");
   }
 
   /** Reports something that happened outside the playbook. From any thread. */
@@ -261,6 +237,7 @@ public final class Run implements Stoppable {
       tellWhatDiedSince();
     }
     var status = cause.map(this::status);
+    audit().report(cause.isEmpty());
     reporter.report(now -> new RunEvent.RunEnded(now, outcome, took, status));
     return outcome;
   }

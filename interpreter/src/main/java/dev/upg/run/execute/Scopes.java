@@ -1,44 +1,41 @@
 package dev.upg.run.execute;
 
-import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Note;
-import dev.upg.language.source.Lines;
-import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
+import dev.upg.run.effect.Limits;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
-import dev.upg.run.effect.Stopping;
-import dev.upg.run.eval.Calls;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.OpenScope;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
-import dev.upg.run.state.Place;
 import dev.upg.run.state.Rerun;
-
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
-/** {@code with}: enters scopes, and leaves each one it began to enter, in reverse order, whatever happens. */
+/** {@code with}: enters scopes, and leaves each one that it began to enter, in reverse order, whatever happens. */
 final class Scopes {
   /** The note that names a scope whose leaving failed. */
   static final String NOT_PUT_BACK = "NOT put back";
 
+  private final RunServices run;
   private final Reporter reporter;
   private final Ledger ledger;
-  private final Stopping stopping;
+  private final HealthGates gates;
 
-  Scopes(RunServices run) {
+  Scopes(RunServices run, HealthGates gates) {
+    this.run = run;
     this.reporter = run.reporter();
     this.ledger = run.ledger();
-    this.stopping = run.stopping();
+    this.gates = gates;
   }
 
   Optional<Value> run(Statement.With with, Frame frame) {
@@ -47,177 +44,121 @@ final class Scopes {
 
   private Optional<Value> enter(Statement.With with, int index, Frame frame) {
     if (index == with.scopes().size()) {
-      return frame.part("body").run(with.body());
+      return frame.then(Step.Part.BODY).run(with.body());
     }
     var call = (Expression.Call) with.scopes().get(index);
-    var scope = (Declaration.Scope) frame.module().resolution(call).function().orElseThrow().declaration();
-    var shown = Lines.oneLine(call.span().text());
-    Frame inside;
-    boolean wasEntered;
+    ActiveScope scope;
     try {
-      inside = Calls.insideScope(call, frame)
-          .part("scope" + index);
-      if (isPassed(inside, frame)) {
-        return enter(with, index + 1, frame);
-      }
-      inside.run(scope.before());
-      wasEntered = ledger.isEntered(inside.place());
-      if (!wasEntered) {
-        stopping.goesLive(inside);
+      scope = ActiveScope.called(call, index, frame);
+      if (!scope.recall()) {
+        scope.inside().run(scope.declaration().before());
       }
     } catch (Failure failure) {
       throw failure.calledAt(call.span());
     }
-    // From here on something may have changed, so it is put back even if entering fails half-way.
+    boolean wasEntered = ledger.reach(scope.place());
+    // From here on something may have changed, so it is restored even if entering fails half-way.
     Optional<Value> returned;
     boolean began = false;
     try {
-      enter(scope, call, shown, inside, wasEntered);
+      enter(scope, wasEntered);
       began = true;
       returned = enter(with, index + 1, frame);
     } catch (RuntimeException first) {
-      if (!began && !wasEntered && !ledger.mayHaveChanged(inside.place())) {
-        // Its node couldn't be reached for the first change, say: there is nothing to put back, nor to tell of.
-        ledger.keep(now -> new Entry.ScopeLeft(now, inside.place().path(),
-            reporter.hideSecrets(shown), false, true));
+      if (!began && !wasEntered && !ledger.mayHaveChanged(scope.inside().position())) {
+        // Its node couldn't be reached for the first change, say: there is nothing to restore.
+        ledger.keep(now -> new Entry.ScopeLeft(now, scope.place(), scope.shown(), false, true));
         throw first;
       }
-      if (stays(scope, inside, frame)) {
-        stay(scope, shown, inside, first instanceof Rerun);
+      if (stays(scope, frame)) {
+        stay(scope, first instanceof Rerun);
         throw first;
       }
-      throw leaveAfter(first, scope, call, shown, inside);
+      lapse(frame.place().then(Step.Part.BODY));
+      // The first failure is the one that counts; what couldn't be restored is reported beside it.
+      throw scope.leave(false).<RuntimeException>map(second -> switch (first) {
+        case Failure failure ->
+          failure.with(failure.bare().with(new Note(NOT_PUT_BACK, scope.shown() + ": " + second.getMessage())));
+        case Stopped stopped -> second;
+        case RuntimeException bug -> bug;
+      }).orElse(first);
     } catch (Error bug) {
-      if (stays(scope, inside, frame)) {
-        stay(scope, shown, inside, false);
+      // Even a bug of upg, or a lack of memory, doesn't excuse leaving the cluster as it is.
+      if (stays(scope, frame)) {
+        stay(scope, false);
       } else {
-        // Even a bug of upg, or a lack of memory, doesn't excuse leaving the cluster as it is.
-        leave(scope, call, shown, inside, false);
+        scope.leave(false);
       }
       throw bug;
     }
-    var failed = leave(scope, call, shown, inside, ledger.isComplete(frame.place()));
+    var failed = scope.leave(ledger.isComplete(frame.position()));
     if (failed.isPresent()) {
       throw failed.get();
     }
     return returned;
   }
 
-  /** An abort comes through a scope that was left already, to one inside of it that wasn't. */
-  private boolean isPassed(Frame inside, Frame with) {
-    return ledger.isAborting() && !ledger.history().isEntered(inside.place().path())
-        && stopping.abortGoesOnTo(with.place());
-  }
-
-  /** Whether a scope remains after its block failed: for {@code upg resume}, which goes on in it, or {@code upg abort}. */
-  private boolean stays(Declaration.Scope scope, Frame inside, Frame with) {
-    // One that an earlier process has left is only gone through, to see that all is well still.
-    return scope.staysOnFailure() && !ledger.isAborting()
-        && !ledger.history().isKnown(inside.part("leave").place().path())
-        && isInDoubt(with.part("body").place());
-  }
-
-  /** Whether a block may have changed something that isn't known to be well. */
-  private boolean isInDoubt(Place block) {
-    return (ledger.mayHaveChanged(block) || ledger.history().mayHaveChanged(block.path()))
-        && ledger.verdicts().isInDoubt(block);
+  /** Whether a scope remains after its block failed: for {@code upg resume}, which continues in it, or {@code upg abort}. */
+  private boolean stays(ActiveScope scope, Frame with) {
+    var body = with.position().then(Step.Part.BODY);
+    // One that an earlier process has left is only passed through, to repeat a check.
+    return scope.declaration().staysOnFailure() && with.node().filter(ledger::isGivenUp).isEmpty()
+        && !ledger.history().isKnown(scope.place().then(Step.Part.LEAVE))
+        && ledger.hasChanged(body) && ledger.verdicts().isInDoubt(body);
   }
 
   /** @param isRepeated whether its block begins again at once */
-  private void stay(Declaration.Scope scope, String shown, Frame inside, boolean isRepeated) {
-    ledger.unfinished(inside.place());
-    var open = new OpenScope(shown, inside.node(), before(scope, inside));
-    // The run may fail before it is here again.
-    ledger.progress().stays(inside.place().path(), open.text());
-    if (isRepeated) {
-      return;
+  private void stay(ActiveScope scope, boolean isRepeated) {
+    ledger.unfinished(scope.place(), true);
+    ledger.progress().stays(scope.place(), scope.text());
+    if (!isRepeated) {
+      reporter.report(now -> new RunEvent.Said(now, scope.inside().node(),
+          "left in place because the block failed after a change: " + scope.text()));
     }
-    reporter
-        .report(now -> new RunEvent.Said(now, inside.node(), "left in place because the block failed after a change: "
-            + open.text()));
   }
 
-  /** Whether a scope that an earlier process entered has to be entered once more: it may have ended by itself. */
-  private boolean isEnteredAgain(Declaration.Scope scope, Frame inside) {
-    return !ledger.isAborting() && scope.reentry().map(again -> again.unless()
-        .map(held -> !Evaluator.truth(held, inside.unrecorded())).orElse(true)).orElse(false);
+  /**
+   * What the checks of an unfinished block have confirmed, such as a drain, may undo itself once the scope is left. A check that the block's
+   * own later changes have made false, such as that a server is stopped, has served its purpose and isn't repeated.
+   */
+  private void lapse(Place body) {
+    var end = run.clock().awake().plus(Limits.LAST_LOOK);
+    ledger.now()
+        .ifPresent(history -> history.confirmations(body).stream()
+            .filter(check -> !history.isActedOn(check.place()) || stillHolds(check.place(), end))
+            .forEach(check -> ledger.write(
+                now -> new Entry.Gate(now, check.place(), check.condition(), Entry.Gate.Verdict.LAPSED, List.of()))));
   }
 
-  private void enter(Declaration.Scope scope, Expression.Call call, String shown, Frame inside, boolean wasEntered) {
-    var entering = inside.part("enter");
+  private boolean stillHolds(Place check, Instant end) {
     try {
-      if (wasEntered && isEnteredAgain(scope, inside)) {
-        ledger.forget(entering.place());
-        // An earlier process may have left it, and died before it could say so.
-        ledger.repeat(inside.part("leave").place());
-      }
-      ledger.keep(
-          now -> new Entry.ScopeEntered(now, inside.place().path(), inside.node(), reporter.hideSecrets(shown),
-              before(scope, inside)));
-      // A change that was cut there needs nobody's word: it is made again anyway.
-      (scope.reentry().isPresent()
-          ? entering.at(entering.place().settling())
-          : entering).run(scope.enter());
-    } catch (Failure failure) {
-      throw failure.calledAt(call.span());
+      return run.clock().awake().isBefore(end) && gates.at(check)
+          .filter(gate -> run.stopping()
+              .undisturbed(() -> Evaluator.truth(gate.condition(), gate.frame().shield().unrecorded().until(end))))
+          .isPresent();
+    } catch (Failure | Stopped unknown) {
+      return false;
     }
-    reporter.report(now -> new RunEvent.ScopeEntered(now, inside.node(), shown));
   }
 
-  /** The first failure is the one that counts; what couldn't be put back is told beside it. */
-  private RuntimeException leaveAfter(RuntimeException first, Declaration.Scope scope, Expression.Call call,
-      String shown, Frame inside) {
-    var failed = leave(scope, call, shown, inside, false);
-    return failed.<RuntimeException>map(second -> switch (first) {
-      case Failure failure -> failure.with(failure.bare().with(new Note(NOT_PUT_BACK, shown + ": " + second
-          .getMessage())));
-      case Stopped stopped -> second;
-      case RuntimeException bug -> bug;
-    }).orElse(first);
-  }
-
-  /** @param completed whether the block came to its end with all that is in it, so that a resumed run needn't enter again */
-  private Optional<Failure> leave(Declaration.Scope scope, Expression.Call call, String shown, Frame inside,
-      boolean completed) {
-    var place = inside.place().path();
-    ledger.keep(now -> new Entry.ScopeLeaving(now, place, completed));
-    // Of a bug, too, somebody must know what it left behind.
-    var why = Optional.of("this is a bug in upg");
+  private void enter(ActiveScope scope, boolean wasEntered) {
+    var entering = scope.inside().then(Step.Part.ENTER);
+    var reentry = scope.declaration().reentry();
     try {
-      stopping.undisturbed(() -> inside.part("leave").shield().run(scope.leave()));
-      why = Optional.empty();
-      return Optional.empty();
+      // It may have expired since an earlier process entered it.
+      if (wasEntered && reentry
+          .filter(again -> again.unless().filter(held -> Evaluator.truth(held, scope.inside().unrecorded())).isEmpty())
+          .isPresent()) {
+        ledger.forget(entering.position());
+        // That process may have left it, and died before it could record that.
+        ledger.repeat(scope.place().then(Step.Part.LEAVE));
+      }
+      ledger.keep(scope::entered);
+      // An interrupted change there needs no decision: it is made again anyway.
+      (reentry.isPresent() ? entering.at(entering.position().settling()) : entering).run(scope.declaration().enter());
     } catch (Failure failure) {
-      why = Optional.of(failure.getMessage());
-      return Optional.of(failure.calledAt(call.span()));
-    } catch (Stopped stopped) {
-      why = Optional.of("Stopped while restoring settings");
-      return Optional.of(Failure.of(Code.LEAVE_FAILED, why.get(), call.span(), "not restored"));
-    } finally {
-      boolean succeeded = why.isEmpty();
-      if (succeeded) {
-        ledger.undone(inside.place());
-      } else {
-        ledger.unfinished(inside.place());
-      }
-      ledger.keep(
-          now -> new Entry.ScopeLeft(now, place, reporter.hideSecrets(shown), completed, succeeded));
-      why.ifPresentOrElse(reason -> ledger.progress().notPutBack(place,
-          new OpenScope(shown, inside.node(), before(scope, inside)).text() + ": " + reason),
-          () -> ledger.progress().putBack(place, shown));
-      reporter.report(now -> new RunEvent.ScopeLeft(now, inside.node(), shown, succeeded));
+      throw failure.calledAt(scope.at());
     }
-  }
-
-  /** What the scope knew when it was entered: whoever puts it back by hand needs the old values. */
-  private Map<String, String> before(Declaration.Scope scope, Frame inside) {
-    var values = new LinkedHashMap<String, String>();
-    for (var statement : scope.before()) {
-      if (statement instanceof Statement.Let let && inside.environment().has(let.name().text())) {
-        values.put(let.name().text(), reporter.hideSecrets(inside.environment().get(let.name().text())
-            .show()));
-      }
-    }
-    return values;
+    reporter.report(now -> new RunEvent.ScopeEntered(now, scope.inside().node(), scope.shown()));
   }
 }

@@ -4,33 +4,31 @@ import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
-import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Polling;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Rerun;
-
 import java.util.Optional;
 
 /** {@code wait until}: a gate for the changes before it, with an {@code else} that may roll them back. */
 final class Waits {
   private final Ledger ledger;
-  private final Stopping stopping;
   private final HealthGates gates;
   private final RepeatPolicy repeatPolicy;
 
   Waits(RunServices run, HealthGates gates, RepeatPolicy repeatPolicy) {
     this.ledger = run.ledger();
-    this.stopping = run.stopping();
+
     this.gates = gates;
     this.repeatPolicy = repeatPolicy;
   }
 
   Optional<Value> run(WaitUntil wait, Frame frame) {
-    stopping.goesLive(frame);
+
     finishWayBack(frame);
-    ledger.forget(frame.place());
+    ledger.forget(frame.position());
     var first = new Polling(wait, frame);
     repeatPolicy.reconsider(frame, wait.condition(), first::begin);
     // Who was asked meanwhile has taken nothing of the wait's time.
@@ -40,7 +38,7 @@ final class Waits {
     if (polling.returned().isPresent()) {
       return polling.returned();
     }
-    ledger.verdicts().gate(frame.place(), polling.condition(),
+    ledger.verdicts().gate(frame.position(), polling.condition(),
         held ? Entry.Gate.Verdict.HELD : Entry.Gate.Verdict.FAILED);
     if (held) {
       return Optional.empty();
@@ -48,11 +46,11 @@ final class Waits {
     if (wait.otherwise().isEmpty()) {
       throw polling.timedOut();
     }
-    var otherwise = frame.part("else").with(frame.environment().handler());
+    var otherwise = frame.then(Step.Part.ELSE).with(frame.environment().handler());
     try {
       return otherwise.run(wait.otherwise().get());
     } catch (Failure failure) {
-      ledger.rollbacks().ended(frame.place(), otherwise.place());
+      ledger.rollbacks().ended(frame.position(), otherwise.position());
       throw failure;
     }
   }
@@ -63,7 +61,7 @@ final class Waits {
       return polling.run();
     } catch (Failure failure) {
       if (failure.isJudgement() && wait.repeating().isEmpty()) {
-        ledger.verdicts().gate(frame.place(), polling.condition(), Entry.Gate.Verdict.FAILED);
+        ledger.verdicts().gate(frame.position(), polling.condition(), Entry.Gate.Verdict.FAILED);
       }
       throw failure;
     }
@@ -71,10 +69,10 @@ final class Waits {
 
   /** A process that died in the {@code else} of the wait couldn't say what that had rolled back. */
   private void finishWayBack(Frame frame) {
-    var otherwise = frame.place().part("else");
-    if (ledger.verdicts().hasFailed(frame.place()) && ledger.verdicts().isRollbackCut(otherwise)) {
-      ledger.rollbacks().rolledBack(frame.place(), otherwise);
-      var rolledBack = ledger.rollbacks().before(frame.place());
+    var otherwise = frame.position().then(Step.Part.ELSE);
+    if (ledger.verdicts().hasFailed(frame.position()) && ledger.verdicts().isRollbackCut(otherwise)) {
+      ledger.rollbacks().rolledBack(frame.position(), otherwise);
+      var rolledBack = ledger.rollbacks().before(frame.position());
       if (!rolledBack.isEmpty()) {
         throw new Rerun(rolledBack);
       }

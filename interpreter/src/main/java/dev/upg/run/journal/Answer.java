@@ -1,26 +1,21 @@
 package dev.upg.run.journal;
 
 import dev.upg.language.value.Value;
+import java.util.Optional;
 
 /** What an effect gave back. */
 public sealed interface Answer {
   /** An accepted exit code and the output of a command. */
   record OfCommand(int code, String stdout, String stderr, boolean truncated) implements Answer {}
 
-  /** The value of a native function, or of a question to a person. */
-  record OfValue(Value value) implements Answer {
-    /** False where the value holds a secret, a node or a function: who goes on has to ask again. */
-    public static boolean canBeWritten(Value value) {
-      return switch (value) {
-        case Value.Secret secret -> false;
-        case Value.NodeRef node -> false;
-        case Value.Function function -> false;
-        case Value.Items(var items) -> items.stream().allMatch(OfValue::canBeWritten);
-        case Value.Entries(var entries) -> entries.entrySet().stream()
-            .allMatch(entry -> canBeWritten(entry.getKey()) && canBeWritten(entry.getValue()));
-        case Value.Fields fields -> fields.values().values().stream().allMatch(OfValue::canBeWritten);
-        default -> true;
-      };
-    }
-  }
+  /** Any value but a function. */
+  record OfValue(Value value) implements Answer {}
+
+  /**
+   * An answer that contains a secret.
+   *
+   * @param shown for people; it never becomes data
+   * @param encrypted the whole answer, see {@link RunKey}; empty if it wasn't saved
+   */
+  record Masked(Answer shown, Optional<String> encrypted) implements Answer {}
 }

@@ -1,6 +1,8 @@
 package dev.upg.run.journal;
 
 import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +21,8 @@ public sealed interface Entry {
   record Opened(Instant at, int format, String upg, Map<String, String> identity, Map<String, String> facts,
       Optional<String> secrets) implements Entry {
     public Opened {
-      identity = java.util.Collections.unmodifiableMap(new java.util.LinkedHashMap<>(identity));
-      facts = java.util.Collections.unmodifiableMap(new java.util.LinkedHashMap<>(facts));
+      identity = Collections.unmodifiableMap(new LinkedHashMap<>(identity));
+      facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
     }
 
     public Opened(Instant at, int format, String upg, Map<String, String> identity, Map<String, String> facts) {
@@ -37,15 +39,16 @@ public sealed interface Entry {
 
   /**
    * A person accepted that the run goes on with changed sources, inventory or parameters. What precedes this was written under the old
-   * ones: see {@link Renumbering} for the last three.
+   * ones: see {@link Renumbering} for {@code places}, {@code again} and {@code unsure}.
    *
    * @param identity as in {@link Opened}: what the next process has to have
+   * @param replacedFiles the old SHA-256 of each {@link FileRead file} that has changed
    */
   record Revised(Instant at, Map<String, String> identity, Optional<String> secrets, Map<String, String> places,
-      List<String> again, List<String> unsure) implements Entry {
+      List<Place> again, List<Place> unsure, List<String> replacedFiles) implements Entry {
     public Revised {
-      identity = java.util.Collections.unmodifiableMap(new java.util.LinkedHashMap<>(identity));
-      places = java.util.Collections.unmodifiableMap(new java.util.LinkedHashMap<>(places));
+      identity = Collections.unmodifiableMap(new LinkedHashMap<>(identity));
+      places = Collections.unmodifiableMap(new LinkedHashMap<>(places));
     }
   }
 
@@ -59,10 +62,16 @@ public sealed interface Entry {
    * @param onResume what the playbook says about a change that was cut: {@code rerun}, {@code skip} or {@code ask}
    * @param within the place of the innermost wait or ensure, which settles it by running again
    * @param comment the script's opening comment. {@code what} is one line, so it doesn't show where the comment ends
+   * @param request the fingerprint of what is sent; formats 1 and 2 have none
    */
-  record Intent(Instant at, String key, Optional<String> node, String what, String where, Optional<String> job,
-      List<String> accept, long timeoutMillis, String onResume, Optional<String> within,
-      Optional<String> comment) implements Entry {
+  record Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
+      List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
+      Optional<String> request) implements Entry {
+    /** The same change at another place. */
+    public Intent moved(Place to, Optional<Place> settledBy) {
+      return new Intent(at, to, node, what, where, job, accept, timeoutMillis, onResume, settledBy, comment, request);
+    }
+
     /** In one line: the comment that a script begins with, else all of it. */
     public String title() {
       return comment.orElse(what);
@@ -73,13 +82,13 @@ public sealed interface Entry {
   record Started(Instant at, String job) implements Entry {}
 
   /** The change was made. */
-  record Result(Instant at, String key, Answer answer) implements Entry {}
+  record Result(Instant at, Place key, Answer answer) implements Entry {}
 
   /** The job folder of a change that is over is gone from its node. */
   record Forgotten(Instant at, String job) implements Entry {}
 
   /** The change ended, and failed: nothing is left running, and going on makes it again. */
-  record Failed(Instant at, String key, String why) implements Entry {}
+  record Failed(Instant at, Place key, String why) implements Entry {}
 
   /**
    * A person, or {@code on resume skip}, says that a change needn't be made.
@@ -87,100 +96,122 @@ public sealed interface Entry {
    * @param key of the change, or the place of a whole statement
    * @param what the statement as written; empty for a change, whose intent has it
    */
-  record Skipped(Instant at, String key, Optional<String> what, String why) implements Entry {}
+  record Skipped(Instant at, Place key, Optional<String> what, String why) implements Entry {}
 
-  /** What a probe, or a person, answered. */
-  record Look(Instant at, String key, Answer answer) implements Entry {
-    /** What the keys of home folders begin with: these stay known, whatever the run changes. */
-    public static final String HOME = "~";
+  /**
+   * A probe's answer.
+   *
+   * @param request its fingerprint
+   * @param owner the statement that probed, or the block that can use the value
+   */
+  record Look(Instant at, Place key, Answer answer, Optional<String> request, Optional<Place> owner,
+      Optional<Use> use) implements Entry {
+    public enum Use {
+      /** Repeated unless a later change has completed. All probes of formats 1 and 2 count as this. */
+      CHECK,
+      /** An argument, or the choice of a branch. */
+      ARGUMENT,
+      /** The value of a {@code let}, which all that it calls contributes to. */
+      VARIABLE,
+      /** The same, if the value holds a node. */
+      NODE
+    }
+
+    boolean is(Use kind) {
+      return use.orElse(Use.CHECK) == kind;
+    }
+  }
+
+  /**
+   * The list of a loop.
+   *
+   * @param source the fingerprint of the expression that gave it
+   * @param items a map from each item's {@link Step.Item step} to its value
+   */
+  record Listed(Instant at, Place place, String source, Answer items) implements Entry {}
+
+  /** The run depends on this content of a file on the control machine. */
+  record FileRead(Instant at, String file, String sha256) implements Entry {}
+
+  /**
+   * The operator declared a node dead for good. A later entry for the same node replaces this one.
+   *
+   * @param notRestored the scopes that couldn't be left without it
+   */
+  record GivenUp(Instant at, String node, String by, String reason, List<String> notRestored) implements Entry {}
+
+  /** A completed change is another request now. {@code was} and {@code now} are as {@link Intent#what}. */
+  record Edited(Instant at, Place key, String node, String where, String was, String now,
+      Choice choice) implements Entry {
+    /** {@code DEFAULT} skips it too, but leaves the choice open. */
+    public enum Choice {
+      DEFAULT, SKIP, RERUN
+    }
   }
 
   /** A statement with a block, or a loop's item, came to its end; it isn't entered again. */
-  record Done(Instant at, String place) implements Entry {}
+  record Done(Instant at, Place place) implements Entry {}
 
   /**
    * @param shown the call as written
-   * @param before what the scope looked up before, by name; empty in journals that didn't keep it
+   * @param before the saved values for people, by name
+   * @param saved all that {@code leave} needs: a record with the scope's name, arguments and saved values. Lambdas are left out. Empty in formats 1 and 2
    */
-  record ScopeEntered(Instant at, String place, Optional<String> node, String shown, Map<String, String> before)
-      implements
-        Entry {
+  record ScopeEntered(Instant at, Place place, Optional<String> node, String shown, Map<String, String> before,
+      Optional<Answer> saved) implements Entry {
     public ScopeEntered {
-      before = java.util.Collections.unmodifiableMap(new java.util.LinkedHashMap<>(before));
-    }
-
-    public ScopeEntered(Instant at, String place, Optional<String> node, String shown) {
-      this(at, place, node, shown, Map.of());
+      before = Collections.unmodifiableMap(new LinkedHashMap<>(before));
     }
   }
 
   /** @param completed false when the block failed or was stopped, so that a resumed run has to enter again */
-  record ScopeLeaving(Instant at, String place, boolean completed) implements Entry {}
+  record ScopeLeaving(Instant at, Place place, boolean completed) implements Entry {}
 
   /** @param succeeded false when something could not be put back */
-  record ScopeLeft(Instant at, String place, String shown, boolean completed, boolean succeeded) implements Entry {}
+  record ScopeLeft(Instant at, Place place, String shown, boolean completed, boolean succeeded) implements Entry {}
 
   /** A {@code try} failed with this text and goes on in its {@code rescue}. */
-  record Rescued(Instant at, String place, String text) implements Entry {}
+  record Rescued(Instant at, Place place, String text) implements Entry {}
 
-  /** What was written under this place no longer counts. */
-  record Dropped(Instant at, String place, String why) implements Entry {
-    /** Why a change doesn't count of which its node never heard: that node is as it was. */
+  /** What was written under this place no longer counts. Any reason but those below means that it is to run again. */
+  record Dropped(Instant at, Place place, String why) implements Entry {
+    /** The node never received the change. */
     public static final String NEVER_TOLD = "its node couldn't be told of it";
-    /** Why nothing in a {@code try} counts whose {@code rescue} or {@code always} has changed something, and that failed all the same. */
+    public static final String NEVER_STARTED = "never started";
+    /** A rollback may have undone it. */
     public static final String UNDONE = "what came after it has changed something";
-    /** Why nothing of the work on a node counts: it was rolled back. What was looked up before its first change is known still. */
+    /** The work on a node starts over. The values from before its first change are kept. */
     public static final String ROLLED_BACK = "rolled back";
-    /** Why a gate that held doesn't count: nothing came after it, and the cluster may have changed since. */
+    /** The run's last check is repeated: nothing after it would notice a change of the cluster. */
     public static final String ASKED_AGAIN = "asked again on resume";
-
-    /** Why a gate that was asked again doesn't count: it failed, but the scopes around it weren't in force. */
+    /** That check failed, but its scopes had been left. */
     public static final String SCOPES_FIRST = "its scopes are entered again first";
-    /** Why a wait or a pause on a node doesn't count that must go last: other nodes are changed before it. */
+    /** A wait or pause of a node that now goes last. */
     public static final String OTHERS_FIRST = "other nodes come first";
-    /** Why a command doesn't count where it stood: the changed sources have it elsewhere. */
+    /** The edited playbook has the command at another place. */
     public static final String MOVED = "moved";
 
-    boolean isScopesFirst() {
-      return why.equals(SCOPES_FIRST);
-    }
-
-    boolean isOthersFirst() {
-      return why.equals(OTHERS_FIRST);
-    }
-
-    boolean isMoved() {
-      return why.equals(MOVED);
-    }
-
-    boolean isNeverTold() {
-      return why.equals(NEVER_TOLD);
-    }
-
-    boolean isUndone() {
-      return why.equals(UNDONE);
-    }
-
-    boolean isRolledBack() {
-      return why.equals(ROLLED_BACK);
-    }
-
-    boolean isAskedAgain() {
-      return why.equals(ASKED_AGAIN);
+    boolean is(String reason) {
+      return why.equals(reason);
     }
   }
 
   /**
-   * A {@code wait until}, {@code require} or {@code ensure} gave its verdict on the changes before it.
+   * A check ({@code wait until}, {@code require} or {@code ensure}) gave its verdict on the changes before it.
    *
-   * @param condition as written
+   * @param condition as written, for people
+   * @param probes the fingerprints of the probes on which it failed
    */
-  record Gate(Instant at, String place, String condition, Verdict verdict) implements Entry {
-    public enum Verdict { HELD, FAILED }
+  record Gate(Instant at, Place place, String condition, Verdict verdict, List<String> probes) implements Entry {
+    public enum Verdict {
+      HELD, FAILED,
+      /** It held, but a scope around it is left before the end of its block. */
+      LAPSED
+    }
   }
 
   /** A loop over nodes began with these. */
-  record Planned(Instant at, String place, List<String> nodes) implements Entry {}
+  record Planned(Instant at, Place place, List<String> nodes) implements Entry {}
 
   /** The work on a node began, or ended. */
   record Node(Instant at, String node, State state) implements Entry {

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.upg.run.json.RecordCodec;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +16,8 @@ final class EntryCodec {
   private static final String KIND = "entry";
   private static final Map<String, Class<? extends Entry>> KINDS = RecordCodec.kinds(Entry.class);
   private static final RecordCodec CODEC = new RecordCodec(false,
-      List.of(new RecordCodec.Form<>(Answer.class, ValueCodec::write, ValueCodec::readAnswer)));
+      List.of(new RecordCodec.Form<>(Answer.class, ValueCodec::write, ValueCodec::readAnswer), new RecordCodec.Form<>(
+          Place.class, place -> TextNode.valueOf(place.toString()), json -> Place.parse(json.asText()))));
 
   private EntryCodec() {}
 

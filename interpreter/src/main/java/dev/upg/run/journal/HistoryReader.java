@@ -1,7 +1,7 @@
 package dev.upg.run.journal;
 
 import dev.upg.run.journal.Entry.Intent;
-
+import dev.upg.run.journal.Step.Part;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,273 +10,327 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Goes through a journal in its order, and leaves in the {@link History} what counts of it. */
+/**
+ * Reads a journal into a {@link History}.
+ *
+ * <ul>
+ * <li>A completed change is answered from the journal.
+ * <li>A probed value is kept once a change has begun that can use it. A check is kept only once a later change has completed.
+ * <li>A scope that was left before the end of its block is entered again. Until it is restored, its saved values are kept.
+ * <li>A change that is to run again reopens the statements around it, and voids the probes and checks after it.
+ * </ul>
+ */
 final class HistoryReader {
-  /** The part of a {@code with} that its scopes are around. */
-  private static final String BODY = "/body/";
-
   private final History history;
-  /** How many entries were before. */
-  private int count;
-  /** What was looked up, and what was changed, with how many entries were before it. */
-  private final Map<String, Integer> looks = new TreeMap<>();
-  private final List<Map.Entry<String, Integer>> changes = new ArrayList<>();
-  /** Scopes that are being left, and whether their blocks came to their end. */
-  private final Map<String, Boolean> leaving = new LinkedHashMap<>();
-  /** Changes with an unknown end whose {@code try} was undone: whatever became of them, they are made again. */
-  private final Set<String> undone = new HashSet<>();
+  private final boolean probesAgain;
+  /** The index of the current entry; the maps below have such indexes too. */
+  private int at = -1;
+  private final Map<Place, Integer> looks = new HashMap<>();
+  private final Map<Place, Integer> begun = new HashMap<>();
+  private final List<Map.Entry<Place, Integer>> changes = new ArrayList<>();
+  /** Changes whose last attempt has no result. */
+  private final Set<Place> incomplete = new HashSet<>();
+  /** Changes that are to run again. */
+  private final Set<Place> repeated = new HashSet<>();
+  /** Scopes that are being left, and whether their blocks completed. */
+  private final Map<Place, Boolean> leaving = new LinkedHashMap<>();
+  /** Changes with an unknown result that were rolled back: whatever became of them, they run again. */
+  private final Set<Place> undone = new HashSet<>();
 
-  HistoryReader(History history) {
+  HistoryReader(History history, boolean probesAgain) {
     this.history = history;
+    this.probesAgain = probesAgain;
   }
 
-  void take(Entry entry) {
-    int at = count++;
+  void read(List<Entry> entries) {
+    entries.forEach(this::take);
+    leaving.forEach((scope, completed) -> {
+      if (!completed) {
+        history.drop(scope.then(Part.ENTER));
+        history.drop(scope.then(Part.LEAVE));
+      }
+    });
+    looks.forEach((key, index) -> {
+      if (!isKept(history.probes.get(key), index)) {
+        history.answers.remove(key);
+      }
+    });
+  }
+
+  private boolean isKept(Entry.Look look, int index) {
+    var owner = look.owner().orElse(look.key());
+    var branch = owner.branch();
+    if (changes.stream().anyMatch(change -> change.getValue() > index && change.getKey().isUnder(branch))) {
+      return true;
+    }
+    var users = begun.keySet().stream().filter(key -> !look.is(Entry.Look.Use.CHECK) && begun.get(key) > index
+        && key.isUnder(owner) && (history.open.containsKey(key) || !isProbedAgain(look, owner, key))).toList();
+    history.keepingValues.addAll(users);
+    return !users.isEmpty();
+  }
+
+  /** A change that is safe to repeat, or that the operator wants repeated, gets fresh values in its own function: a process ID, say. */
+  private boolean isProbedAgain(Entry.Look look, Place owner, Place change) {
+    var calls = change.around(Step.Call.class::isInstance);
+    boolean isRepeat = repeated.contains(change)
+        || history.intent(change).filter(intent -> intent.onResume().equals("rerun")).isPresent();
+    return !look.is(Entry.Look.Use.NODE) && isRepeat && !calls.isEmpty() && owner.isUnder(calls.getLast())
+        || probesAgain && !repeated.contains(change);
+  }
+
+  private void take(Entry entry) {
+    at++;
     switch (entry) {
-      case Intent intent -> {
-        undone.remove(intent.key());
-        history.open.put(intent.key(), intent);
-        history.lastChange = History.isLeaving(intent.key()) ? history.lastChange : at;
-        history.made.put(intent.key(), intent);
-        enteredAnew(intent.key());
-        history.earlier.remove(intent.key());
-        history.answers.remove(intent.key());
-        intent.job().ifPresent(job -> history.jobs.put(job, intent));
-        History.items(intent.key()).forEach(item -> history.started.merge(item, 1, Integer::sum));
+      case Intent intent -> began(intent);
+      case Entry.Result result -> completed(result.key(), result.answer());
+      case Entry.Skipped skipped -> {
+        completed(skipped.key(), new Answer.OfCommand(0, "", "", false));
+        history.open.keySet().removeIf(key -> key.isUnder(skipped.key()));
+        ended(skipped.key());
       }
-      case Entry.Result(var time, var key, var answer) -> {
-        history.open.remove(key);
-        if (!undone.remove(key)) {
-          history.answers.put(key, answer);
-          looks.remove(key);
-          changes.add(Map.entry(key, at));
-        }
-      }
-      case Entry.Revised revised -> {
-        history.earlier.putAll(history.made);
-        history.unsure.addAll(revised.unsure());
-      }
-      case Entry.Started begun -> history.begunJobs.add(begun.job());
-      case Entry.Forgotten forgotten -> history.jobs.remove(forgotten.job());
       case Entry.Failed failed -> history.open.remove(failed.key());
-      case Entry.Skipped(var time, var key, var what, var why) -> {
-        history.open.keySet().removeIf(cut -> History.isUnder(cut, key));
-        if (!undone.remove(key)) {
-          history.answers.put(key, new Answer.OfCommand(0, "", "", false));
-          changes.add(Map.entry(key, at));
-        }
-        history.skipped.add((Entry.Skipped) entry);
-      }
-      case Entry.Look(var time, var key, var answer) -> {
-        history.answers.put(key, answer);
-        if (!key.startsWith(Entry.Look.HOME)) {
-          looks.put(key, at);
+      case Entry.Started job -> history.begunJobs.add(job.job());
+      case Entry.Forgotten job -> history.jobs.remove(job.job());
+      case Entry.Look look -> {
+        history.answers.put(look.key(), look.answer());
+        history.probes.put(look.key(), look);
+        history.intents.remove(look.key());
+        if (!look.key().endsWith(Step.Home.class::isInstance)) {
+          looks.put(look.key(), at);
         }
       }
-      case Entry.Done done -> history.places.put(done.place(), History.DONE);
-      case Entry.Rescued rescued -> history.places.put(rescued.place(), History.RESCUED + rescued.text());
-      case Entry.Dropped dropped when dropped.isRolledBack() -> rolledBack(dropped.place());
-      case Entry.Dropped dropped -> {
-        history.drop(dropped.place());
-        if (dropped.isAskedAgain()) {
-          // Scopes around it that were left are gone through, and do nothing.
-          if (history.gates.containsKey(dropped.place()) && history.isLeftAfter(dropped.place())) {
-            history.askedAgain.add(dropped.place());
-          }
-          history.gates.remove(dropped.place());
-          comeBackTo(dropped.place());
-        } else if (dropped.isScopesFirst()) {
-          history.askedAgain.remove(dropped.place());
-          reopen(dropped.place());
-        } else if (dropped.isOthersFirst()) {
-          comeBackTo(dropped.place());
-        } else if (!dropped.isMoved()) {
-          undo(dropped);
-        }
-        if (dropped.isUndone()) {
-          history.open.keySet().stream().filter(key -> History.isUnder(key, dropped.place())).forEach(undone::add);
-        } else {
-          history.open.keySet().removeIf(key -> History.isUnder(key, dropped.place()));
-        }
-        if (dropped.isNeverTold()) {
-          History.items(dropped.place())
-              .forEach(item -> history.started.computeIfPresent(item, (same, count) -> count == 1
-                  ? null
-                  : count - 1));
-        }
+      case Entry.Listed list -> {
+        history.lists.put(list.place(), list);
+        history.earlier.remove(list.place());
       }
+      case Entry.Done done -> {
+        history.done.add(done.place());
+        ended(done.place());
+      }
+      case Entry.Rescued rescued -> {
+        history.rescues.put(rescued.place(), rescued.text());
+        ended(rescued.place().parent());
+      }
+      case Entry.Dropped dropped -> dropped(dropped);
       case Entry.ScopeEntered scope -> {
         // From here on the cluster may hold the scope's own value.
-        looks.keySet().removeIf(key -> History.isUnder(key, scope.place()));
-        history.shownScopes.put(scope.place(), scope.shown());
+        looks.keySet().removeIf(key -> key.isUnder(scope.place()));
+        history.scopes.put(scope.place(), scope);
         leaving.remove(scope.place());
         comeBackTo(scope.place());
       }
       case Entry.ScopeLeaving scope -> leaving.put(scope.place(), scope.completed());
-      case Entry.ScopeLeft scope -> {
-        // A change of the entering that was cut may come into force after the leaving: then that counts as cut, too.
-        boolean isSure = scope.completed()
-            || history.open.keySet().stream().noneMatch(key -> History.isUnder(key, scope.place() + "/enter"));
-        if (scope.succeeded() && isSure) {
-          leaving.remove(scope.place());
-          history.shownScopes.remove(scope.place());
-          if (!scope.completed()) {
-            // What was looked up before it is as it was, and may have changed since like anything else.
-            changes.removeIf(change -> History.isUnder(change.getKey(), scope.place()));
-            history.drop(scope.place());
-            askAgainInside(scope.place());
-          }
+      case Entry.ScopeLeft scope when scope.succeeded() -> left(scope);
+      case Entry.Gate gate -> {
+        history.gates.put(gate.place(), new History.Judged(gate, at));
+        history.askedAgain.remove(gate.place());
+        if (gate.verdict() == Entry.Gate.Verdict.LAPSED) {
+          checkAgain(gate.place());
+        } else if (gate.verdict() == Entry.Gate.Verdict.HELD) {
+          ended(gate.place());
         }
       }
-      case Entry.Gate gate -> {
-        history.gates.put(gate.place(), new History.Judged(gate.verdict(), at));
-        history.askedAgain.remove(gate.place());
+      case Entry.Revised revised -> {
+        history.earlier.addAll(history.intents.keySet());
+        history.earlier.addAll(history.lists.keySet());
+        history.files.values().removeAll(revised.replacedFiles());
       }
-      case Entry.VersionSeen seen -> history.versions.add(seen);
-      case Entry.Opened ignored -> {
-      }
-      case Entry.Began ignored -> {
-      }
+      case Entry.Edited edit when edit.choice() != Entry.Edited.Choice.RERUN -> history.edited.put(edit.key(), edit);
+      case Entry.FileRead file -> history.files.put(file.file(), file.sha256());
+      case Entry.GivenUp node -> history.givenUp.put(node.node(), node);
       case Entry.Planned loop -> history.planned.put(loop.place(), loop.nodes());
       case Entry.Node node -> history.nodes.put(node.node(), node.state());
-      case Entry.Moment ignored -> {
-      }
-      case Entry.Ended ignored -> {
+      default -> {
       }
     }
   }
 
-  /** What was waited for in a scope, such as that no client is connected, may not be so when it is entered once more. Nodes that are done need no check. */
-  private void askAgainInside(String scope) {
-    var body = scope.substring(0, scope.lastIndexOf("/scope")) + "/body";
-    history.gates.forEach((gate, judged) -> {
-      boolean isOver = History.items(gate).stream()
-          .anyMatch(item -> History.isUnder(item, body) && history.isDone(item));
-      if (!isOver && History.isUnder(gate, body) && changes.stream().noneMatch(change -> change.getValue() > judged.at()
-          && !History.isLeaving(change.getKey()) && History.isSameBranch(change.getKey(), gate))) {
-        history.places.remove(gate);
-        comeBackTo(gate);
-      }
-    });
+  private void began(Intent intent) {
+    var key = intent.key();
+    Stream.of(undone, repeated, history.earlier, history.answers.keySet(), history.edited.keySet(),
+        history.intents.keySet(), looks.keySet()).forEach(keys -> keys.remove(key));
+    history.open.put(key, intent);
+    history.intents.put(key, intent);
+    incomplete.add(key);
+    if (!key.isIn(Part.LEAVE)) {
+      history.lastChange = at;
+      begun.put(key, at);
+    }
+    intent.job().ifPresent(job -> history.jobs.put(job, intent));
+    key.items().forEach(item -> history.started.merge(item, 1, Integer::sum));
+    // Work that a check, or restoring, repeats as needed can't be left half done.
+    key.items().stream().filter(item -> !item.isOfScope() && !key.after(item.depth()).isIn(Part.LEAVE)
+        && intent.within().filter(item::isUnder).isEmpty()).forEach(history.unfinished::add);
+    history.cleanedUp.removeIf(key::isUnder);
+    // A scope that is entered again has to be left again.
+    key.around(Part.ENTER::equals).stream().reduce((outer, inner) -> inner)
+        .ifPresent(enter -> history.drop(enter.parent().then(Part.LEAVE)));
   }
 
-  /** Where a scope is entered once more, its leaving is still to come. */
-  private void enteredAnew(String change) {
-    int enter = change.lastIndexOf("/enter/");
-    if (enter > 0) {
-      history.drop(change.substring(0, enter) + "/leave");
+  private void completed(Place key, Answer answer) {
+    history.open.remove(key);
+    incomplete.remove(key);
+    if (!undone.remove(key)) {
+      history.answers.put(key, answer);
+      changes.add(Map.entry(key, at));
     }
   }
 
-  /** The work on a node begins anew, with the checks that came first. Its scopes that are in force stay so. */
-  private void rolledBack(String item) {
-    int first = changes.stream().filter(change -> History.isUnder(change.getKey(), item)).mapToInt(Map.Entry::getValue)
-        .findFirst().orElse(count);
-    var kept = new HashMap<>(history.answers);
-    kept.keySet().removeIf(key -> !History.isUnder(key, item) || !isFromBefore(key, first) && history.shownScopes
-        .keySet().stream().noneMatch(scope -> History.isUnder(key, scope)));
-    // What the rollback didn't concern of loops inside stays done. What it did has lost that by the entries before this one.
-    var done = changes.stream().flatMap(change -> History.items(change.getKey()).stream())
-        .filter(inner -> !inner.equals(item) && History.isUnder(inner, item) && history.isDone(inner)).toList();
-    history.drop(item);
-    history.answers.putAll(kept);
-    done.forEach(inner -> history.places.put(inner, History.DONE));
-    looks.keySet().removeIf(key -> History.isUnder(key, item) && !kept.containsKey(key));
-    history.gates.keySet().removeIf(gate -> History.isUnder(gate, item));
-    history.open.keySet().stream().filter(key -> History.isUnder(key, item)).forEach(undone::add);
+  private void ended(Place place) {
+    history.unfinished.removeIf(item -> item.isUnder(place));
+  }
+
+  private void left(Entry.ScopeLeft left) {
+    var scope = left.place();
+    // An interrupted change of `enter` may take effect after `leave`.
+    if (!left.completed() && history.open().stream().anyMatch(change -> change.key().isUnder(scope.then(Part.ENTER)))) {
+      return;
+    }
+    leaving.remove(scope);
+    history.scopes.remove(scope);
+    if (!left.completed()) {
+      changes.removeIf(change -> change.getKey().isUnder(scope));
+      begun.keySet().removeIf(key -> key.isUnder(scope));
+      history.drop(scope);
+      var body = scope.parent().then(Part.BODY);
+      history.gates.keySet().stream()
+          .filter(gate -> gate.isUnder(body)
+              && gate.items().stream().noneMatch(item -> item.isUnder(body) && history.isDone(item))
+              && !history.isActedOn(gate))
+          .forEach(this::checkAgain);
+    }
+  }
+
+  private void checkAgain(Place gate) {
+    comeBackTo(gate);
+    looks.keySet().stream().filter(key -> key.isUnder(gate) && history.probes.get(key).is(Entry.Look.Use.CHECK)
+        && history.probes.get(key).owner().equals(Optional.of(gate))).forEach(history.answers::remove);
+  }
+
+  private void dropped(Entry.Dropped dropped) {
+    var place = dropped.place();
+    if (dropped.is(Entry.Dropped.ROLLED_BACK)) {
+      rolledBack(place);
+      return;
+    }
+    history.drop(place);
+    switch (dropped.why()) {
+      case Entry.Dropped.ASKED_AGAIN -> {
+        if (history.gates.containsKey(place) && history.isLeftAfter(place)) {
+          history.askedAgain.add(place);
+        }
+        history.gates.remove(place);
+        comeBackTo(place);
+      }
+      case Entry.Dropped.SCOPES_FIRST -> {
+        history.askedAgain.remove(place);
+        reopen(place);
+      }
+      case Entry.Dropped.OTHERS_FIRST -> comeBackTo(place);
+      case Entry.Dropped.MOVED -> history.intents.remove(place);
+      case Entry.Dropped.NEVER_TOLD, Entry.Dropped.NEVER_STARTED -> {
+        begun.remove(place);
+        place.items()
+            .forEach(item -> history.started.computeIfPresent(item, (same, count) -> count == 1 ? null : count - 1));
+        history.unfinished.retainAll(history.started.keySet());
+      }
+      default -> undo(dropped);
+    }
+    var attempt = place.endsWith(Part.ALWAYS::equals) ? place.parent() : place;
+    if ((!attempt.equals(place) || dropped.is(Entry.Dropped.UNDONE))
+        && incomplete.stream().noneMatch(key -> key.isUnder(attempt.then(Part.ALWAYS)))) {
+      history.cleanedUp.add(attempt);
+    }
+    if (place.endsWith(step -> step == Part.ALWAYS || step == Part.RESCUE)) {
+      ended(place);
+    }
+    if (dropped.is(Entry.Dropped.UNDONE)) {
+      history.open.keySet().stream().filter(key -> key.isUnder(place)).forEach(undone::add);
+    } else {
+      history.open.keySet().removeIf(key -> key.isUnder(place));
+    }
+  }
+
+  private Optional<Integer> firstChange(Place place) {
+    return changes.stream().filter(change -> change.getKey().isUnder(place)).findFirst().map(Map.Entry::getValue);
+  }
+
+  /** The work on a node starts over, with its initial checks. Its values from before, and its scopes that are in force, are kept. */
+  private void rolledBack(Place item) {
+    int first = firstChange(item).orElse(at);
+    history.answers.keySet()
+        .removeIf(key -> key.isUnder(item)
+            && !(looks.getOrDefault(key, at) < first && history.gates.keySet().stream().noneMatch(key::isUnder))
+            && history.scopes.keySet().stream().noneMatch(key::isUnder));
+    // Inner items that the rollback touched were reopened by the entries before this one.
+    var finished = changes.stream().flatMap(change -> change.getKey().items().stream())
+        .filter(inner -> !inner.equals(item)).collect(Collectors.toSet());
+    history.done.removeIf(place -> place.isUnder(item) && !finished.contains(place));
+    history.rescues.keySet().removeIf(place -> place.isUnder(item));
+    looks.keySet().removeIf(key -> key.isUnder(item) && !history.answers.containsKey(key));
+    history.gates.keySet().removeIf(gate -> gate.isUnder(item));
+    history.open.keySet().stream().filter(key -> key.isUnder(item)).forEach(undone::add);
     reopen(item);
   }
 
-  /** Whether a value was looked up before the first change, and not for a check. */
-  private boolean isFromBefore(String key, int first) {
-    return looks.getOrDefault(key, count) < first && history.gates.keySet().stream().noneMatch(gate -> History.isUnder(
-        key, gate));
-  }
-
-  /** What was made under a place is to be made again, so whatever was found good after it has to show that again. */
+  /** The changes under a place run again, so what was probed and checked after them doesn't count. */
   private void undo(Entry.Dropped dropped) {
     var place = dropped.place();
-    var first = changes.stream().filter(change -> History.isUnder(change.getKey(), place)).findFirst()
-        .map(Map.Entry::getValue);
-    if (!dropped.isUndone()) {
-      // Else what was looked up before the `try` is how its node was before it: by now it may be half rolled back.
-      changes.removeIf(change -> History.isUnder(change.getKey(), place));
+    var first = firstChange(place);
+    begun.keySet().stream().filter(key -> key.isUnder(place)).forEach(repeated::add);
+    if (!dropped.is(Entry.Dropped.UNDONE)) {
+      // After a rollback the earlier probes stay: the node may be half rolled back.
+      changes.removeIf(change -> change.getKey().isUnder(place));
     }
     if (first.isEmpty()) {
       return;
     }
-    var seenSince = looks.entrySet().stream()
-        .filter(look -> look.getValue() > first.get() && dependsOn(look.getKey(), place))
-        .map(Map.Entry::getKey).toList();
-    seenSince.forEach(look -> {
-      looks.remove(look);
-      history.answers.remove(look);
-    });
-    var later = history.gates.entrySet().stream().filter(gate -> gate.getValue().at() > first.get()
-        && gate.getValue().verdict() == Entry.Gate.Verdict.HELD && dependsOn(gate.getKey(), place))
-        .map(Map.Entry::getKey).toList();
-    // One that had failed, and whose `else` let the run go on, is asked again, too.
-    history.gates.forEach((gate, judged) -> {
-      if (judged.at() > first.get() && judged.verdict() == Entry.Gate.Verdict.FAILED && dependsOn(gate, place)) {
-        history.places.remove(gate);
+    var probedSince = looks.keySet().stream()
+        .filter(key -> looks.get(key) > first.get() && dependsOn(history.probes.get(key).owner().orElse(key), place))
+        .toList();
+    probedSince.forEach(looks::remove);
+    probedSince.forEach(history.answers::remove);
+    for (var judged : List.copyOf(history.gates.values())) {
+      var gate = judged.gate().place();
+      if (judged.at() > first.get() && dependsOn(gate, place)) {
+        history.done.remove(gate);
+        if (judged.held() && history.gates.remove(gate, judged) && !gate.isIn(Part.LEAVE)) {
+          reopen(gate);
+        }
       }
-    });
-    later.forEach(gate -> {
-      history.gates.remove(gate);
-      history.places.remove(gate);
-      if (!History.isLeaving(gate)) {
-        reopen(gate);
-      }
-    });
+    }
     reopen(place);
   }
 
-  /** Whether a later entry belongs to the work on the same node, or to a block around the place. Other nodes' work is not affected. */
-  private boolean dependsOn(String later, String place) {
-    return History.isUnder(later, place) || History.isUnder(History.branch(place), History.branch(later))
+  /** Whether a later entry belongs to the work on the same node, or to a block around the place. */
+  private boolean dependsOn(Place later, Place place) {
+    return later.isUnder(place) || place.isUnder(later.branch())
         || nodeItem(place).isPresent() && nodeItem(place).equals(nodeItem(later));
   }
 
-  /** The item of the innermost loop over nodes around a place. */
-  private Optional<String> nodeItem(String place) {
-    return History.items(place).reversed().stream()
-        .filter(item -> history.planned.containsKey(item.substring(0, item.lastIndexOf('[')))).findFirst();
+  private Optional<Place> nodeItem(Place place) {
+    return place.items().reversed().stream().filter(item -> history.planned.containsKey(item.parent())).findFirst();
   }
 
-  private void comeBackTo(String place) {
-    history.places.entrySet()
-        .removeIf(around -> around.getValue().equals(History.DONE) && History.isUnder(place, around.getKey()));
+  private void comeBackTo(Place place) {
+    history.done.removeIf(place::isUnder);
   }
 
-  /** The run has to come to a place again, with the scopes around it in force. */
-  private void reopen(String place) {
+  /** The run has to reach a place again, with the scopes around it in force. */
+  private void reopen(Place place) {
     comeBackTo(place);
-    // A scope around it that was left has to be entered anew.
-    for (int body = place.indexOf(BODY); body >= 0; body = place.indexOf(BODY, body + 1)) {
-      var scopes = place.substring(0, body) + "/scope";
-      leaving.replaceAll((scope, completed) -> completed && !scope.startsWith(scopes));
-      if (history.shownScopes.keySet().stream().noneMatch(entered -> entered.startsWith(scopes))) {
-        history.answers.keySet().removeIf(key -> key.startsWith(scopes));
-        history.places.keySet().removeIf(key -> key.startsWith(scopes));
+    for (var body : place.parent().around(Part.BODY::equals)) {
+      Predicate<Place> isOfScopes = key -> key.isUnder(body.parent()) && key.depth() >= body.depth()
+          && key.steps().get(body.depth() - 1) instanceof Step.Scope;
+      leaving.replaceAll((scope, completed) -> completed && !isOfScopes.test(scope));
+      if (history.scopes.keySet().stream().noneMatch(isOfScopes)) {
+        Stream.of(history.answers.keySet(), history.done, history.rescues.keySet())
+            .forEach(keys -> keys.removeIf(isOfScopes));
       }
     }
-  }
-
-  /** After the last entry. */
-  void end() {
-    leaving.forEach((place, completed) -> {
-      if (!completed) {
-        history.drop(place + "/enter");
-        history.drop(place + "/leave");
-      }
-    });
-    looks.forEach((key, at) -> {
-      var branch = History.branch(key);
-      if (changes.stream().noneMatch(change -> change.getValue() > at && History.isUnder(change.getKey(), branch))) {
-        history.answers.remove(key);
-      }
-    });
   }
 }

@@ -1,7 +1,6 @@
 package dev.upg.run.journal;
 
 import dev.upg.machines.clock.Clock;
-
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
@@ -17,8 +16,8 @@ import java.util.zip.CRC32C;
 
 /** A journal in one file; the package says what is in it. */
 public final class JournalFile implements OpenJournal {
-  /** Journals of format 1 have no gates; they are gone on with all the same. */
-  public static final int FORMAT = 2;
+  /** {@link OlderFormats} reads the ones before. */
+  public static final int FORMAT = 3;
   private static final int OLDEST_FORMAT = 1;
 
   private static final int DIGITS = 8;
@@ -234,7 +233,7 @@ public final class JournalFile implements OpenJournal {
     if (entries.isEmpty()) {
       throw DamagedJournal.after(entries, file + " is empty");
     }
-    return new Contents(Renumbering.current(entries), start, last);
+    return new Contents(Renumbering.current(OlderFormats.current(entries)), start, last);
   }
 
   private static boolean isEmpty(Path log) throws IOException {

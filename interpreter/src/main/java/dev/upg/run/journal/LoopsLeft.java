@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,24 +15,21 @@ public final class LoopsLeft {
   /** Before the place of a loop that takes a whole group, among the facts of a run; the group's name belongs to it. */
   public static final String FACT = "loop ";
 
-  private static final Pattern ESCAPED = Pattern.compile("%([0-9a-f]{2})");
-  /** Parts of a {@code try} that aren't what was to be done. */
-  private static final Pattern HANDLER = Pattern.compile("/(rescue|always)\\b");
   private static final String NO_LIMIT = "none";
 
   /** By the place of each loop that was begun, or is sure to come, and wasn't left. */
-  private final Map<String, Set<String>> nodes = new LinkedHashMap<>();
+  private final Map<Place, Set<String>> nodes = new LinkedHashMap<>();
   /** All that these loops had, also those that came to their end. */
-  private final Map<String, Set<String>> all = new HashMap<>();
+  private final Map<Place, Set<String>> all = new HashMap<>();
   /** The places of those that weren't begun. */
-  private final Set<String> toCome = new HashSet<>();
+  private final Set<Place> toCome = new HashSet<>();
 
   void take(Entry entry) {
     switch (entry) {
       case Entry.Opened opened -> opened.facts().forEach((name, group) -> {
         if (name.startsWith(FACT)) {
-          planned(name.substring(FACT.length()), inLimit(opened.identity(), group));
-          toCome.add(name.substring(FACT.length()));
+          planned(Place.parse(name.substring(FACT.length())), inLimit(opened.identity(), group));
+          toCome.add(Place.parse(name.substring(FACT.length())));
         }
       });
       case Entry.Planned loop -> {
@@ -42,11 +38,13 @@ public final class LoopsLeft {
       }
       // The changed playbook may have them elsewhere.
       case Entry.Revised revised -> nodes.keySet().removeAll(toCome);
+      case Entry.GivenUp node -> nodes.values().forEach(left -> left.remove(node.node()));
       case Entry.Done done -> done(done.place());
-      case Entry.Dropped dropped when !dropped.isNeverTold() && !dropped.isAskedAgain() && !dropped.isMoved() ->
+      case Entry.Dropped dropped when !dropped.is(Entry.Dropped.NEVER_TOLD) && !dropped.is(Entry.Dropped.ASKED_AGAIN)
+          && !dropped.is(Entry.Dropped.MOVED) ->
         again(dropped.place());
       case Entry.Skipped skipped -> end(skipped.key());
-      case Entry.Rescued rescued -> end(rescued.place().replaceFirst("/?rescue$", ""));
+      case Entry.Rescued rescued -> end(rescued.place().parent());
       case Entry.Ended ended when ended.outcome().equals("succeeded") || ended.outcome().equals("aborted") ->
         nodes.clear();
       default -> {
@@ -62,42 +60,35 @@ public final class LoopsLeft {
   }
 
   /** A loop where nothing is journaled, in a condition say, has no place. */
-  private void planned(String loop, List<String> names) {
-    if (!loop.isEmpty()) {
+  private void planned(Place loop, List<String> names) {
+    if (!loop.equals(Place.ROOT)) {
       nodes.put(loop, new HashSet<>(names));
       all.computeIfAbsent(loop, begun -> new HashSet<>()).addAll(names);
     }
   }
 
-  private void done(String place) {
+  private void done(Place place) {
     end(place);
-    int item = place.lastIndexOf('[');
-    if (place.endsWith("]") && nodes.containsKey(place.substring(0, item))) {
-      nodes.get(place.substring(0, item)).remove(name(place.substring(item + 1, place.length() - 1)));
+    if (place.isItem() && nodes.containsKey(place.parent())) {
+      place.itemName().ifPresent(nodes.get(place.parent())::remove);
     }
   }
 
   /** What was done at a place is to be done again. */
-  private void again(String place) {
+  private void again(Place place) {
     all.forEach((loop, names) -> {
-      if (History.isUnder(loop, place) && !HANDLER.matcher(loop.substring(place.length())).lookingAt()) {
+      if (loop.isUnder(place) && !loop.isUnder(place.then(Step.Part.RESCUE))
+          && !loop.isUnder(place.then(Step.Part.ALWAYS))) {
         nodes.put(loop, new HashSet<>(names));
-      } else if (place.startsWith(loop + "[")) {
-        nodes.computeIfAbsent(loop, ended -> new HashSet<>())
-            .add(name(place.substring(loop.length() + 1, place.indexOf(']',
-                loop.length()))));
+      } else if (place.isUnder(loop) && place.depth() > loop.depth()
+          && place.steps().get(loop.depth()) instanceof Step.Item item) {
+        nodes.computeIfAbsent(loop, ended -> new HashSet<>()).add(item.name());
       }
     });
   }
 
-  private static String name(String item) {
-    return ESCAPED.matcher(item)
-        .replaceAll(code -> Character.toString(Integer.parseInt(code.group(1), 16)).replace("\\",
-            "\\\\").replace("$", "\\$"));
-  }
-
-  private void end(String place) {
-    nodes.keySet().removeIf(loop -> History.isUnder(loop, place));
+  private void end(Place place) {
+    nodes.keySet().removeIf(loop -> loop.isUnder(place));
   }
 
   /** Whether every loop that was begun, or is sure to come, has come to the end of all its nodes but one. */

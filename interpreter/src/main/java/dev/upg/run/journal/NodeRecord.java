@@ -59,13 +59,13 @@ public final class NodeRecord {
 
   /** Cut, and found out since that it needn't be asked about any more. */
   void dropped(Entry.Dropped dropped) {
-    changes.removeIf(change -> dropped.isNeverTold() && change.intent().key().equals(dropped.place()));
-    changes.replaceAll(change -> change.fate() == Fate.CUT && History.isUnder(change.intent().key(), dropped.place())
+    changes.removeIf(change -> dropped.is(Entry.Dropped.NEVER_TOLD) && change.intent().key().equals(dropped.place()));
+    changes.replaceAll(change -> change.fate() == Fate.CUT && change.intent().key().isUnder(dropped.place())
         ? new Change(change.intent(), Fate.FAILED, dropped.at(), dropped.why())
         : change);
   }
 
-  void ended(String key, Fate fate, Instant at, String why) {
+  void ended(Place key, Fate fate, Instant at, String why) {
     changes.replaceAll(change -> change.intent().key().equals(key)
         ? new Change(change.intent(), fate, at, why)
         : change);

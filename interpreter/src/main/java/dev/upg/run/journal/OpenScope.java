@@ -1,8 +1,6 @@
 package dev.upg.run.journal;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,16 +12,8 @@ import java.util.Optional;
  * @param before what it had looked up before it was entered, by name: whoever puts it back by hand needs that
  */
 public record OpenScope(String shown, Optional<String> node, Map<String, String> before) {
-  /** All that were ever entered, by place: as each was entered last. */
-  public static Map<String, OpenScope> entered(List<Entry> entries) {
-    var scopes = new LinkedHashMap<String, OpenScope>();
-    for (var entry : entries) {
-      if (entry instanceof Entry.ScopeEntered entered) {
-        scopes.put(entered.place(), new OpenScope(entered.shown(), entered.node().or(() -> History.item(entered
-            .place())), entered.before()));
-      }
-    }
-    return scopes;
+  public static OpenScope of(Entry.ScopeEntered entered) {
+    return new OpenScope(entered.shown(), entered.node().or(entered.place()::itemName), entered.before());
   }
 
   public OpenScope withoutValues() {

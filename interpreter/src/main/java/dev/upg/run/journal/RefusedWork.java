@@ -6,40 +6,41 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The work in a loop's item ended at a check of the condition by which the loop is ordered, such as that the node leads, and the check before it had
- * held since the last change: the playbook left the node as it was, until the others are done.
+ * The work in an item ended at a failed check, and an earlier check had held since the last change: the node was left in good order.
  *
- * @param checks what came to its end there since the last change, such as a pause
+ * @param probes the fingerprints of the probes on which the check failed
+ * @param checks what has completed there since the last change, such as a pause
  */
-public record RefusedWork(List<String> checks) {
-  /** @param order the condition by which the loop is ordered, as written */
-  static Optional<RefusedWork> of(String item, String order, List<Entry> entries) {
-    var changed = new HashSet<String>();
-    var checks = new LinkedHashSet<String>();
+public record RefusedWork(List<String> probes, List<Place> checks) {
+  static Optional<RefusedWork> of(Place item, List<Entry> entries) {
+    List<String> probes = List.of();
+    var changed = new HashSet<Place>();
+    var checks = new LinkedHashSet<Place>();
     boolean isConfirmed = false;
     boolean isRefused = false;
     for (var entry : entries) {
       switch (entry) {
-        case Entry.Intent intent when History.isUnder(intent.key(), item) -> {
+        case Entry.Intent intent when intent.key().isUnder(item) -> {
           // Putting back the scopes around the check that refused it is no further work there.
-          if (!isRefused || !History.isLeaving(intent.key())) {
+          if (!isRefused || !intent.key().isIn(Step.Part.LEAVE)) {
             changed.add(intent.key());
             checks.clear();
             isConfirmed = false;
             isRefused = false;
           }
         }
-        case Entry.Gate gate when History.isUnder(gate.place(), item) -> {
-          isRefused = isConfirmed && gate.verdict() == Entry.Gate.Verdict.FAILED && gate.condition().contains(order);
+        case Entry.Gate gate when gate.place().isUnder(item) && gate.verdict() != Entry.Gate.Verdict.LAPSED && !gate.place().isIn(Step.Part.LEAVE) -> {
+          probes = gate.probes();
+          isRefused = isConfirmed && gate.verdict() == Entry.Gate.Verdict.FAILED ;
           isConfirmed |= gate.verdict() == Entry.Gate.Verdict.HELD;
         }
-        case Entry.Done done when !done.place().equals(item) && History.isUnder(done.place(), item) && changed.stream()
-            .noneMatch(key -> History.isUnder(key, done.place())) -> checks.add(done.place());
-        case Entry.Dropped dropped -> checks.removeIf(check -> History.isUnder(check, dropped.place()));
+        case Entry.Done done when !done.place().equals(item) && done.place().isUnder(item) && changed.stream()
+            .noneMatch(key -> key.isUnder(done.place())) -> checks.add(done.place());
+        case Entry.Dropped dropped -> checks.removeIf(check -> check.isUnder(dropped.place()));
         default -> {
         }
       }
     }
-    return isRefused ? Optional.of(new RefusedWork(List.copyOf(checks))) : Optional.empty();
+    return isRefused ? Optional.of(new RefusedWork(probes, List.copyOf(checks))) : Optional.empty();
   }
 }

@@ -1,7 +1,6 @@
 package dev.upg.run.journal;
 
 import dev.upg.run.event.ClusterStatus;
-
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,10 +26,12 @@ import java.util.Optional;
  * @param stopping whether its process was asked to stop
  * @param isIncomplete whether it ended well, and the journal doesn't know all that led there
  * @param status how the cluster is, as far as the journal knows
+ * @param edited completed changes that were edited and not repeated
  */
 public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> processes, State state, Instant last,
     String why, List<NodeRecord> nodes, List<OpenScope> scopes, List<Entry.Intent> cut, List<Entry.Skipped> skipped,
-    List<GivenAnswer> answers, Optional<String> waits, boolean stopping, boolean isIncomplete, ClusterStatus status) {
+    List<GivenAnswer> answers, Optional<String> waits, boolean stopping, boolean isIncomplete, ClusterStatus status,
+    List<Entry.GivenUp> givenUp, List<Entry.Edited> edited) {
 
   /** Before the name of a secret parameter among the facts of a run. */
   public static final String SECRET = "secret ";
@@ -67,7 +68,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     var nodes = new LinkedHashMap<String, NodeRecord>();
     var processes = new ArrayList<Entry.Began>();
     var skipped = new ArrayList<Entry.Skipped>();
-    var scopes = OpenScope.entered(entries);
+    var scopes = history.enteredScopes().values().stream().map(OpenScope::of).toList();
     var questions = new ArrayList<String>();
     var answers = new ArrayList<GivenAnswer>();
     boolean stopping = false;
@@ -103,10 +104,10 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
         }
       }
     }
-    scopes.keySet().retainAll(history.enteredScopes().keySet());
+
     // Those of a batch are entered in any order.
     var order = List.copyOf(nodes.keySet());
-    var open = scopes.values().stream().sorted(Comparator.comparing(scope -> scope.node().map(order::indexOf).orElse(
+    var open = scopes.stream().sorted(Comparator.comparing(scope -> scope.node().map(order::indexOf).orElse(
         -1))).toList();
     var state = state(ended, held);
     var status = StatusReader.of(entries);
@@ -114,13 +115,14 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     // Such a run has put everything back, or it would have failed: what says so is missing, as on a full disk.
     boolean endedWell = state == State.SUCCEEDED || state == State.ABORTED;
     boolean isIncomplete = state == State.SUCCEEDED && !scopes.isEmpty();
-    var cut = history.open().stream().filter(intent -> !isIncomplete || !intent.key().contains("/leave")).toList();
+    var cut = history.open().stream().filter(intent -> !isIncomplete || !intent.key().isIn(Step.Part.LEAVE)).toList();
     return new RunRecord(folder, (Entry.Opened) entries.getFirst(), List.copyOf(processes), state,
         entries.getLast().at(), ended.map(Entry.Ended::why).orElse(""), List.copyOf(nodes.values()),
         endedWell ? List.of() : open, cut, List.copyOf(skipped),
         List.copyOf(answers),
         questions.stream().findFirst().filter(question -> state == State.RUNNING),
-        stopping && state == State.RUNNING, isIncomplete, status.status(held, Map.of()));
+        stopping && state == State.RUNNING, isIncomplete, status.status(held, Map.of()),
+        List.copyOf(history.givenUp().values()), List.copyOf(history.edited().values()));
   }
 
   /** What was entered and not put back: each with its node and its old values, as far as they are known. */
@@ -128,19 +130,13 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     return scopes.stream().map(OpenScope::text).toList();
   }
 
-  private static void tell(String key, NodeRecord.Fate fate, Instant at, String why, Map<String, NodeRecord> nodes) {
+  private static void tell(Place key, NodeRecord.Fate fate, Instant at, String why, Map<String, NodeRecord> nodes) {
     of(key, nodes).ifPresent(node -> node.ended(key, fate, at, why));
   }
 
   /** The node in whose loop item a key is: the innermost one. */
-  private static Optional<NodeRecord> of(String key, Map<String, NodeRecord> nodes) {
-    for (int end = key.lastIndexOf(']'); end > 0; end = key.lastIndexOf(']', end - 1)) {
-      var node = nodes.get(key.substring(key.lastIndexOf('[', end) + 1, end));
-      if (node != null) {
-        return Optional.of(node);
-      }
-    }
-    return Optional.empty();
+  private static Optional<NodeRecord> of(Place key, Map<String, NodeRecord> nodes) {
+    return key.itemNames().filter(nodes::containsKey).findFirst().map(nodes::get);
   }
 
   private static State state(Optional<Entry.Ended> ended, boolean held) {

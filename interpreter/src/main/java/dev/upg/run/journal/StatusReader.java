@@ -3,14 +3,12 @@ package dev.upg.run.journal;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Health;
 import dev.upg.run.event.ClusterStatus.State;
-
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,7 +19,7 @@ import java.util.stream.Collectors;
  */
 public final class StatusReader {
   private final Map<String, Node> nodes = new LinkedHashMap<>();
-  private final Map<String, OpenScope> scopes = new LinkedHashMap<>();
+  private final Map<Place, OpenScope> scopes = new LinkedHashMap<>();
   private final LoopsLeft loops = new LoopsLeft();
   private Optional<Health> health = Optional.empty();
 
@@ -31,7 +29,7 @@ public final class StatusReader {
     private boolean wasChanged;
     private boolean isAtWork;
     /** The changes of its work that were made or cut, by key. */
-    private final Set<String> changes = new HashSet<>();
+    private final Set<Place> changes = new HashSet<>();
     /** Whether a change outside of loops was made there. */
     private boolean isChanged;
     private boolean isChecked;
@@ -73,20 +71,19 @@ public final class StatusReader {
         }
       }
       case Entry.Intent intent -> changed(intent);
-      case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD && !isOfScope(gate.place()) ->
+      case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD && !gate.place().isOfScope() ->
         worker(gate.place()).ifPresent(node -> node.isChecked = true);
-      case Entry.Result result when History.item(result.key()).isEmpty() ->
+      case Entry.Result result when result.key().items().isEmpty() ->
         nodes.values().stream().filter(node -> node.changes.remove(result.key()))
             .forEach(node -> node.isChanged = true);
-      case Entry.Dropped dropped when dropped.isNeverTold() ->
+      case Entry.Dropped dropped when dropped.is(Entry.Dropped.NEVER_TOLD) ->
         nodes.values().forEach(node -> node.changes.remove(dropped.place()));
       case Entry.VersionSeen seen -> {
         var node = node(seen.node());
         node.version = seen.after().or(seen::before);
         node.changedSince = false;
       }
-      case Entry.ScopeEntered entered -> scopes.put(entered.place(), new OpenScope(entered.shown(), entered.node().or(
-          () -> History.item(entered.place())), entered.before()));
+      case Entry.ScopeEntered entered -> scopes.put(entered.place(), OpenScope.of(entered));
       case Entry.ScopeLeft left when left.succeeded() -> scopes.remove(left.place());
       case Entry.Moment moment -> moment(moment);
       // What was said then says nothing of now.
@@ -107,13 +104,9 @@ public final class StatusReader {
     });
   }
 
-  /** What a scope sets and restores takes no node down, and checking it doesn't show that a node is up. */
-  private static boolean isOfScope(String place) {
-    return place.contains("/enter/") || place.contains("/leave/");
-  }
-
   private void changed(Entry.Intent intent) {
-    if (isOfScope(intent.key())) {
+    // What a scope sets and restores takes no node down.
+    if (intent.key().isOfScope()) {
       return;
     }
     // Outside of loops, the node where it is made.
@@ -125,9 +118,8 @@ public final class StatusReader {
   }
 
   /** In whose work something is done. */
-  private Optional<Node> worker(String place) {
-    return History.items(place).stream().map(item -> nodes.get(item.substring(item.lastIndexOf('[') + 1, item.length()
-        - 1))).filter(Objects::nonNull).reduce((outer, inner) -> inner);
+  private Optional<Node> worker(Place place) {
+    return place.itemNames().filter(nodes::containsKey).findFirst().map(nodes::get);
   }
 
   private void moment(Entry.Moment moment) {
@@ -174,8 +166,8 @@ public final class StatusReader {
    * @param isRunning whether a process works on the run
    * @param notRestored what is told of scopes that couldn't be left, by place
    */
-  public synchronized ClusterStatus status(boolean isRunning, Map<String, String> notRestored) {
-    var settings = new LinkedHashMap<String, String>();
+  public synchronized ClusterStatus status(boolean isRunning, Map<Place, String> notRestored) {
+    var settings = new LinkedHashMap<Place, String>();
     scopes.forEach((place, scope) -> settings.put(place, scope.text()));
     settings.putAll(notRestored);
     return new ClusterStatus(nodes.entrySet().stream().map(entry -> new ClusterStatus.Node(entry.getKey(), state(

@@ -6,18 +6,15 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.language.value.Value;
 import dev.upg.language.value.Version;
-
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/**
- * Values as JSON: an object whose first field is the kind. Secrets are never written; nodes are the inventory's, and
- * functions can't be written.
- */
+/** Values as JSON: an object whose first field is the kind. A node is written without its secrets; others must be encrypted by the caller. */
 final class ValueCodec {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final ObjectMapper PLAIN = new ObjectMapper();
@@ -31,10 +28,16 @@ final class ValueCodec {
         yield truncated ? json.put("truncated", true) : json;
       }
       case Answer.OfValue(var value) -> JSON.objectNode().set("value", write(value));
+      case Answer.Masked(var shown, var encrypted) ->
+        JSON.objectNode().put("encrypted", encrypted.orElse("")).set("masked", write(shown));
     };
   }
 
   static Answer readAnswer(JsonNode json) {
+    if (json.has("masked")) {
+      return new Answer.Masked(readAnswer(json.get("masked")),
+          Optional.of(json.path("encrypted").asText()).filter(text -> !text.isEmpty()));
+    }
     return json.has("value")
         ? new Answer.OfValue(read(json.get("value")))
         : new Answer.OfCommand(json.path("code").asInt(), json.path("stdout").asText(), json.path("stderr").asText(),
@@ -68,8 +71,12 @@ final class ValueCodec {
         json.put("path", path).set("json", PLAIN.valueToTree(content.orElse(null)));
       case Value.None none -> json.put("none", true);
       case Value.Nothing nothing -> json.put("nothing", true);
-      case Value.Secret secret -> throw new IllegalArgumentException("a secret");
-      case Value.NodeRef node -> throw new IllegalArgumentException("a node");
+      case Value.Secret(var secret) -> json.put("secret", secret);
+      case Value.NodeRef node -> {
+        var variables = json.put("node", node.name()).put("host", node.host()).putObject("fields");
+        node.variables().forEach((name, item) -> variables.set(name,
+            write(item.parts().anyMatch(Value.Secret.class::isInstance) ? Value.NONE : item)));
+      }
       case Value.Function function -> throw new IllegalArgumentException("a function");
     }
     return json;
@@ -97,16 +104,20 @@ final class ValueCodec {
         content.forEach(pair -> entries.put(read(pair.get(0)), read(pair.get(1))));
         yield new Value.Entries(entries);
       }
-      case "record" -> {
-        var fields = new LinkedHashMap<String, Value>();
-        json.path("fields").properties().forEach(field -> fields.put(field.getKey(), read(field.getValue())));
-        yield new Value.Fields(content.asText(), fields);
-      }
+      case "record" -> new Value.Fields(content.asText(), fields(json));
+      case "node" -> new Value.NodeRef(content.asText(), json.path("host").asText(), Optional.empty(), fields(json));
+      case "secret" -> new Value.Secret(content.asText());
       case "path" -> new Value.Json(Optional.ofNullable(plain(json.path("json"))), content.asText());
       case "none" -> Value.NONE;
       case "nothing" -> Value.NOTHING;
       default -> throw new IllegalArgumentException("unknown value type `" + kind + "`");
     };
+  }
+
+  private static Map<String, Value> fields(JsonNode json) {
+    var fields = new LinkedHashMap<String, Value>();
+    json.path("fields").properties().forEach(field -> fields.put(field.getKey(), read(field.getValue())));
+    return fields;
   }
 
   /** As the parser of {@code json.parse} makes them: whole numbers are long, or larger. */

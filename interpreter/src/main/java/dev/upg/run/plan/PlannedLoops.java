@@ -10,8 +10,8 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
 import dev.upg.run.eval.LoopItems;
 import dev.upg.run.plan.PlanItem.Block;
-
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,18 +92,10 @@ final class PlannedLoops {
 
   private Chosen chosen(Foreach loop, Frame frame) {
     var all = ((Value.Items) Evaluator.evaluate(loop.items(), frame)).values();
-    var items = new ArrayList<Value>();
-    var skipped = new ArrayList<String>();
-    var limited = all.stream().filter(item -> LoopItems.isInLimit(item, frame)).toList();
-    var wanted = LoopItems.wanted(loop, limited, frame).iterator();
-    for (var item : limited) {
-      if (wanted.next()) {
-        items.add(item);
-      } else {
-        skipped.add(item.show());
-      }
-    }
-    loop.orderBy().ifPresent(key -> LoopItems.sort(loop, items, key, frame));
+    var items = LoopItems.chosen(loop, all, frame);
+    var taken = new HashSet<>(items);
+    var skipped = all.stream().filter(item -> LoopItems.isInLimit(item, frame) && !taken.contains(item))
+        .map(Value::show).toList();
     return new Chosen(items, skipped, all.size(), all.stream().allMatch(Value.NodeRef.class::isInstance));
   }
 }

@@ -27,9 +27,9 @@ import dev.upg.run.eval.Tries;
 import dev.upg.run.eval.Watch;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.Step;
 import dev.upg.run.plan.PlanItem.Block;
 import dev.upg.run.plan.PlanItem.Remark;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,7 +84,7 @@ final class Planner implements Interpreter {
   public Optional<Value> run(List<Statement> statements, Frame frame) {
     for (int i = 0; i < statements.size(); i++) {
       run.stopping().checkpoint(frame);
-      var returned = run(statements.get(i), frame.at(frame.place().statement(i)));
+      var returned = run(statements.get(i), frame.at(frame.position().statement(i)));
       if (returned.isPresent()) {
         return returned;
       }
@@ -292,7 +292,7 @@ final class Planner implements Interpreter {
 
   private Optional<Value> with(Statement.With with, int index, Frame frame) {
     if (index == with.scopes().size()) {
-      return frame.part("body").run(with.body());
+      return frame.then(Step.Part.BODY).run(with.body());
     }
     var call = (Expression.Call) with.scopes().get(index);
     var shown = reporter.hideSecrets(Lines.oneLine(call.span().text()));
@@ -308,14 +308,14 @@ final class Planner implements Interpreter {
       try {
         inside.run(scope.before());
         foresight.block(Block.Kind.ENTER, "", reentry(scope), Optional.empty(),
-            () -> inside.part("enter").run(scope.enter()));
+            () -> inside.then(Step.Part.ENTER).run(scope.enter()));
       } catch (Failure failure) {
         throw failure.calledAt(call.span());
       }
       var returned = with(with, index + 1, frame);
       foresight.block(Block.Kind.LEAVE, "", scope.staysOnFailure() ? Map.of("on failure", "skip") : Map.of(), Optional
           .empty(),
-          () -> inside.part("leave").shield().run(scope.leave()));
+          () -> inside.then(Step.Part.LEAVE).shield().run(scope.leave()));
       return returned;
     });
   }

@@ -2,8 +2,7 @@ package dev.upg.run.revision;
 
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
-
-import java.util.ArrayList;
+import dev.upg.run.journal.Place;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -44,10 +43,9 @@ final class Matching {
   record Match(Part before, Part now, boolean isEdited) {}
 
   /** The innermost part that a path leads to, from the list before. */
-  Optional<Part> before(String path) {
-    return before.stream().filter(part -> path.startsWith(part.path()) && (path.length() == part.path().length()
-        || "/#[".indexOf(path.charAt(part.path().length())) >= 0))
-        .reduce((outer, inner) -> inner.path().length() >= outer.path().length() ? inner : outer);
+  Optional<Part> before(Place path) {
+    return before.stream().filter(part -> path.isUnder(part.path()))
+        .max(Comparator.comparing(part -> part.path().depth()));
   }
 
   Optional<Match> match(Part part) {
@@ -127,7 +125,7 @@ final class Matching {
     }
   }
 
-  /** Between two statements that stayed: as many as there were, each like the one before; or those that can't be another one. */
+  /** What stands between the same two unchanged statements as before counts as edited. */
   private void matchEdited(BitSet inOrder) {
     int i = 0;
     int j = 0;
@@ -145,30 +143,19 @@ final class Matching {
     return IntStream.range(from, to).filter(at -> other[at] == NONE).boxed().toList();
   }
 
+  /** In order if there are as many as before; otherwise the most alike first. The operator is shown each pair that has a completed change. */
   private void matchEdited(List<Integer> old, List<Integer> present) {
-    if (old.size() == present.size()
-        && IntStream.range(0, old.size()).allMatch(at -> likeness(old.get(at), present.get(at)) > 0)) {
-      IntStream.range(0, old.size()).forEach(at -> edit(old.get(at), present.get(at)));
-      return;
-    }
-    var pairs = new ArrayList<int[]>();
-    for (int was : old) {
-      for (int is : present) {
-        int likeness = likeness(was, is);
-        boolean isOnly = likeness > 0
-            && present.stream().allMatch(other -> other == is || likeness(was, other) < likeness)
-            && old.stream().allMatch(other -> other == was || likeness(other, is) < likeness);
-        if (isOnly) {
-          pairs.add(new int[]{was, is});
-        }
+    boolean isInOrder = old.size() == present.size()
+        && IntStream.range(0, old.size()).allMatch(at -> likeness(old.get(at), present.get(at)) > 0);
+    var pairs = IntStream.range(0, old.size()).boxed()
+        .flatMap(i -> IntStream.range(0, present.size()).filter(j -> !isInOrder || i == j)
+            .mapToObj(j -> new int[]{old.get(i), present.get(j), likeness(old.get(i), present.get(j))}));
+    pairs.filter(pair -> pair[2] > 0).sorted(Comparator.comparing(pair -> -pair[2])).forEachOrdered(pair -> {
+      if (found[pair[0]] == NONE && origin[pair[1]] == NONE) {
+        pair(pair[0], pair[1]);
+        edited.set(pair[0]);
       }
-    }
-    pairs.forEach(pair -> edit(pair[0], pair[1]));
-  }
-
-  private void edit(int old, int present) {
-    pair(old, present);
-    edited.set(old);
+    });
   }
 
   private int likeness(int old, int present) {

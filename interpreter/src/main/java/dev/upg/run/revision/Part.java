@@ -6,7 +6,8 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
-
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -20,73 +21,58 @@ import java.util.Set;
  * @param around what it stands in at once; empty in the list itself
  * @param holds the wordings of all that is done in its blocks: two loops over the same nodes are told apart by it
  */
-record Part(String path, Node node, String says, String within, String around, Set<String> holds) {
+record Part(Place path, Node node, String says, String within, String around, Set<String> holds) {
   /**
    * All statements of a list, and of the blocks in them; what stands in a loop is a list of its own, since it has places of its own for
    * each item.
    */
   static List<Part> of(List<Statement> statements) {
     var parts = new ArrayList<Part>();
-    add(statements, "", "", "", parts);
+    add(statements, Place.ROOT, "", "", parts);
     return List.copyOf(parts);
   }
 
-  private static void add(List<Statement> statements, String prefix, String within, String around, List<Part> parts) {
+  private static void add(List<Statement> statements, Place prefix, String within, String around, List<Part> parts) {
     for (int i = 0; i < statements.size(); i++) {
       var statement = statements.get(i);
-      var path = prefix + i;
+      var path = prefix.then(new Step.Statement(i));
       var head = head(statement);
       var holds = Wording.done(statement);
       parts.add(new Part(path, statement, head, within, around, holds));
       switch (statement) {
-        case Statement.Ensure ensure -> add(ensure.body(), path + "/", within + head, head, parts);
+        case Statement.Ensure ensure -> add(ensure.body(), path, within + head, head, parts);
         case WaitUntil wait -> {
-          wait.repeating().ifPresent(repeating -> add(repeating.body(), path + "/", within + head, head, parts));
-          wait.otherwise().ifPresent(otherwise -> add(otherwise, path + "/else/", within + "else ", head, parts));
+          wait.repeating().ifPresent(repeating -> add(repeating.body(), path, within + head, head, parts));
+          wait.otherwise()
+              .ifPresent(otherwise -> add(otherwise, path.then(Step.Part.ELSE), within + "else ", head, parts));
         }
-        case Statement.Guard guard -> add(guard.body(), path + "/", within, head, parts);
-        case Statement.Step step -> add(step.body(), path + "/", within, head, parts);
+        case Statement.Guard guard -> add(guard.body(), path, within, head, parts);
+        case Statement.Step step -> add(step.body(), path, within, head, parts);
         case Statement.With with -> {
           for (int scope = 0; scope < with.scopes().size(); scope++) {
             var call = with.scopes().get(scope);
-            parts.add(new Part(path + "/scope" + scope, call, Wording.of(call), within, around, holds));
+            parts.add(new Part(path.then(new Step.Scope(scope)), call, Wording.of(call), within, around, holds));
           }
-          add(with.body(), path + "/body/", within, head, parts);
+          add(with.body(), path.then(Step.Part.BODY), within, head, parts);
         }
         case Statement.Try attempt -> {
-          add(attempt.body(), path + "/", within, head, parts);
-          attempt.rescue().ifPresent(rescue -> add(rescue.body(), path + "/rescue/", within + "rescue ", head, parts));
-          attempt.always().ifPresent(always -> add(always, path + "/always/", within + "always ", head, parts));
+          add(attempt.body(), path, within, head, parts);
+          attempt.rescue()
+              .ifPresent(rescue -> add(rescue.body(), path.then(Step.Part.RESCUE), within + "rescue ", head, parts));
+          attempt.always()
+              .ifPresent(always -> add(always, path.then(Step.Part.ALWAYS), within + "always ", head, parts));
         }
         case Statement.If branch -> {
-          add(branch.then(), path + "/", within, head, parts);
-          branch.otherwise().ifPresent(otherwise -> add(otherwise, path + "/else/", within, head, parts));
+          add(branch.then(), path, within, head, parts);
+          branch.otherwise().ifPresent(otherwise -> add(otherwise, path.then(Step.Part.ELSE), within, head, parts));
         }
-        case Foreach loop -> {
-        }
-        case Statement.Let let -> {
-        }
-        case Statement.Env env -> {
-        }
-        case Statement.Evaluate evaluate -> {
-        }
-        case Statement.Require require -> {
-        }
-        case Statement.Fail fail -> {
-        }
-        case Statement.Confirm confirm -> {
-        }
-        case Statement.Pause pause -> {
-        }
-        case Statement.Say say -> {
-        }
-        case Statement.Return back -> {
+        default -> {
         }
       }
     }
   }
 
-  private static void add(Block block, String prefix, String within, String around, List<Part> parts) {
+  private static void add(Block block, Place prefix, String within, String around, List<Part> parts) {
     add(block.statements(), prefix, within, around, parts);
   }
 
@@ -102,7 +88,7 @@ record Part(String path, Node node, String says, String within, String around, S
   }
 
   boolean contains(Part other) {
-    return other.path.startsWith(path + "/");
+    return other.path.isUnder(path) && !other.path.equals(path);
   }
 
   boolean isScope() {

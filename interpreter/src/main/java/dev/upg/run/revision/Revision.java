@@ -9,8 +9,9 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Renumbering;
-
+import dev.upg.run.journal.Step;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,7 +48,7 @@ public final class Revision {
 
   /** Of sources that aren't known, or can't be read any more: a change counts where it was made, for the same command. */
   public static Renumbering unknown() {
-    return new Renumbering(Map.of(), List.of(), List.of(""));
+    return new Renumbering(Map.of(), List.of(), List.of(Place.ROOT));
   }
 
   /** The statements that are new, changed and removed, a line each. */
@@ -81,16 +82,17 @@ public final class Revision {
    */
   public Renumbering renumbering(List<Entry> entries, IntFunction<Optional<Revision>> since) {
     var earlier = new HashMap<Integer, Optional<Revision>>();
-    Function<String, Found> find = pattern -> Renumbering.gone(pattern).flatMap(gone -> earlier.computeIfAbsent(gone
-        .revision(), since::apply).map(revision -> revision.find(gone.place()))
-        .filter(found -> !Renumbering.isGone(found.place)))
-        .orElseGet(() -> find(pattern));
-    var places = new TreeMap<String, String>();
-    var again = new TreeSet<String>();
-    var unsure = new TreeSet<String>();
+    Function<Place, Found> find = pattern -> pattern.around(Step.Removed.class::isInstance).stream()
+        .reduce((outer, inner) -> inner)
+        .flatMap(removed -> earlier.computeIfAbsent(((Step.Removed) removed.steps().getLast()).revision(), since::apply)
+            .map(revision -> revision.find(pattern.after(removed.depth()))))
+        .filter(found -> !found.place.isRemoved()).orElseGet(() -> find(pattern));
+    var places = new HashMap<Place, Place>();
+    var again = new TreeSet<Place>();
+    var unsure = new TreeSet<Place>();
     var renumbering = new Renumbering(places, again, unsure);
     // An outer place first: what is inside of it often goes along.
-    for (var pattern : sorted(Renumbering.patterns(entries))) {
+    for (var pattern : Renumbering.patterns(entries).stream().sorted(Comparator.comparing(Place::depth)).toList()) {
       var found = find.apply(pattern);
       if (!renumbering.moved(pattern).equals(found.place)) {
         places.put(pattern, found.place);
@@ -107,21 +109,17 @@ public final class Revision {
     return renumbering;
   }
 
-  private static List<String> sorted(Set<String> patterns) {
-    return patterns.stream().sorted(Comparator.comparingInt(String::length)).toList();
-  }
-
   /**
    * @param isAskedAgain whether what was read there may be something else now
    * @param isReopened whether the statement there has to be entered again although it was completed
    */
-  private record Found(String place, boolean isAskedAgain, boolean isReopened, boolean isUnsure) {
-    static Found as(String place) {
+  private record Found(Place place, boolean isAskedAgain, boolean isReopened, boolean isUnsure) {
+    static Found as(Place place) {
       return new Found(place, false, false, false);
     }
 
-    Found behind(String prefix) {
-      return new Found(prefix + place, isAskedAgain, isReopened, isUnsure);
+    Found behind(Place prefix) {
+      return new Found(prefix.then(place), isAskedAgain, isReopened, isUnsure);
     }
 
     Found askedAgain() {
@@ -132,14 +130,14 @@ public final class Revision {
   /** The files in which two lists of statements stand, before and now. */
   private record Modules(CheckedModule before, CheckedModule now) {}
 
-  private Found find(String pattern) {
+  private Found find(Place pattern) {
     var found = find(pattern, before.unit().statements(), now.unit().statements(), new Modules(before.module(), now
         .module()));
-    return found.place.endsWith(Renumbering.GONE) ? Found.as(found.place + number + "/" + pattern) : found;
+    return found.place.endsWith(new Step.Removed(number)::equals) ? Found.as(found.place.then(pattern)) : found;
   }
 
-  /** What is gone ends with {@link Renumbering#GONE}, behind what it stood in that is still there. */
-  private Found find(String path, List<Statement> old, List<Statement> present, Modules modules) {
+  /** What was removed ends with a {@link Step.Removed}, behind what it stood in that is still there. */
+  private Found find(Place path, List<Statement> old, List<Statement> present, Modules modules) {
     var matching = matching(old, present);
     var part = matching.before(path);
     if (part.isEmpty()) {
@@ -147,32 +145,36 @@ public final class Revision {
     }
     var match = matching.match(part.get());
     return match.isEmpty()
-        ? Found.as(Renumbering.GONE)
-        : inside(match.get(), path.substring(part.get().path().length()), matching, modules).behind(match.get().now()
+        ? removed()
+        : inside(match.get(), path.after(part.get().path().depth()), matching, modules).behind(match.get().now()
             .path());
   }
 
+  private Found removed() {
+    return Found.as(Place.ROOT.then(new Step.Removed(number)));
+  }
+
   /** @param rest of the path, behind that of the part */
-  private Found inside(Matching.Match match, String rest, Matching matching, Modules modules) {
-    if (rest.isEmpty() || rest.equals("/rescue")) {
+  private Found inside(Matching.Match match, Place rest, Matching matching, Modules modules) {
+    if (rest.depth() == 0 || rest.steps().equals(List.of(Step.Part.RESCUE))) {
       return new Found(rest, match.isEdited(), isReopened(match, rest, matching, modules), false);
     }
-    if (rest.startsWith("[]/") && match.before().node() instanceof Foreach was && match.now()
+    if (rest.depth() > 1 && rest.first(1).isItem() && match.before().node() instanceof Foreach was && match.now()
         .node() instanceof Foreach is) {
-      return find(rest.substring("[]/".length()), was.body().statements(), is.body().statements(), modules)
-          .behind("[]/");
+      return find(rest.after(1), was.body().statements(), is.body().statements(), modules)
+          .behind(rest.first(1));
     }
     if (match.before().isScope()) {
       return inScope(match, rest, modules);
     }
-    if (rest.startsWith("/") && rest.contains("~")) {
+    if (rest.first(1).endsWith(Step.Call.class::isInstance)) {
       var found = inCall(match, rest, modules);
       return match.isEdited() ? found.askedAgain() : found;
     }
     return Found.as(rest);
   }
 
-  private Found inScope(Matching.Match match, String rest, Modules modules) {
+  private Found inScope(Matching.Match match, Place rest, Modules modules) {
     var was = modules.before.resolution((Expression.Call) match.before().node()).function().orElseThrow();
     var is = modules.now.resolution((Expression.Call) match.now().node()).function().orElseThrow();
     if (isOfLibrary(was) || isOfLibrary(is)) {
@@ -181,38 +183,35 @@ public final class Revision {
     var old = (Declaration.Scope) was.declaration();
     var present = (Declaration.Scope) is.declaration();
     var inner = new Modules(was.module(), is.module());
-    for (var part : List.of("/enter/", "/leave/")) {
-      if (rest.startsWith(part)) {
-        boolean isEnter = part.equals("/enter/");
-        return find(rest.substring(part.length()), (isEnter ? old.enter() : old.leave()).statements(),
-            (isEnter ? present.enter() : present.leave()).statements(), inner).behind(part);
-      }
+    if (rest.first(1).isOfScope()) {
+      boolean isEnter = rest.first(1).isIn(Step.Part.ENTER);
+      return find(rest.after(1), (isEnter ? old.enter() : old.leave()).statements(),
+          (isEnter ? present.enter() : present.leave()).statements(), inner).behind(rest.first(1));
     }
     // What was read before the scope was entered is what it restores: it can't be read again.
-    var found = find(rest.substring(1), old.before(), present.before(), inner);
-    return new Found("/" + found.place, false, found.isReopened, found.isUnsure);
+    var found = find(rest, old.before(), present.before(), inner);
+    return new Found(found.place, false, found.isReopened, found.isUnsure);
   }
 
-  /** @param rest {@code /function~0/…} */
-  private Found inCall(Matching.Match match, String rest, Modules modules) {
-    int end = rest.indexOf('/', 1);
-    var call = end < 0 ? rest : rest.substring(0, end);
-    var name = call.substring(1, call.indexOf('~'));
+  /** @param rest begins with the call */
+  private Found inCall(Matching.Match match, Place rest, Modules modules) {
+    var name = ((Step.Call) rest.steps().getFirst()).function();
     var was = called(match.before().node(), name, modules.before);
     var is = called(match.now().node(), name, modules.now);
     if (is.isEmpty()) {
-      return Found.as("/" + Renumbering.GONE);
+      return removed();
     }
     if (was.size() != 1 || is.size() != 1) {
       return new Found(rest, true, true, true);
     }
     var old = was.iterator().next();
     var present = is.iterator().next();
-    if (end < 0 || body(old).isEmpty() || body(present).isEmpty() || isOfLibrary(old) || isOfLibrary(present)) {
+    if (rest.depth() == 1 || body(old).isEmpty() || body(present).isEmpty() || isOfLibrary(old)
+        || isOfLibrary(present)) {
       return new Found(rest, false, false, isReplaced(old));
     }
-    return find(rest.substring(end + 1), body(old).get(), body(present).get(), new Modules(old.module(), present
-        .module())).behind(call + "/");
+    return find(rest.after(1), body(old).get(), body(present).get(), new Modules(old.module(), present
+        .module())).behind(rest.first(1));
   }
 
   /** The functions of this name that a statement calls: one, unless two modules have the same. */
@@ -242,8 +241,8 @@ public final class Revision {
   }
 
   /** A completed statement is entered again for what is new in it; a gate also when it was edited. */
-  private boolean isReopened(Matching.Match match, String rest, Matching matching, Modules modules) {
-    if (!rest.isEmpty()) {
+  private boolean isReopened(Matching.Match match, Place rest, Matching matching, Modules modules) {
+    if (rest.depth() > 0) {
       return match.before().node() instanceof Statement.Try was && match.now().node() instanceof Statement.Try is
           && !Wording.of(was.body()).equals(Wording.of(is.body()));
     }

@@ -6,7 +6,6 @@ import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
-
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What a part of a program says, without its layout and comments: equal texts mean the same. */
-final class Wording {
+public final class Wording {
   private final boolean withBlocks;
   private final StringBuilder text = new StringBuilder();
   private final List<Expression.Call> calls = new ArrayList<>();
@@ -26,7 +25,7 @@ final class Wording {
     read(part);
   }
 
-  static String of(Object part) {
+  public static String of(Object part) {
     return new Wording(part, true).text.toString();
   }
 

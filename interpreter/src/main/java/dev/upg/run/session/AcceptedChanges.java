@@ -12,7 +12,6 @@ import dev.upg.run.journal.Renumbering;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.Sources;
 import dev.upg.run.revision.Revision;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -55,19 +54,19 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
           "Can't read the original playbook: a command counts as completed only if its text and position are "
               + "unchanged")));
     }
-    var entry = new Entry.Revised(now, RunIdentity.of(bound), SecretMark.of(bound).map(SecretMark::text), renumbering
-        .places(), List.copyOf(renumbering.again()), List.copyOf(renumbering.unsure()));
+    var entry = new Entry.Revised(now, RunIdentity.of(bound),
+        SecretMark.of(bound, going.contents().opened().facts()).map(SecretMark::text), renumbering.written(),
+        List.copyOf(renumbering.again()), List.copyOf(renumbering.unsure()),
+        List.copyOf(going.replacedFiles().values()));
     var told = new ArrayList<>(removedScopes(going.contents().revised(entry)));
-    told.addAll(shortened(lines));
+    told.addAll(shortened(lines, going.instructions().edited() == Entry.Edited.Choice.RERUN));
     return Optional.of(new AcceptedChanges(entry, new Sources(RunIdentity.files(bound)), number, told));
   }
 
-  /** Nothing in the playbook restores them now: a person has to, and needs the old values. */
+  /** They are restored when the run ends, or manually if their declaration is gone too. */
   private static List<String> removedScopes(List<Entry> entries) {
-    var history = History.of(entries);
-    return OpenScope.entered(entries).entrySet().stream().filter(scope -> Renumbering.isGone(scope.getKey()) && history
-        .isEntered(scope.getKey())).map(scope -> "Still set, but removed from the playbook: " + scope.getValue().text())
-        .toList();
+    return History.of(entries).enteredScopes().values().stream().filter(scope -> scope.place().isRemoved())
+        .map(scope -> "Still set, but removed from the playbook: " + OpenScope.of(scope).text()).toList();
   }
 
   private static Optional<CheckedProgram> before(Sources sources, Bound bound, Path playbook) {
@@ -76,7 +75,7 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
         .texts()).compile(new SourceFile(name, text), playbook).program());
   }
 
-  private static List<String> shortened(List<String> lines) {
+  private static List<String> shortened(List<String> lines, boolean rerunsEdited) {
     if (lines.isEmpty()) {
       return List.of();
     }
@@ -84,7 +83,9 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
     if (lines.size() > MOST_LINES) {
       shown.add("… and " + (lines.size() - MOST_LINES) + " more");
     }
-    shown.add("Completed commands are not repeated; finished nodes are left as they are");
+    if (!rerunsEdited) {
+      shown.add("Completed commands are not repeated; finished nodes are left as they are");
+    }
     return shown;
   }
 

@@ -1,26 +1,34 @@
 package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
+import dev.upg.run.builtin.FileSums;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.History;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.Sources;
-
+import dev.upg.run.state.Instructions;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A run that an earlier process began.
  *
- * @param aborting only to put back what was entered
  * @param acceptChanges go on although the playbook, inventory or parameters differ
- * @param rerun where a gate still fails, repeat all that was done on its node, without asking
  * @param revisions the sources that it started with, then those of each accepted change
  */
-public record Continuation(RunFiles folder, JournalFile.Contents contents, boolean aborting, boolean acceptChanges,
-    boolean rerun, List<Sources> revisions) {
+public record Continuation(RunFiles folder, JournalFile.Contents contents, Instructions instructions,
+    boolean acceptChanges, List<Sources> revisions) {
+  private static final FileSums SUMS = new FileSums();
+
   /** Reads the run as it is now. */
   public static Continuation of(RunFiles run, boolean aborting, boolean acceptChanges, boolean rerun)
       throws IOException {
@@ -29,7 +37,59 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, boole
     for (int i = 0; i <= contents.revisions().size(); i++) {
       revisions.add(Sources.read(run, i));
     }
-    return new Continuation(run, contents, aborting, acceptChanges, rerun, revisions);
+    return new Continuation(run, contents, Instructions.of(aborting, rerun), acceptChanges, revisions)
+        .deciding(Entry.Edited.Choice.DEFAULT, Map.of());
+  }
+
+  /** @param givenUp the reason for each node that is dead for good */
+  public Continuation deciding(Entry.Edited.Choice edited, Map<String, String> givenUp) {
+    return new Continuation(folder, contents,
+        new Instructions(aborting(), instructions.rerun(), edited, !acceptChanges, givenUp), acceptChanges, revisions);
+  }
+
+  /** The same, as the run is now. */
+  Continuation readAgain() throws IOException {
+    return of(folder, aborting(), acceptChanges, instructions.rerun()).deciding(instructions.edited(),
+        instructions.givenUp());
+  }
+
+  public boolean aborting() {
+    return instructions.aborting();
+  }
+
+  /** The nodes that are given up, now or earlier. */
+  public Set<String> givenUp() {
+    return Stream.concat(instructions.givenUp().keySet().stream(), record().givenUp().stream().map(Entry.GivenUp::node))
+        .collect(Collectors.toSet());
+  }
+
+  /** The names of all nodes that the run has had. */
+  public List<String> nodes() {
+    return identities().flatMap(identity -> RunIdentity.nodes(identity).stream()).distinct().toList();
+  }
+
+  /** Groups keep the order that the run began with, so that {@code kv[0]} stays the same node. */
+  Bound inOrder(Bound bound) {
+    return bound.inOrder(group -> identities()
+        .flatMap(identity -> Stream.of(identity.getOrDefault("group " + group, "").split(" "))).toList());
+  }
+
+  private Stream<Map<String, String>> identities() {
+    return Stream.concat(Stream.of(contents.opened().identity()),
+        contents.revisions().stream().map(Entry.Revised::identity));
+  }
+
+  /** By name, the old SHA-256 of each local file that has other content now. A missing one fails only when it is needed. */
+  Map<String, String> replacedFiles() {
+    var files = new LinkedHashMap<>(aborting() ? Map.of() : History.of(contents.entries()).files());
+    files.entrySet().removeIf(file -> {
+      try {
+        return SUMS.sha256(Path.of(file.getKey())).equals(file.getValue());
+      } catch (IOException missing) {
+        return true;
+      }
+    });
+    return files;
   }
 
   RunRecord record() {
@@ -37,7 +97,7 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, boole
   }
 
   String how() {
-    return aborting ? "abort" : "resume";
+    return aborting() ? "abort" : "resume";
   }
 
   /** What the run is of: as it began, or as a person accepted last. */
@@ -63,6 +123,8 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, boole
     var record = record();
     differences.addAll(new NodeChanges(identity(), RunIdentity.of(bound), record.nodes(), record.scopes()).told());
     secrets.flatMap(SecretMark::parse).flatMap(mark -> mark.difference(bound)).ifPresent(differences::add);
+    replacedFiles().keySet()
+        .forEach(file -> differences.add("the content of `" + file + "` changed after the run used it"));
     return differences;
   }
 }

@@ -12,9 +12,9 @@ import dev.upg.run.journal.OpenJournal;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.Sources;
+import dev.upg.run.state.Instructions;
 import dev.upg.run.state.Recording;
 import dev.upg.run.store.StoreJournal;
-
 import java.io.IOException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -47,11 +47,12 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
     // The mark takes a tenth of a second, and nobody can resume a practice run.
     var secrets = request.practice().isPresent()
         ? Optional.<String>empty()
-        : SecretMark.of(bound).map(SecretMark::text);
+        : SecretMark.of(bound, facts).map(SecretMark::text);
     var file = folder.begin(new Entry.Opened(now, JournalFile.FORMAT, ThisProcess.upg(),
         RunIdentity.of(bound), facts, secrets));
     return new RunJournal(folder, file,
-        new Recording(writer.apply(file), History.none(), folder.name() + "-1", false, false, List.of(),
+        new Recording(writer.apply(file), History.none(), folder.name() + "-1", Instructions.of(false, false),
+            List.of(),
             selector(folder), secretOptions(folder, file)),
         "run", Optional.empty());
   }
@@ -77,8 +78,8 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
         ? stored.fence()
         : 1 + entries.stream().filter(Entry.Began.class::isInstance).count();
     return new RunJournal(folder, file,
-        new Recording(writer.apply(file), continuation.aborting() ? History.forAbort(entries) : History.of(entries),
-            folder.name() + "-" + process, continuation.aborting(), continuation.rerun(),
+        new Recording(writer.apply(file), History.of(entries, continuation.instructions().rerun()),
+            folder.name() + "-" + process, continuation.instructions(),
             accepted.map(AcceptedChanges::lines).orElse(List.of()), selector(folder), secretOptions(folder, file)),
         continuation.how(), accepted);
   }

@@ -16,7 +16,6 @@ import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.StoreException;
 import dev.upg.run.plan.Planning;
 import dev.upg.run.store.StoreJournal;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -109,7 +108,7 @@ public final class RunSession {
     }
     var status = new RunStatus();
     var me = ClusterHold.holder(bound.program().title(), journal, clock.now());
-    var nodes = new LockNodes(request, connector, Set.of());
+    var nodes = new LockNodes(request, connector, continuation.map(Continuation::givenUp).orElse(Set.of()));
     var fencing = journal.file() instanceof StoreJournal stored
         ? Optional.of(new StoreFencing(stored, journal.folder(), nodes.ofCluster(), front))
         : Optional.<StoreFencing>empty();
@@ -166,7 +165,7 @@ public final class RunSession {
     try {
       var before = continuation.orElseThrow();
       var now = fencing.recover()
-          ? Continuation.of(before.folder(), before.aborting(), before.acceptChanges(), before.rerun())
+          ? before.readAgain()
           : before;
       if (isApproved("The journal in the store may be incomplete", fencing.missingEntries().stream().toList(),
           "A failover or a restored backup can cause this, and completed commands may run again.\n"
@@ -199,7 +198,11 @@ public final class RunSession {
       throw e.beforeStart();
     }
     observer.started(journal.how());
-    var run = new Run(new Program(bound, natives), cluster, clock, event -> {
+    var ordered = continuation.map(earlier -> earlier.inOrder(bound)).orElse(bound);
+    if (!ordered.groups().equals(bound.groups())) {
+      front.hint("The run keeps the order of nodes that it started with.");
+    }
+    var run = new Run(new Program(ordered, natives), cluster, clock, event -> {
       if (event instanceof RunEvent.RunEnded) {
         fencing.ifPresent(StoreFencing::detach);
       }

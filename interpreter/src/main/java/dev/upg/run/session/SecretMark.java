@@ -3,11 +3,12 @@ package dev.upg.run.session;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.bind.SecretVariables;
-
+import dev.upg.run.journal.RunKey;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import javax.crypto.SecretKeyFactory;
@@ -34,11 +35,14 @@ record SecretMark(List<String> names, int rounds, String salt, String digest) {
   private static final int HEAD = 4;
 
   /** @return empty when there are no secrets */
-  static Optional<SecretMark> of(Bound bound) {
+  static Optional<SecretMark> of(Bound bound, Map<String, String> facts) {
     var salt = new byte[SALT_BYTES];
     new SecureRandom().nextBytes(salt);
-    return Optional.of(names(bound)).filter(names -> !names.isEmpty()).map(names -> of(names, ROUNDS, HexFormat.of()
-        .formatHex(salt), bound));
+    return Optional.of(names(bound)).filter(names -> !names.isEmpty())
+        .map(names -> of(names, Optional.ofNullable(facts.get(RunKey.ROUNDS)).map(Integer::parseInt).orElse(ROUNDS),
+            HexFormat.of()
+                .formatHex(salt),
+            bound));
   }
 
   private static SecretMark of(List<String> names, int rounds, String salt, Bound bound) {

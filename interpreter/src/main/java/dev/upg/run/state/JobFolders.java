@@ -119,4 +119,8 @@ public final class JobFolders {
       forgetOn(machine);
     }
   }
+
+  public boolean isLost(HostAddress machine) {
+    return lost.contains(machine);
+  }
 }

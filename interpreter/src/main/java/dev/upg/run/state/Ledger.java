@@ -8,12 +8,12 @@ import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
+import dev.upg.run.journal.Place;
 import dev.upg.run.journal.StatusReader;
+import dev.upg.run.journal.Step;
 import dev.upg.run.journal.StoreException;
-
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,39 +22,34 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What a run writes into its journal, and what it knows from there. Thread-safe. */
 public final class Ledger {
-  /** The part of a {@code with} that its scopes are around. */
-  private static final String BODY = "/body/";
-
   private final Journal journal;
   private volatile History history;
-  /** Held by who revises the history: the nodes of a batch do so side by side. */
+  /** Held while the history is revised: the nodes of a batch do so side by side. */
   private final Object revision = new Object();
   private final Reporter reporter;
   private final Clock clock;
-  private final boolean repeatsAll;
-  private volatile boolean aborting;
+  private final Instructions instructions;
   private final StatusReader status = new StatusReader();
   private final Progress progress = new Progress();
-  private final Map<String, AtomicInteger> counts = new ConcurrentHashMap<>();
-  /** The scopes of earlier processes, by place. */
-  private final Map<String, String> unreached = new ConcurrentHashMap<>();
-  /** Changes that weren't made again although their text was edited. */
-  private final Set<String> edited = ConcurrentHashMap.newKeySet();
-  /** Why the journal couldn't be written, the first time: from then on nothing is changed but to put it back. */
+  /** By the first key or call of a kind in a statement, how many there have been. */
+  private final Map<Place, AtomicInteger> counts = new ConcurrentHashMap<>();
+  /** The scopes of earlier processes that this one hasn't reached. */
+  private final Set<Place> unreached = ConcurrentHashMap.newKeySet();
+  /** The first error of the journal: from then on, only settings are restored. */
   private final AtomicReference<IOException> failure = new AtomicReference<>();
-  private final Set<String> changes = ConcurrentHashMap.newKeySet();
-  /** Places that are left half done although the run goes on: nothing around them is done. */
-  private final Set<String> unfinished = ConcurrentHashMap.newKeySet();
-  /** Of loops that went on after a node had failed. */
-  private final Set<String> failedItems = ConcurrentHashMap.newKeySet();
+  private final Set<Place> changes = ConcurrentHashMap.newKeySet();
+  /** Scopes that stay, and failed items, that the run has continued past: nothing around them is done. */
+  private final Set<Place> unfinished = ConcurrentHashMap.newKeySet();
   private final Verdicts verdicts;
   private final Rollbacks rollbacks = new Rollbacks(this);
+  private final Results results;
   private final JobFolders jobs;
 
-  /** @param connector reaches the machines that have job folders */
+  /** @param connector reaches the machines that have job directories */
   public Ledger(Recording recording, Connector connector, Reporter reporter, Clock clock) {
     try {
       recording.journal().entries().forEach(status::on);
@@ -63,27 +58,20 @@ public final class Ledger {
     }
     this.journal = recording.journal().heardBy(status::on);
     this.history = recording.history();
-    this.repeatsAll = recording.rerun();
+    this.instructions = recording.instructions();
     this.reporter = reporter;
     this.clock = clock;
     this.verdicts = new Verdicts(this, reporter::hideSecrets);
+    this.results = new Results(this, reporter);
     this.jobs = new JobFolders(this, recording.name(), connector);
+    unreached.addAll(history.enteredScopes().keySet());
   }
 
-  /** From now on only what was done before counts: where something new would begin, scopes are left. */
-  public void abort() {
-    aborting = true;
+  public Instructions instructions() {
+    return instructions;
   }
 
-  public boolean isAborting() {
-    return aborting;
-  }
-
-  public boolean repeatsAll() {
-    return repeatsAll;
-  }
-
-  /** How the cluster is, as far as this run and the processes before it know. */
+  /** How the cluster is, as far as this process and those before it know. */
   public StatusReader status() {
     return status;
   }
@@ -92,187 +80,171 @@ public final class Ledger {
     return progress;
   }
 
+  /** What earlier processes did. */
   public History history() {
     return history;
   }
 
-  /** The key of the next effect at a place: a statement may have several, always in the same order. */
-  public String key(Place place) {
-    return place.path() + "#" + count(place.path() + "#");
-  }
-
-  /** The place of the next call of a function at a place. */
-  public Place call(Place place, String function) {
-    return place.recorded() ? place.part(function + "~" + count(place.path() + "/" + function + "~")) : place;
-  }
-
-  private int count(String path) {
-    return counts.computeIfAbsent(path, key -> new AtomicInteger()).getAndIncrement();
-  }
-
-  /** From now on it isn't sure that nothing was changed by the effect with this key. */
-  public void mayHaveChanged(String key) {
-    changes.add(key);
-  }
-
-  /** Whether this process may have changed something under a place. */
-  public boolean mayHaveChanged(Place place) {
-    return !place.recorded() || changes.stream().anyMatch(key -> History.isUnder(key, place.path()));
-  }
-
-  /** A scope put back what it had changed. */
-  public void undone(Place scope) {
-    changes.removeIf(key -> History.isUnder(key, scope.path()));
-  }
-
-  /** Who goes on with the run has to come here again, whatever else of it succeeds. */
-  public void unfinished(Place place) {
-    if (place.recorded()) {
-      unfinished.add(place.path());
+  /** The same with what this process has done. Reads the whole journal; empty if that isn't possible. */
+  public Optional<History> now() {
+    try {
+      return Optional.of(History.of(entries(), instructions.rerun()));
+    } catch (IOException e) {
+      return Optional.empty();
     }
   }
 
-  boolean isUnfinished(Place place) {
-    return place.recorded() && unfinished.stream().anyMatch(path -> History.isUnder(path, place.path()));
-  }
-
-  /** What earlier processes entered has to be left by this one. */
-  public void mustLeave() {
-    unreached.putAll(history.enteredScopes());
-  }
-
-  /** The same by place. */
-  public Map<String, String> unreachedPlaces() {
-    return Map.copyOf(unreached);
-  }
-
-  public void leftByHand(String place, String shown) {
-    unreached.remove(place);
-    keep(now -> new Entry.ScopeLeft(now, place, shown, false, true));
-  }
-
-  /** The scopes of earlier processes at which this one hasn't arrived, as written in the playbook. */
-  public Collection<String> unreached() {
-    return unreached.values();
-  }
-
-  /** Whether this process has to come to a place still, to leave a scope there. */
-  public boolean leadsToScope(Place place) {
-    return place.recorded() && unreached.keySet().stream().anyMatch(scope -> History.isUnder(scope, place.path()));
-  }
-
-  /** Whether an earlier process entered the scope at which this one arrives. */
-  public boolean isEntered(Place scope) {
-    unreached.remove(scope.path());
-    boolean stayed = unfinished.remove(scope.path());
-    return scope.recorded() && (stayed || history.isEntered(scope.path()));
-  }
-
-  public boolean isDone(Place place) {
-    return place.recorded() && history.isDone(place.path());
-  }
-
-  /** Whether a change was begun in a loop's item. */
-  public boolean isStarted(Place item) {
-    return item.recorded() && history.isStarted(item.path());
-  }
-
-  /** The nodes that the loop here had left in an earlier process; none when it hadn't begun. */
-  public Optional<List<String>> planned(Place loop) {
-    return loop.recorded() ? history.planned(loop.path()) : Optional.empty();
-  }
-
-  /** Whether a node failed in the loop's item here, and the loop went on. */
-  public void failedItem(Place item, boolean failed) {
-    if (!item.recorded()) {
-      return;
-    }
-    if (failed) {
-      failedItems.add(item.path());
-    } else {
-      failedItems.remove(item.path());
-    }
-  }
-
-  /** Whether all that is under a place came to its end: who goes on with the run needn't come here again. */
-  public boolean isComplete(Place place) {
-    return !isUnfinished(place) && (!place.recorded() || failedItems.stream().noneMatch(item -> History.isUnder(item,
-        place.path())));
-  }
-
-  public void done(Place place) {
-    if (place.recorded() && isComplete(place)) {
-      write(now -> new Entry.Done(now, place.path()));
-    }
-  }
-
-  /** The text with which a {@code try} goes on in its {@code rescue}. */
-  public Optional<String> rescued(Place place) {
-    return place.recorded() ? history.rescued(place.part("rescue").path()) : Optional.empty();
-  }
-
-  public void rescued(Place place, String text) {
-    if (place.recorded() && !isUnfinished(place)) {
-      write(now -> new Entry.Rescued(now, place.part("rescue").path(), text));
-    }
-  }
-
-  /**
-   * A {@code try} failed in the end: who goes on tries the whole again. What its body had finished stays, unless {@code rescue} or
-   * {@code always} has changed something since: that may be what they took back.
-   *
-   * @param isStopped a {@code rescue} that was only stopped is gone on with
-   */
-  public void notRescued(Place place, boolean isStopped) {
-    if (!place.recorded()) {
-      return;
-    }
-    var handlers = isStopped ? List.of(place.part("always")) : List.of(place.part("rescue"), place.part("always"));
-    // Who is to leave a scope inside has to find the way there.
-    boolean isLeft = progress.notPutBackBelow(place.path()).isEmpty()
-        && unreached.keySet().stream().noneMatch(scope -> History.isUnder(scope, place.path()));
-    if (isLeft && !isStopped && hasChanged(place.part("rescue"))) {
-      rollbacks.rolledBack(place, place.part("rescue"));
-      keep(now -> new Entry.Dropped(now, place.path(), Entry.Dropped.UNDONE));
-    } else {
-      if (isLeft && hasChanged(place.part("always"))) {
-        // That follows every end: nodes that were done stay done.
-        verdicts.outsideOfLoops(place).forEach(key -> keep(now -> new Entry.Dropped(now, key, Entry.Dropped.UNDONE)));
-      }
-      handlers.forEach(part -> write(now -> new Entry.Dropped(now, part.path(), "the `try` failed")));
-    }
-  }
-
-  /** Whether this process or one before it has begun a change under a place. */
-  boolean hasChanged(Place place) {
-    return mayHaveChanged(place) || history.mayHaveChanged(place.path());
-  }
-
-  /** What gates say of what was written here. */
   public Verdicts verdicts() {
     return verdicts;
   }
 
-  /** Whether a gate is asked again only to see that all is well still: the scopes around it were left, and aren't in force. */
-  boolean isOnlyAskedAgain(Place gate) {
-    return gate.recorded() && gate.path().contains(BODY) && history.isAskedAgain(gate.path());
+  public Rollbacks rollbacks() {
+    return rollbacks;
   }
 
-  /**
-   * Such a gate doesn't hold. That may be as its scopes aren't in force.
-   *
-   * @throws Rerun to enter them again first
-   */
-  public void requireScopes(Place gate) {
-    if (isOnlyAskedAgain(gate)) {
-      settle(now -> new Entry.Dropped(now, gate.path(), Entry.Dropped.SCOPES_FIRST));
-      throw new Rerun(List.of(gate.path().substring(0, gate.path().indexOf(BODY))));
+  public Results results() {
+    return results;
+  }
+
+  public JobFolders jobs() {
+    return jobs;
+  }
+
+  /** The key of a statement's next effect. */
+  public Place key(Position at) {
+    return at.place().then(new Step.Effect(count(at.place().then(new Step.Effect(0)))));
+  }
+
+  /** The position of a statement's next call of a function. */
+  public Position call(Position at, String function) {
+    return at.recorded() ? at.then(new Step.Call(function, count(at.place().then(new Step.Call(function, 0))))) : at;
+  }
+
+  private int count(Place first) {
+    return counts.computeIfAbsent(first, key -> new AtomicInteger()).getAndIncrement();
+  }
+
+  /** The effect with this key may have changed something. */
+  public void sent(Place key) {
+    changes.add(key);
+  }
+
+  /** Whether this process may have changed something there. */
+  public boolean mayHaveChanged(Position at) {
+    return changes.stream().anyMatch(at::contains);
+  }
+
+  /** The same for any process. */
+  public boolean hasChanged(Position at) {
+    return mayHaveChanged(at) || at.recorded() && history.mayHaveChanged(at.place());
+  }
+
+  /** Whether this process may have changed something on the way to a place, or in a loop below it. */
+  boolean mayHaveChangedBeside(Position at) {
+    return changes.stream().anyMatch(at.place()::isSameBranch);
+  }
+
+  /** Whether this process has repeated something that a pause waits for; entering a scope doesn't count. */
+  public boolean needsPauseAgain(Position pause) {
+    return changes.stream().anyMatch(key -> !key.isOfScope() && key.isSameBranch(pause.place()));
+  }
+
+  /** A scope has restored what it changed. */
+  public void restored(Place scope) {
+    changes.removeIf(key -> key.isUnder(scope));
+  }
+
+  /** Whether a resume has to come back to a scope or an item, whatever else succeeds. */
+  public void unfinished(Place place, boolean isUnfinished) {
+    if (isUnfinished) {
+      unfinished.add(place);
+    } else {
+      unfinished.remove(place);
     }
   }
 
-  /** The folders that commands leave on their nodes. */
-  public JobFolders jobs() {
-    return jobs;
+  public Set<Place> unreached() {
+    return Set.copyOf(unreached);
+  }
+
+  /** This process takes charge of a scope. Returns whether it is in force already. */
+  public boolean reach(Place scope) {
+    unreached.remove(scope);
+    return unfinished.remove(scope) || history.isEntered(scope);
+  }
+
+  public boolean isDone(Position at) {
+    return at.recorded() && history.isDone(at.place());
+  }
+
+  /** Whether all that is under a position has completed. */
+  public boolean isComplete(Position at) {
+    return unfinished.stream().noneMatch(at::contains);
+  }
+
+  public void done(Position at) {
+    if (at.recorded() && isComplete(at)) {
+      write(now -> new Entry.Done(now, at.place()));
+    }
+  }
+
+  /** The error with which a {@code try} continues in its {@code rescue}. */
+  public Optional<String> rescued(Position attempt) {
+    return attempt.recorded() ? history.rescued(attempt.place().then(Step.Part.RESCUE)) : Optional.empty();
+  }
+
+  public void rescued(Position attempt, String text) {
+    if (attempt.recorded() && unfinished.stream().noneMatch(place -> !place.isItem() && attempt.contains(place))) {
+      write(now -> new Entry.Rescued(now, attempt.place().then(Step.Part.RESCUE), text));
+    }
+  }
+
+  /**
+   * A {@code try} has failed: a resume tries its body again, and then its other blocks.
+   *
+   * @param isStopped a {@code rescue} that was only stopped is continued
+   */
+  public void notRescued(Position attempt, boolean isStopped) {
+    if (!attempt.recorded()) {
+      return;
+    }
+    var rescue = attempt.then(Step.Part.RESCUE);
+    boolean hasScopes = Stream.concat(progress.notPutBackByPlace().keySet().stream(), unreached.stream())
+        .anyMatch(attempt::contains);
+    if (!hasScopes && !isStopped && hasChanged(rescue)) {
+      rollbacks.rolledBack(attempt, rescue);
+      keep(now -> new Entry.Dropped(now, attempt.place(), Entry.Dropped.UNDONE));
+    } else {
+      (isStopped ? Stream.of(Step.Part.ALWAYS) : Stream.of(Step.Part.RESCUE, Step.Part.ALWAYS))
+          .forEach(part -> write(now -> new Entry.Dropped(now, attempt.place().then(part), "the `try` failed")));
+    }
+  }
+
+  /**
+   * A check doesn't hold. If it is only repeated, that may be because its scopes were left.
+   *
+   * @throws Rerun to enter them again first
+   */
+  public void requireScopes(Position gate) {
+    if (gate.recorded() && history.isAskedAgain(gate.place())) {
+      settle(now -> new Entry.Dropped(now, gate.place(), Entry.Dropped.SCOPES_FIRST));
+      throw new Rerun(List.of(gate.place().around(Step.Part.BODY::equals).getFirst().parent()));
+    }
+  }
+
+  public boolean isGivenUp(String node) {
+    return history.givenUp().containsKey(node);
+  }
+
+  public void giveUp(String node, String by, String reason, List<String> notRestored) {
+    settle(now -> new Entry.GivenUp(now, node, by, reporter.hideSecrets(reason), notRestored));
+  }
+
+  /** Adds to what couldn't be restored without a node that was given up. */
+  public void notRestored(String node, String setting) {
+    var before = history.givenUp().get(node);
+    giveUp(node, before.by(), before.reason(),
+        Stream.concat(before.notRestored().stream(), Stream.of(reporter.hideSecrets(setting))).distinct().toList());
   }
 
   /** Whether everything that was to be written is in the journal. */
@@ -280,93 +252,25 @@ public final class Ledger {
     return failure.get() == null;
   }
 
-  /** What comes of failed checks. */
-  public Rollbacks rollbacks() {
-    return rollbacks;
-  }
-
-  /** All that was written so far. */
-  List<Entry> entries() throws IOException {
+  public List<Entry> entries() throws IOException {
     return journal.entries();
   }
 
-  /** Whether this process may have changed something on the way to a place, or in a loop below it. */
-  boolean mayHaveChangedBeside(Place place) {
-    return changes.stream().anyMatch(key -> History.isSameBranch(key, place.path()));
+  public void result(Place key, Answer answer) {
+    var stored = results.stored(answer);
+    keep(now -> new Entry.Result(now, key, stored));
   }
 
-  /** Whether this process has started something again that a pause waits for; scopes that it entered again don't count. */
-  public boolean needsPauseAgain(Place pause) {
-    return changes.stream().anyMatch(key -> !key.contains("/enter/") && !key.contains("/leave/") && History
-        .isSameBranch(key, pause.path()));
-  }
-
-  /** What an effect answered in a process before this one. */
-  public Optional<Answer> known(String key) {
-    return history.answer(key);
-  }
-
-  /**
-   * The same of a change. After a person accepted changed sources or inputs it has to be one on the same node; that its text is another
-   * one now doesn't make it run again, and is told.
-   *
-   * @param what as in its intent
-   */
-  public Optional<Answer> known(String key, String node, String what) {
-    var answer = known(key);
-    if (answer.isEmpty()) {
-      return history.moved(key, node, what).flatMap(from -> moved(from, key));
-    }
-    var earlier = history.earlier(key);
-    if (answer.isEmpty() || earlier.isEmpty()) {
-      return answer;
-    }
-    boolean isSameText = earlier.get().what().equals(what);
-    if (!earlier.get().node().equals(Optional.of(node)) || !isSameText && history.isUnsure(key)) {
-      return Optional.empty();
-    }
-    if (!isSameText && !aborting && edited.add(key)) {
-      reporter.report(now -> new RunEvent.Drifted(now, "Not repeated: " + earlier.get().what() + " already ran on "
-          + node + "; skipping the edited command: " + what));
-    }
-    return answer;
-  }
-
-  /** A command stands elsewhere in the changed sources: there it counts from now on. */
-  private Optional<Answer> moved(Entry.Intent from, String key) {
-    var answer = history.answer(from.key());
-    answer.ifPresent(said -> {
-      keep(now -> new Entry.Intent(now, key, from.node(), from.what(), from.where(), Optional.empty(), from.accept(),
-          from
-              .timeoutMillis(),
-          from.onResume(), Optional.empty(), from.comment()));
-      keep(now -> new Entry.Result(now, key, said));
-      settle(now -> new Entry.Dropped(now, from.key(), Entry.Dropped.MOVED));
-    });
-    return answer;
-  }
-
-  public void look(String key, Answer answer) {
-    // What holds a secret is asked again instead.
-    if (hidden(answer).equals(answer)) {
-      write(now -> new Entry.Look(now, key, answer));
-    }
-  }
-
-  public void result(String key, Answer answer) {
-    keep(now -> new Entry.Result(now, key, hidden(answer)));
-  }
-
-  public void failed(String key, String why) {
+  public void failed(Place key, String why) {
     keep(now -> new Entry.Failed(now, key, reporter.hideSecrets(why)));
   }
 
-  /** A change that its node couldn't be told of: nothing of it counts. */
-  public void neverTold(String key) {
+  /** The node never received a change, so nothing of it counts. */
+  public void neverTold(Place key) {
     keep(now -> new Entry.Dropped(now, key, Entry.Dropped.NEVER_TOLD));
   }
 
-  /** Writes what a later process may do without: when that fails, the run goes on and says so. */
+  /** Writes what a later process can do without. If that fails, the run says so and continues. */
   public void write(Function<Instant, Entry> entry) {
     try {
       journal.write(entry.apply(clock.now()));
@@ -385,10 +289,9 @@ public final class Ledger {
   }
 
   private void warn(IOException e) {
-    if (!failure.compareAndSet(null, e)) {
-      return;
+    if (failure.compareAndSet(null, e)) {
+      reporter.report(now -> new RunEvent.Said(now, Optional.empty(), writeError()));
     }
-    reporter.report(now -> new RunEvent.Said(now, Optional.empty(), writeError()));
   }
 
   /** Why the journal isn't whole. */
@@ -404,67 +307,52 @@ public final class Ledger {
         : "Free some space on this machine's disk, then run `upg resume`.";
   }
 
-  public Answer hidden(Answer answer) {
-    return switch (answer) {
-      case Answer.OfCommand(var code, var stdout, var stderr, var truncated) ->
-        new Answer.OfCommand(code, reporter.hideSecrets(stdout), reporter.hideSecrets(stderr), truncated);
-      case Answer.OfValue value -> value;
-    };
-  }
-
-  /** What became of a change that was cut: from now on it is as if the process before had written that. */
+  /** Keeps an entry, and treats it as if an earlier process had written it. */
   public void settle(Function<Instant, Entry> found) {
-    keep(now -> {
-      var entry = found.apply(now);
-      synchronized (revision) {
-        history = history.with(entry);
-      }
-      return entry;
-    });
+    settle(List.of(found.apply(clock.now())));
   }
 
-  /** What began here begins anew. */
-  public void forget(Place place) {
-    if (place.recorded()) {
+  public void settle(List<Entry> found) {
+    synchronized (revision) {
+      history = history.with(found.toArray(Entry[]::new));
+    }
+    found.forEach(entry -> keep(now -> entry));
+  }
+
+  /** What began here starts over in this process. */
+  public void forget(Position at) {
+    if (at.recorded()) {
       synchronized (revision) {
-        history.forget(place.path());
+        history.forget(at.place());
       }
     }
   }
 
-  /** The same, also for who goes on after this process. */
+  /** The same for later processes too. */
   public void repeat(Place place) {
-    if (history.isKnown(place.path())) {
-      settle(now -> new Entry.Dropped(now, place.path(), "its scope is entered again"));
+    if (history.isKnown(place)) {
+      settle(now -> new Entry.Dropped(now, place, "its scope is entered again"));
     }
   }
 
-  /** Whether a person said that the statement here needn't be carried out. */
-  public boolean isSkipped(Place place) {
-    return place.recorded() && history.answer(place.path()).isPresent();
+  /** Whether the operator has skipped the statement here. */
+  public boolean isSkipped(Position at) {
+    return at.recorded() && history.answer(at.place()).isPresent();
   }
 
-  /** The statement here isn't to be carried out. */
-  public void skip(Place place, String shown, String why) {
+  public void skip(Position at, String shown, String why) {
     settle(
-        now -> new Entry.Skipped(now, place.path(), Optional.of(reporter.hideSecrets(shown)),
-            reporter.hideSecrets(why)));
+        now -> new Entry.Skipped(now, at.place(), Optional.of(reporter.hideSecrets(shown)), reporter.hideSecrets(why)));
   }
 
-  /** The changes under a place that were begun, and of which this process didn't see the end. */
-  public List<Entry.Intent> cut(Place place) throws IOException {
-    return History.of(journal.entries()).open().stream().filter(intent -> History.isUnder(intent.key(), place.path()))
-        .toList();
-  }
-
-  /** Statements are tried again: what was finished there stays, as if the run were resumed. */
-  public void again(List<Place> places) throws IOException {
-    var now = History.of(journal.entries());
-    for (var place : places) {
+  /** Statements are tried again: what has completed there stays, as if the run were resumed. */
+  public void again(List<Position> statements) throws IOException {
+    var now = History.of(journal.entries(), instructions.rerun());
+    for (var statement : statements) {
       synchronized (revision) {
-        history.replace(place.path(), now);
+        history.replace(statement.place(), now);
       }
-      counts.keySet().removeIf(path -> History.isUnder(path, place.path()));
+      counts.keySet().removeIf(statement::contains);
     }
   }
 }

@@ -1,14 +1,15 @@
 package dev.upg.run.state;
 
-import dev.upg.run.journal.History;
-
+import dev.upg.run.journal.Place;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Which nodes are done, at work, or left, and which scopes were put back: the facts of a failure. Thread-safe. */
 public final class Progress {
@@ -22,12 +23,27 @@ public final class Progress {
   private final Set<String> left = new LinkedHashSet<>();
   /** Earlier processes changed something there, and didn't finish. */
   private final Set<String> begun = new LinkedHashSet<>();
-  private boolean onlyPutsBack;
   private final List<String> putBack = new ArrayList<>();
   /** By place: what could be put back after all isn't among them any more. */
-  private final Map<String, String> notPutBack = new LinkedHashMap<>();
+  private final Map<Place, String> notPutBack = new LinkedHashMap<>();
   /** By place: scopes that remain on purpose after their blocks failed. */
-  private final Map<String, String> staying = new LinkedHashMap<>();
+  private final Map<Place, String> staying = new LinkedHashMap<>();
+
+  /** Places that were left out because they need a node that is gone, and that node. */
+  private final Map<Place, String> leftOut = new LinkedHashMap<>();
+
+  public synchronized void leftOut(Place place, String node) {
+    leftOut.put(place, node);
+  }
+
+  /** The nodes for which something under a place was left out. */
+  public synchronized List<String> leftOut(Place around) {
+    return leftOut.keySet().stream().filter(place -> place.isUnder(around)).map(leftOut::get).distinct().toList();
+  }
+
+  public synchronized boolean isLeftOut(Place place) {
+    return leftOut.keySet().stream().anyMatch(place::isUnder);
+  }
 
   /** The nodes of a loop, before its first one. */
   public synchronized void planned(List<String> nodes, List<String> notWanted) {
@@ -40,17 +56,13 @@ public final class Progress {
     begun.removeAll(notWanted);
   }
 
-  /**
-   * What earlier processes came to.
-   *
-   * @param aborting whether this one begins nothing
-   */
-  public synchronized void earlier(List<String> doneBefore, List<String> begunBefore, boolean aborting) {
+  /** What earlier processes came to. */
+  public synchronized void earlier(List<String> doneBefore, List<String> begunBefore) {
     planned.addAll(doneBefore);
     planned.addAll(begunBefore);
     done.addAll(doneBefore);
     begun.addAll(begunBefore);
-    onlyPutsBack = aborting;
+
   }
 
   public synchronized void tolerated(String node) {
@@ -58,10 +70,7 @@ public final class Progress {
   }
 
   public synchronized void ended(String node, boolean succeeded) {
-    if (!succeeded && onlyPutsBack && !begun.contains(node)) {
-      // An abort came through it on its way, and there was nothing.
-      return;
-    }
+
     boolean isDone = succeeded && !tolerated.contains(node);
     left.remove(node);
     begun.remove(node);
@@ -69,14 +78,15 @@ public final class Progress {
     (isDone ? failed : done).remove(node);
   }
 
-  public synchronized void putBack(String place, String scope) {
-    putBack.add(scope);
+  /** @param restored the scope; empty if it was given up with its node */
+  public synchronized void left(Place place, Optional<String> restored) {
+    restored.ifPresent(putBack::add);
     notPutBack.remove(place);
     staying.remove(place);
   }
 
   /** @param scope with its node and its old values */
-  public synchronized void stays(String place, String scope) {
+  public synchronized void stays(Place place, String scope) {
     staying.put(place, scope);
   }
 
@@ -85,7 +95,7 @@ public final class Progress {
   }
 
   /** @param told the scope, its old values and why */
-  public synchronized void notPutBack(String place, String told) {
+  public synchronized void notPutBack(Place place, String told) {
     notPutBack.put(place, told);
   }
 
@@ -114,20 +124,21 @@ public final class Progress {
     }).toList();
   }
 
-  public synchronized boolean isNotPutBack(String place) {
+  public synchronized boolean isNotPutBack(Place place) {
     return notPutBack.containsKey(place);
   }
 
-  /** Those inside of a statement. */
-  synchronized List<String> notPutBackBelow(String place) {
-    return notPutBack.keySet().stream().filter(scope -> History.isUnder(scope, place)).toList();
-  }
-
-  public synchronized Map<String, String> notPutBackByPlace() {
+  public synchronized Map<Place, String> notPutBackByPlace() {
     return new LinkedHashMap<>(notPutBack);
   }
 
   public synchronized List<String> notPutBack() {
     return List.copyOf(notPutBack.values());
+  }
+
+  /** It is neither done, nor failed, nor left. */
+  public synchronized void passedOver(String node) {
+    Stream.of(done, failed, tolerated, left, begun).forEach(nodes -> nodes.remove(node));
+    skipped.add(node);
   }
 }

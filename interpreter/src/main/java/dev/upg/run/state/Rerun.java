@@ -1,5 +1,6 @@
 package dev.upg.run.state;
 
+import dev.upg.run.journal.Place;
 import java.util.List;
 
 /**
@@ -8,15 +9,15 @@ import java.util.List;
  */
 public final class Rerun extends RuntimeException {
   private static final long serialVersionUID = 1;
-  private final transient List<String> places;
+  private final transient List<Place> places;
 
   /** @param places as they are in the journal */
-  public Rerun(List<String> places) {
+  public Rerun(List<Place> places) {
     super("changes are made again", null, false, false);
     this.places = List.copyOf(places);
   }
 
-  public List<String> places() {
+  public List<Place> places() {
     return places;
   }
 }

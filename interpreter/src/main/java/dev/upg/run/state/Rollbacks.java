@@ -1,8 +1,7 @@
 package dev.upg.run.state;
 
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
-
+import dev.upg.run.journal.Place;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,31 +15,31 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class Rollbacks {
   private final Ledger ledger;
   /** By the check that failed: the changes that may have been rolled back. */
-  private final Map<String, List<String>> rolledBack = new ConcurrentSkipListMap<>();
+  private final Map<Place, List<Place>> rolledBack = new ConcurrentSkipListMap<>();
   /** Each {@code try} with a {@code rescue} that is at work. */
-  private final Set<String> attempts = ConcurrentHashMap.newKeySet();
+  private final Set<Place> attempts = ConcurrentHashMap.newKeySet();
   /** Rollbacks in those, by the check that failed: the {@code rescue} may go on with what they left. */
-  private final Map<Place, Place> undecided = new ConcurrentHashMap<>();
+  private final Map<Position, Position> undecided = new ConcurrentHashMap<>();
 
   Rollbacks(Ledger ledger) {
     this.ledger = ledger;
   }
 
   /** A {@code try} with a {@code rescue} begins. */
-  public void attempt(Place attempt) {
+  public void attempt(Position attempt) {
     if (attempt.recorded()) {
-      attempts.add(attempt.path());
+      attempts.add(attempt.place());
     }
   }
 
   /** It came to its end. */
-  public void attempted(Place attempt, boolean failed) {
-    if (!attempt.recorded() || !attempts.remove(attempt.path())) {
+  public void attempted(Position attempt, boolean failed) {
+    if (!attempt.recorded() || !attempts.remove(attempt.place())) {
       return;
     }
     // A copy, since one that an outer `try` still decides comes back here.
     for (var check : List.copyOf(undecided.keySet())) {
-      if (History.isUnder(check.path(), attempt.path())) {
+      if (check.place().isUnder(attempt.place())) {
         var branch = undecided.remove(check);
         if (failed) {
           ended(check, branch);
@@ -54,8 +53,8 @@ public final class Rollbacks {
    *
    * @param branch the block that ran because of the check
    */
-  public void ended(Place check, Place branch) {
-    if (attempts.stream().anyMatch(attempt -> History.isUnder(check.path(), attempt))) {
+  public void ended(Position check, Position branch) {
+    if (attempts.stream().anyMatch(attempt -> check.place().isUnder(attempt))) {
       undecided.put(check, branch);
     } else {
       rolledBack(check, branch);
@@ -63,7 +62,7 @@ public final class Rollbacks {
   }
 
   /** The same where no {@code rescue} goes on from there. */
-  public void rolledBack(Place check, Place branch) {
+  public void rolledBack(Position check, Position branch) {
     if (!check.recorded() || !ledger.hasChanged(branch)) {
       return;
     }
@@ -71,28 +70,28 @@ public final class Rollbacks {
     // The last one first: whoever dies here hasn't said that a server is to be stopped again and not started.
     changes.reversed().forEach(change -> drop(change, Entry.Dropped.UNDONE));
     if (!changes.isEmpty()) {
-      rolledBack.put(check.path(), changes);
+      rolledBack.put(check.place(), changes);
     }
-    var work = ledger.verdicts().made().work(check.path());
-    if (work.isEmpty()) {
-      drop(branch.path(), Entry.Dropped.UNDONE);
+    var work = ledger.verdicts().made().work(check.place());
+    if (work.equals(Place.ROOT)) {
+      drop(branch.place(), Entry.Dropped.UNDONE);
     } else {
       drop(work, Entry.Dropped.ROLLED_BACK);
     }
   }
 
-  private void drop(String place, String why) {
+  private void drop(Place place, String why) {
     ledger.keep(now -> new Entry.Dropped(now, place, why));
   }
 
-  public boolean has(Place check) {
-    return rolledBack.containsKey(check.path());
+  public boolean has(Position check) {
+    return rolledBack.containsKey(check.place());
   }
 
   /** What is to be done again before a statement is tried again. */
-  public List<String> before(Place statement) {
-    var check = rolledBack.keySet().stream().filter(failed -> statement.recorded() && History.isUnder(failed, statement
-        .path())).findFirst();
+  public List<Place> before(Position statement) {
+    var check = rolledBack.keySet().stream().filter(failed -> statement.recorded() && failed.isUnder(statement
+        .place())).findFirst();
     return check.map(rolledBack::remove).orElse(List.of());
   }
 }

@@ -1,9 +1,9 @@
 package dev.upg.run.state;
 
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
 import dev.upg.run.journal.Unconfirmed;
-
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -14,22 +14,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** What gates said of the changes before them, and what was decided about those that are in doubt. Thread-safe. */
 public final class Verdicts {
   private final Ledger ledger;
   private final UnaryOperator<String> hideSecrets;
   /** What this process had made itself when a person wanted something tried again. */
-  private final Set<String> earlier = ConcurrentHashMap.newKeySet();
+  private final Set<Place> earlier = ConcurrentHashMap.newKeySet();
   /** Earlier changes about which it was decided since whether they are made again. */
-  private final Set<String> settled = ConcurrentHashMap.newKeySet();
+  private final Set<Place> settled = ConcurrentHashMap.newKeySet();
   /** Those of them that nobody could be asked about, by key: they weren't made again. */
-  private final Map<String, Unconfirmed.Change> kept = new ConcurrentSkipListMap<>();
+  private final Map<Place, Unconfirmed.Change> kept = new ConcurrentSkipListMap<>();
 
   /** Gates that this process asked and that didn't hold, or were still waited for when it was stopped. */
-  private final Set<String> unmet = ConcurrentHashMap.newKeySet();
+  private final Set<Place> unmet = ConcurrentHashMap.newKeySet();
   /** Changes that are to be made again, as soon as the run comes to them. */
-  private final Set<String> again = ConcurrentHashMap.newKeySet();
+  private final Set<Place> again = ConcurrentHashMap.newKeySet();
+  /** By item, the fingerprints of the probes since its last change or verdict. */
+  private final Map<Place, Set<String>> probes = new ConcurrentHashMap<>();
 
   Verdicts(Ledger ledger, UnaryOperator<String> hideSecrets) {
     this.ledger = ledger;
@@ -37,41 +40,53 @@ public final class Verdicts {
   }
 
   /** What a gate says of the changes before it. One that is only gone through again says nothing new. */
-  public void gate(Place gate, String condition, Entry.Gate.Verdict verdict) {
+  public void gate(Position gate, String condition, Entry.Gate.Verdict verdict) {
     if (!gate.recorded()) {
       return;
     }
-    ledger.write(now -> new Entry.Gate(now, gate.path(), hideSecrets.apply(condition), verdict));
+    var probed = takeProbes(gate.place().branch());
+    ledger.write(now -> new Entry.Gate(now, gate.place(), hideSecrets.apply(condition), verdict,
+        verdict == Entry.Gate.Verdict.FAILED ? probed : List.of()));
     if (verdict == Entry.Gate.Verdict.FAILED) {
       unmet(gate);
     } else {
-      unmet.removeIf(other -> History.isSameBranch(other, gate.path()));
-      kept.keySet().removeIf(key -> History.isSameBranch(key, gate.path()));
+      unmet.removeIf(other -> other.isSameBranch(gate.place()));
+      kept.keySet().removeIf(key -> key.isSameBranch(gate.place()));
     }
   }
 
-  public void unmet(Place gate) {
+  public void probed(Position at, Request request) {
+    probes.computeIfAbsent(at.purpose().owner().branch(), item -> ConcurrentHashMap.newKeySet())
+        .add(request.fingerprint());
+  }
+
+  public List<String> takeProbes(Place item) {
+    return Optional.ofNullable(probes.remove(item)).stream().flatMap(Set::stream).sorted().toList();
+  }
+
+  public void unmet(Position gate) {
     if (gate.recorded()) {
-      unmet.add(gate.path());
+      unmet.add(gate.place());
     }
   }
 
   /** The same of a {@code require} that holds, which a run that goes on asks again on its way. */
-  public void met(Place gate, String condition) {
-    boolean isKnown = ledger.history().verdict(gate.path()).equals(Optional.of(Entry.Gate.Verdict.HELD));
+  public void met(Position gate, String condition) {
+    boolean isKnown = ledger.history().verdict(gate.place()).equals(Optional.of(Entry.Gate.Verdict.HELD));
     if (!isKnown && (ledger.history().hasGates() || ledger.mayHaveChangedBeside(gate))) {
       gate(gate, condition, Entry.Gate.Verdict.HELD);
     }
   }
 
-  /** Whether a gate failed when it was asked last, before this process or the person's retry. */
-  public boolean hasFailed(Place gate) {
-    return gate.recorded() && ledger.history().verdict(gate.path()).equals(Optional.of(Entry.Gate.Verdict.FAILED));
+  /** Whether a gate had failed or lapsed before this process or the person's retry. */
+  public boolean hasFailed(Position gate) {
+    return gate.recorded()
+        && ledger.history().verdict(gate.place()).filter(verdict -> verdict != Entry.Gate.Verdict.HELD).isPresent();
   }
 
   /** The changes from before this process, or the person's retry, that no gate has confirmed, and about which nothing was decided yet. */
-  public List<Unconfirmed.Change> unconfirmed(Place gate) {
-    return made().before(gate.path()).stream().filter(this::isOpenToDoubt).toList();
+  public List<Unconfirmed.Change> unconfirmed(Position gate) {
+    return made().before(gate.place()).stream().filter(this::isOpenToDoubt).toList();
   }
 
   /**
@@ -79,22 +94,22 @@ public final class Verdicts {
    *
    * @param named nodes that keep the gate from holding
    */
-  public List<Unconfirmed.Change> repeatable(Place gate, Set<String> named) {
-    return made().allBefore(gate.path(), named).stream().filter(this::isOpenToDoubt).toList();
+  public List<Unconfirmed.Change> repeatable(Position gate, Set<String> named) {
+    return made().allBefore(gate.place(), named).stream().filter(this::isOpenToDoubt).toList();
   }
 
   /** Such changes that the values of these places were made of, confirmed or not. */
-  public List<Unconfirmed.Change> replayed(Collection<String> places) {
+  public List<Unconfirmed.Change> replayed(Collection<Place> places) {
     return places.isEmpty() ? List.of() : made().madeOf(places).stream().filter(this::isOpenToDoubt).toList();
   }
 
   /** Whether a change was begun under a place, whatever became of it, and no gate has held since, or another one there doesn't. */
-  public boolean isInDoubt(Place place) {
-    if (unmet.stream().anyMatch(gate -> History.isUnder(gate, place.path()))) {
+  public boolean isInDoubt(Position place) {
+    if (unmet.stream().anyMatch(gate -> gate.isUnder(place.place()))) {
       return true;
     }
     try {
-      return Unconfirmed.of(ledger.entries()).isAnyBegun(place.path());
+      return Unconfirmed.of(ledger.entries()).isAnyBegun(place.place());
     } catch (IOException e) {
       // Nobody knows that it is well.
       return true;
@@ -124,24 +139,35 @@ public final class Verdicts {
   }
 
   /** Whether a change that begins now is one of those; the next time it isn't. */
-  public boolean takeRepeat(String key) {
+  public boolean takeRepeat(Place key) {
+    probes.remove(key.branch());
     return again.remove(key);
   }
 
   /** What a rollback after a failed check may have undone, as places to be dropped. */
-  List<String> rolledBack(Place check, Place branch) {
-    return made().rolledBack(check.path(), branch.path()).stream().map(Unconfirmed.Change::again).distinct().toList();
+  List<Place> rolledBack(Position check, Position branch) {
+    return made().rolledBack(check.place(), branch.place()).stream().map(Unconfirmed.Change::again).distinct().toList();
   }
 
   /** Whether changes of a rollback count still: a process died before it could say what they undid. */
-  public boolean isRollbackCut(Place branch) {
-    return branch.recorded() && made().isBegunUnder(branch.path());
+  public boolean isRollbackCut(Position branch) {
+    return branch.recorded() && made().isBegunUnder(branch.place());
   }
 
-  /** The changes under a place that were made in no loop's item there. */
-  List<String> outsideOfLoops(Place place) {
-    return made().keys().stream().filter(key -> History.isUnder(key, place.path())
-        && key.indexOf('[', place.path().length()) < 0).sorted().toList();
+  /** The completed changes of a {@code try} body that its {@code always} may have undone: those on the same nodes, outside of loops and scopes. */
+  public List<Unconfirmed.Change> cleanedUp(Position attempt) {
+    var history = ledger.history();
+    var place = attempt.place();
+    if (!attempt.recorded() || !history.isCleanedUp(place)) {
+      return List.of();
+    }
+    var machines = history.all(Entry.Intent.class).filter(change -> change.key().isUnder(place.then(Step.Part.ALWAYS)))
+        .map(Entry.Intent::node).collect(Collectors.toSet());
+    return made().all().stream()
+        .filter(change -> machines.contains(change.intent().node()) && change.intent().key().isUnder(place)
+            && change.intent().key().branch().equals(place.branch())
+            && !change.intent().key().after(place.depth()).isOfScope() && isOpenToDoubt(change))
+        .toList();
   }
 
   public void settled(Unconfirmed.Change change) {
@@ -153,22 +179,22 @@ public final class Verdicts {
   }
 
   /** What nobody could be asked about, as far as it concerns this gate. */
-  public Collection<Unconfirmed.Change> kept(Place gate) {
-    return kept.entrySet().stream().filter(change -> History.isSameBranch(change.getKey(), gate.path()))
+  public Collection<Unconfirmed.Change> kept(Position gate) {
+    return kept.entrySet().stream().filter(change -> change.getKey().isSameBranch(gate.place()))
         .map(Map.Entry::getValue)
         .toList();
   }
 
   /** Whether {@code --rerun} would make anything again that comes before a gate. */
-  public boolean isAnythingLeftToRepeat(Place gate, Set<String> named) {
-    return !made().allBefore(gate.path(), named).isEmpty();
+  public boolean isAnythingLeftToRepeat(Position gate, Set<String> named) {
+    return !made().allBefore(gate.place(), named).isEmpty();
   }
 
   /** A person wants a statement tried again, and may have changed his mind about what was done for it: on its node, or anywhere if it has none. */
-  public void unsettle(Place statement) {
+  public void unsettle(Position statement) {
     var made = made();
-    var node = made.node(statement.path());
-    Predicate<String> isConcerned = key -> node.isEmpty() || Set.of("", node).contains(made.node(key));
+    var node = made.node(statement.place());
+    Predicate<Place> isConcerned = key -> node.isEmpty() || Set.of("", node).contains(made.node(key));
     made.keys().stream().filter(isConcerned).forEach(earlier::add);
     settled.removeIf(isConcerned);
     kept.keySet().removeIf(isConcerned);

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.json.RecordCodec;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -71,6 +70,8 @@ final class EvidenceBuilder {
       case RunEvent.Decided e -> decisions.add(new Evidence.Decision(at, e.node(), e.statement(),
           e.decision().name().toLowerCase(Locale.ROOT), e.reason()));
       case RunEvent.Said e -> remarks.add(new Evidence.Remark(at, e.node(), name, e.text()));
+      case RunEvent.GivenUp e -> remarks.add(new Evidence.Remark(at, Optional.of(e.node()), name, e.text()));
+      case RunEvent.Edited e -> remarks.add(new Evidence.Remark(at, Optional.empty(), name, e.text()));
       case RunEvent.Drifted e -> remarks.add(new Evidence.Remark(at, Optional.empty(), name, e.text()));
       case RunEvent.StopAsked e -> remarks.add(new Evidence.Remark(at, Optional.empty(), name, e.by()));
       case RunEvent.Measured e -> measurements.add(new Evidence.Measurement(e.name(), e.title(), e.total(), e.parts()));

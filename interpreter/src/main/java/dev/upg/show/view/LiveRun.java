@@ -2,7 +2,6 @@ package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.event.RunEvent;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -57,6 +56,10 @@ final class LiveRun {
       case RunEvent.ScopeLeft e -> scopes.remove(Cells.oneLine(e.scope()));
       case RunEvent.Paused e -> paused.add(e.node());
       case RunEvent.WentOn e -> paused.remove(e.node());
+      case RunEvent.GivenUp e -> {
+      }
+      case RunEvent.Edited e -> {
+      }
       case RunEvent.Drifted e -> {
       }
       case RunEvent.CommandOutput e -> {

@@ -8,7 +8,6 @@ import dev.upg.machines.host.OutputListener.Stream;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.RunFiles;
-
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -73,6 +72,8 @@ public final class RunLog implements EventListener, AutoCloseable {
       }
       case RunEvent.RunResumed e -> line(e, Optional.empty(), (e.aborting() ? "aborting" : "resuming")
           + "; already done: " + Names.of(e.done()) + "; in progress: " + Names.of(e.begun()));
+      case RunEvent.GivenUp e -> line(e, Optional.empty(), e.text());
+      case RunEvent.Edited e -> line(e, Optional.empty(), e.text());
       case RunEvent.Drifted e -> line(e, Optional.empty(), "drift: " + e.text());
       case RunEvent.LoopStarted e -> line(e, Optional.empty(),
           "loop " + e.loop() + ": " + Names.of(e.nodes()) + "; skipped: " + Names.of(e.skipped()));

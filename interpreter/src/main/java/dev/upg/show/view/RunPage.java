@@ -4,12 +4,10 @@ import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import dev.upg.run.journal.NodeRecord;
 import dev.upg.run.journal.Reasons;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.session.TakenOver;
-
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -96,7 +94,7 @@ public final class RunPage {
             intent.node().map(node -> node + ": ").orElse("") + shown(intent.title())));
     rows("answered", record.answers().stream().map(answer -> CLOCK.format(answer.at().atZone(zone)) + " " + shown(answer
         .text())).toList());
-    record.skipped().forEach(skip -> row("skipped", History.item(skip.key()).map(node -> node + ": ").orElse("")
+    record.skipped().forEach(skip -> row("skipped", skip.key().itemName().map(node -> node + ": ").orElse("")
         + what(skip) + " (" + Reasons.describe(skip.why()) + ")"));
   }
 

@@ -5,7 +5,6 @@ import dev.upg.machines.clock.TimeText;
 import dev.upg.run.event.RunEvent;
 import dev.upg.show.view.Screen.Style;
 import dev.upg.show.view.Table.Cell;
-
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -115,6 +114,10 @@ final class Summary {
         e.begun().forEach(node -> row(node).begunBefore());
         aborting = e.aborting();
         stopping = e.aborting();
+      }
+      case RunEvent.GivenUp e -> {
+      }
+      case RunEvent.Edited e -> {
       }
       case RunEvent.Drifted e -> {
       }

@@ -10,7 +10,6 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.show.view.LivePanel.Keys;
 import dev.upg.show.view.Screen.Mark;
 import dev.upg.show.view.Screen.Style;
-
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -167,6 +166,8 @@ public final class TextView implements EventListener {
     switch (event) {
       case RunEvent.RunStarted e -> title(e);
       case RunEvent.RunResumed e -> resumed(e);
+      case RunEvent.GivenUp e -> print(screen.paint(Style.YELLOW, Cells.oneLine(e.text())));
+      case RunEvent.Edited e -> print(screen.paint(Style.YELLOW, Cells.oneLine(e.text())));
       case RunEvent.Drifted e -> print(screen.paint(Style.YELLOW, Cells.oneLine(e.text())));
       case RunEvent.LoopStarted e -> loop(e);
       case RunEvent.NodeStarted e -> {

@@ -7,10 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.language.value.Value;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +19,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class JournalFileTest {
   private static final Instant AT = Instant.parse("2026-11-21T02:00:00Z");
@@ -30,13 +29,16 @@ final class JournalFileTest {
       Map.of("playbook", "high-availability.upg 1f"), Map.of());
   private static final List<Entry> ENTRIES = List.of(
       new Entry.Began(AT, "run", "ops", "control-1", 4711),
-      new Entry.Intent(AT, "3/body[r-1]/0#0", Optional.of("r-1"), "./run.sh stop replica", "a.upg:12",
-          Optional.of("20261121-3"), List.of("0"), 60_000, "ask", Optional.empty(), Optional.of("stop the replica")),
-      new Entry.Result(AT, "3/body[r-1]/0#0", new Answer.OfCommand(0, "停止\n", "", false)),
-      new Entry.Look(AT, "3/body[r-1]/1#0", new Answer.OfValue(Value.text("x\ny"))),
-      new Entry.Look(AT, "3/body[r-1]/2#0", new Answer.OfValue(new Value.Json(Optional.of(List.of(
-          1L, Long.MIN_VALUE, new BigInteger("15551978751477267812"), 0.5, "1")), "$.a"))),
-      new Entry.ScopeLeft(AT, "3/scope0", "cluster.meta_level(\"steady\")", true, false),
+      new Entry.Intent(AT, Place.parse("3/body[r-1]/0#0"), Optional.of("r-1"), "./run.sh stop replica", "a.upg:12",
+          Optional.of("20261121-3"), List.of("0"), 60_000, "ask", Optional.empty(), Optional.of("stop the replica"),
+          Optional.empty()),
+      new Entry.Result(AT, Place.parse("3/body[r-1]/0#0"), new Answer.OfCommand(0, "停止\n", "", false)),
+      new Entry.Look(AT, Place.parse("3/body[r-1]/1#0"), new Answer.OfValue(Value.text("x\ny")), Optional.empty(),
+          Optional.empty(), Optional.empty()),
+      new Entry.Look(AT, Place.parse("3/body[r-1]/2#0"), new Answer.OfValue(new Value.Json(Optional.of(List.of(
+          1L, Long.MIN_VALUE, new BigInteger("15551978751477267812"), 0.5, "1")), "$.a")), Optional.empty(),
+          Optional.empty(), Optional.empty()),
+      new Entry.ScopeLeft(AT, Place.parse("3/scope0"), "cluster.meta_level(\"steady\")", true, false),
       new Entry.Node(AT, "r-1", Entry.Node.State.DONE),
       new Entry.Ended(AT, "stopped", "by SIGINT"));
 
@@ -154,7 +156,7 @@ final class JournalFileTest {
     var other = folder.resolve("other");
     JournalFile.create(other, new Entry.Opened(AT, 99, "9.0", Map.of(), Map.of())).close();
     var damaged = assertThrows(DamagedJournal.class, () -> JournalFile.read(other));
-    assertTrue(damaged.getMessage().contains("has unsupported format 99 (supported: 1 to 2)"), damaged
+    assertTrue(damaged.getMessage().contains("has unsupported format 99 (supported: 1 to 3)"), damaged
         .getMessage());
   }
 
@@ -162,9 +164,9 @@ final class JournalFileTest {
   @Test
   void aLaterFormatIsRefusedByNameWhateverItsChecksums() throws IOException {
     var other = Files.writeString(folder.resolve("other"),
-        "xxh3:0123456789abcdef {\"format\":3,\"type\":\"opened\"}\n");
+        "xxh3:0123456789abcdef {\"format\":4,\"type\":\"opened\"}\n");
     var damaged = assertThrows(DamagedJournal.class, () -> JournalFile.read(other));
-    assertTrue(damaged.getMessage().contains("has unsupported format 3 (supported: 1 to 2)"), damaged
+    assertTrue(damaged.getMessage().contains("has unsupported format 4 (supported: 1 to 3)"), damaged
         .getMessage());
   }
 

@@ -5,14 +5,13 @@ import static dev.upg.run.journal.NodeRecord.State.HALF_DONE;
 import static dev.upg.run.journal.NodeRecord.State.NOT_STARTED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.api.Test;
-
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /** A playbook goes through the nodes {@code a} and {@code b} in one loop, then in another one. */
 final class LoopsLeftTest {
@@ -37,7 +36,7 @@ final class LoopsLeftTest {
   @Test
   void aLoopThatOnlyLookedStartsNothing() {
     loop("0", "a", "b");
-    entries.add(new Entry.Done(AT, "0[a]"));
+    entries.add(new Entry.Done(AT, Place.parse("0[a]")));
     entries.add(new Entry.Node(AT, "a", Entry.Node.State.DONE));
     loop("1", "a", "b");
     assertEquals(List.of(NOT_STARTED, NOT_STARTED), states());
@@ -55,9 +54,9 @@ final class LoopsLeftTest {
 
   @Test
   void aLoopThatWasLeftEarlyHasNothingLeft() {
-    for (var end : List.of(new Entry.Done(AT, "1/action~0/0"),
-        new Entry.Skipped(AT, "1", Optional.of("foreach"), "why"),
-        new Entry.Rescued(AT, "1/rescue", "why"))) {
+    for (var end : List.of(new Entry.Done(AT, Place.parse("1/action~0/0")),
+        new Entry.Skipped(AT, Place.parse("1"), Optional.of("foreach"), "why"),
+        new Entry.Rescued(AT, Place.parse("1/rescue"), "why"))) {
       entries.clear();
       loop("0", "a", "b");
       finish("0", "a");
@@ -70,16 +69,16 @@ final class LoopsLeftTest {
   }
 
   private void loop(String place, String... nodes) {
-    entries.add(new Entry.Planned(AT, place, List.of(nodes)));
+    entries.add(new Entry.Planned(AT, Place.parse(place), List.of(nodes)));
   }
 
   private void finish(String loop, String node) {
     var key = loop + "[" + node + "]/0#0";
     entries.add(
-        new Entry.Intent(AT, key, Optional.of(node), "true", "a.upg:1", Optional.empty(), List.of("0"), 1000, "ask",
-            Optional.empty(), Optional.empty()));
-    entries.add(new Entry.Result(AT, key, new Answer.OfCommand(0, "", "", false)));
-    entries.add(new Entry.Done(AT, loop + "[" + node + "]"));
+        new Entry.Intent(AT, Place.parse(key), Optional.of(node), "true", "a.upg:1", Optional.empty(), List.of("0"),
+            1000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
+    entries.add(new Entry.Result(AT, Place.parse(key), new Answer.OfCommand(0, "", "", false)));
+    entries.add(new Entry.Done(AT, Place.parse(loop + "[" + node + "]")));
     entries.add(new Entry.Node(AT, node, Entry.Node.State.DONE));
   }
 

@@ -5,13 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Node;
 import dev.upg.run.event.ClusterStatus.State;
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class StatusReaderTest {
   private static final Instant AT = Instant.EPOCH;
@@ -24,7 +23,7 @@ class StatusReaderTest {
     begin("web-1");
     change("1[web-1]/0#0", "web-1");
     assertEquals(State.MAY_BE_DOWN, state("web-1"));
-    entries.add(new Entry.Gate(AT, "1[web-1]/1", "healthy(node)", Entry.Gate.Verdict.HELD));
+    entries.add(new Entry.Gate(AT, Place.parse("1[web-1]/1"), "healthy(node)", Entry.Gate.Verdict.HELD, List.of()));
     assertEquals(State.UNFINISHED, state("web-1"));
     change("1[web-1]/2#0", "web-1");
     assertEquals(State.MAY_BE_DOWN, state("web-1"));
@@ -37,14 +36,18 @@ class StatusReaderTest {
   void aRestoredSettingDoesNotConfirmAStartWhoseCheckFailed() {
     begin("web-1");
     change("1[web-1]/0/body/0#0", "web-1");
-    entries.add(new Entry.Result(AT, "1[web-1]/0/body/0#0", new Answer.OfCommand(0, "", "", false)));
-    entries.add(new Entry.Gate(AT, "1[web-1]/0/body/1", "healthy(node)", Entry.Gate.Verdict.FAILED));
-    entries.add(new Entry.Gate(AT, "1[web-1]/0/scope0/leave/1", "level() == before", Entry.Gate.Verdict.HELD));
-    entries.add(new Entry.Gate(AT, "1[web-1]/0/scope0/enter/1", "level() == steady", Entry.Gate.Verdict.HELD));
+    entries.add(new Entry.Result(AT, Place.parse("1[web-1]/0/body/0#0"), new Answer.OfCommand(0, "", "", false)));
+    entries.add(
+        new Entry.Gate(AT, Place.parse("1[web-1]/0/body/1"), "healthy(node)", Entry.Gate.Verdict.FAILED, List.of()));
+    entries.add(new Entry.Gate(AT, Place.parse("1[web-1]/0/scope0/leave/1"), "level() == before",
+        Entry.Gate.Verdict.HELD, List.of()));
+    entries.add(new Entry.Gate(AT, Place.parse("1[web-1]/0/scope0/enter/1"), "level() == steady",
+        Entry.Gate.Verdict.HELD, List.of()));
     assertEquals(List.of(State.MAY_BE_DOWN, 1),
-        List.of(state("web-1"), Unconfirmed.of(entries).before("1[web-1]/0/body/1").size()));
-    entries.add(new Entry.Gate(AT, "1[web-1]/0/body/1", "healthy(node)", Entry.Gate.Verdict.HELD));
-    assertEquals(List.of(), Unconfirmed.of(entries).before("1[web-1]/0/body/2"));
+        List.of(state("web-1"), Unconfirmed.of(entries).before(Place.parse("1[web-1]/0/body/1")).size()));
+    entries
+        .add(new Entry.Gate(AT, Place.parse("1[web-1]/0/body/1"), "healthy(node)", Entry.Gate.Verdict.HELD, List.of()));
+    assertEquals(List.of(), Unconfirmed.of(entries).before(Place.parse("1[web-1]/0/body/2")));
   }
 
   @Test
@@ -60,7 +63,7 @@ class StatusReaderTest {
     begin("web-1");
     change("1[web-1]/0/enter/0#0", "web-1");
     change("1[web-1]/0/body/0#0", "web-1");
-    entries.add(new Entry.Dropped(AT, "1[web-1]/0/body/0#0", Entry.Dropped.NEVER_TOLD));
+    entries.add(new Entry.Dropped(AT, Place.parse("1[web-1]/0/body/0#0"), Entry.Dropped.NEVER_TOLD));
     assertEquals(State.NOT_TOUCHED, state("web-1"));
   }
 
@@ -68,7 +71,7 @@ class StatusReaderTest {
   void aCommandOutsideOfLoopsLeavesItsNodeChanged() {
     change("0#0", "web-1");
     assertEquals(State.MAY_BE_DOWN, state("web-1"));
-    entries.add(new Entry.Result(AT, "0#0", new Answer.OfCommand(0, "", "", false)));
+    entries.add(new Entry.Result(AT, Place.parse("0#0"), new Answer.OfCommand(0, "", "", false)));
     assertEquals(State.CHANGED, state("web-1"));
   }
 
@@ -77,7 +80,7 @@ class StatusReaderTest {
     begin("web-1");
     change("1[web-1]/0#0", "web-1");
     finish("web-1");
-    entries.add(new Entry.Planned(AT, "2", List.of("web-1", "web-2")));
+    entries.add(new Entry.Planned(AT, Place.parse("2"), List.of("web-1", "web-2")));
     assertEquals(State.PENDING, state("web-1"));
     assertEquals(State.NOT_TOUCHED, state("web-2"));
   }
@@ -94,11 +97,13 @@ class StatusReaderTest {
 
   @Test
   void whatWasEnteredAndNotRestoredIsStillSet() {
-    entries.add(new Entry.ScopeEntered(AT, "1[web-1]/0", Optional.of("web-1"), "drained(node)", Map.of("weight",
-        "100")));
-    entries.add(new Entry.ScopeEntered(AT, "1[web-2]/0", Optional.of("web-2"), "drained(node)", Map.of()));
-    entries.add(new Entry.ScopeLeft(AT, "1[web-2]/0", "drained(node)", true, true));
-    entries.add(new Entry.ScopeLeft(AT, "1[web-1]/0", "drained(node)", false, false));
+    entries.add(
+        new Entry.ScopeEntered(AT, Place.parse("1[web-1]/0"), Optional.of("web-1"), "drained(node)", Map.of("weight",
+            "100"), Optional.empty()));
+    entries.add(new Entry.ScopeEntered(AT, Place.parse("1[web-2]/0"), Optional.of("web-2"), "drained(node)", Map.of(),
+        Optional.empty()));
+    entries.add(new Entry.ScopeLeft(AT, Place.parse("1[web-2]/0"), "drained(node)", true, true));
+    entries.add(new Entry.ScopeLeft(AT, Place.parse("1[web-1]/0"), "drained(node)", false, false));
     assertEquals(List.of("drained(node) (on web-1, weight was 100)"), status().settings());
   }
 
@@ -111,18 +116,18 @@ class StatusReaderTest {
   }
 
   private void begin(String node) {
-    entries.add(new Entry.Planned(AT, "1", List.of(node)));
+    entries.add(new Entry.Planned(AT, Place.parse("1"), List.of(node)));
     entries.add(new Entry.Node(AT, node, Entry.Node.State.STARTED));
   }
 
   private void finish(String node) {
-    entries.add(new Entry.Done(AT, "1[" + node + "]"));
+    entries.add(new Entry.Done(AT, Place.parse("1[" + node + "]")));
     entries.add(new Entry.Node(AT, node, Entry.Node.State.DONE));
   }
 
   private void change(String key, String node) {
-    entries.add(new Entry.Intent(AT, key, Optional.of(node), "restart", "a.upg:1", Optional.empty(), List.of("0"), 1000,
-        "ask", Optional.empty(), Optional.empty()));
+    entries.add(new Entry.Intent(AT, Place.parse(key), Optional.of(node), "restart", "a.upg:1", Optional.empty(),
+        List.of("0"), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
   }
 
   private ClusterStatus status() {

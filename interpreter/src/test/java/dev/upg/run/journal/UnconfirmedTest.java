@@ -2,14 +2,13 @@ package dev.upg.run.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.api.Test;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 
 final class UnconfirmedTest {
   private static final Instant AT = Instant.EPOCH;
@@ -28,7 +27,7 @@ final class UnconfirmedTest {
 
   @Test
   void aGateOfANodeSaysNothingOfItsNeighbours() {
-    entries.add(new Entry.Planned(AT, "0", List.of("a", "b")));
+    entries.add(new Entry.Planned(AT, Place.parse("0"), List.of("a", "b")));
     changed("0[a]/0#0");
     changed("0[b]/0#0");
     held("0[a]/1");
@@ -40,18 +39,19 @@ final class UnconfirmedTest {
   /** A confirmed file may have been put back since: who asks for all gets all of the node's work, but not that of others. */
   @Test
   void whoWantsAllGetsTheWorkOnTheNode() {
-    entries.add(new Entry.Planned(AT, "1", List.of("a")));
+    entries.add(new Entry.Planned(AT, Place.parse("1"), List.of("a")));
     changed("0#0");
     changed("1[a]/0#0");
     held("1[a]/1");
     assertEquals("1[a]/0#0",
-        String.join(" ", Unconfirmed.of(entries).allBefore("1[a]/2", Set.of()).stream().map(change -> change
-            .intent().key()).toList()));
+        String.join(" ",
+            Unconfirmed.of(entries).allBefore(Place.parse("1[a]/2"), Set.of()).stream().map(change -> change
+                .intent().key().toString()).toList()));
   }
 
   @Test
   void aLoopOverOtherThingsIsPartOfTheNodesWork() {
-    entries.add(new Entry.Planned(AT, "0", List.of("a")));
+    entries.add(new Entry.Planned(AT, Place.parse("0"), List.of("a")));
     changed("0[a]/0#0");
     changed("0[a]/1[table]/0#0");
     assertEquals("0[a]/0#0 0[a]/1[table]/0#0", before("0[a]/1[table]/1"));
@@ -69,34 +69,35 @@ final class UnconfirmedTest {
   @Test
   void whatWasRescuedIsMadeAgainAsAWhole() {
     changed("0/0#0");
-    entries.add(new Entry.Rescued(AT, "0/rescue", "it failed"));
+    entries.add(new Entry.Rescued(AT, Place.parse("0/rescue"), "it failed"));
     changed("0/rescue/0#0");
-    assertEquals("0", Unconfirmed.of(entries).before("1").getLast().again());
+    assertEquals("0", Unconfirmed.of(entries).before(Place.parse("1")).getLast().again().toString());
   }
 
   @Test
   void whatFailedOrWasDroppedIsNoChangeThatWasMade() {
     changed("0#0");
-    entries.add(new Entry.Failed(AT, "0#0", "exit status 1"));
+    entries.add(new Entry.Failed(AT, Place.parse("0#0"), "exit status 1"));
     changed("1#0");
-    entries.add(new Entry.Dropped(AT, "1", "in doubt"));
+    entries.add(new Entry.Dropped(AT, Place.parse("1"), "in doubt"));
     assertEquals("", before("2"));
   }
 
   private String before(String gate) {
     return String.join(" ",
-        Unconfirmed.of(entries).before(gate).stream().map(change -> change.intent().key()).toList());
+        Unconfirmed.of(entries).before(Place.parse(gate)).stream().map(change -> change.intent().key().toString())
+            .toList());
   }
 
   private void held(String gate) {
-    entries.add(new Entry.Gate(AT, gate, "healthy(node)", Entry.Gate.Verdict.HELD));
+    entries.add(new Entry.Gate(AT, Place.parse(gate), "healthy(node)", Entry.Gate.Verdict.HELD, List.of()));
   }
 
   private void changed(String key) {
     entries.add(
-        new Entry.Intent(AT, key, Optional.of("a"), "./start", "a.upg:1", Optional.empty(), List.of("0"), 1000, "ask",
-            Optional.empty(), Optional.empty()));
-    entries.add(new Entry.Result(AT, key, new Answer.OfCommand(0, "", "", false)));
+        new Entry.Intent(AT, Place.parse(key), Optional.of("a"), "./start", "a.upg:1", Optional.empty(), List.of("0"),
+            1000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
+    entries.add(new Entry.Result(AT, Place.parse(key), new Answer.OfCommand(0, "", "", false)));
   }
 
   /** What came after a change that is made again has to show itself again. */
@@ -105,14 +106,14 @@ final class UnconfirmedTest {
     entries.add(new Entry.Opened(AT, JournalFile.FORMAT, "test", Map.of(), Map.of()));
     changed("0/0#0");
     held("1");
-    entries.add(new Entry.Done(AT, "0"));
-    entries.add(new Entry.Done(AT, "1"));
+    entries.add(new Entry.Done(AT, Place.parse("0")));
+    entries.add(new Entry.Done(AT, Place.parse("1")));
     changed("2#0");
-    entries.add(new Entry.Dropped(AT, "0/0#0", "in doubt"));
+    entries.add(new Entry.Dropped(AT, Place.parse("0/0#0"), "in doubt"));
     var history = History.of(entries);
     assertEquals(List.of(false, false, Optional.empty(), true),
-        List.of(history.isDone("0"), history.isDone("1"), history
-            .verdict("1"), history.answer("2#0").isPresent()));
+        List.of(history.isDone(Place.parse("0")), history.isDone(Place.parse("1")), history
+            .verdict(Place.parse("1")), history.answer(Place.parse("2#0")).isPresent()));
   }
 
   /** Nobody knows its end, and it may be at work still: that is found out first. */
@@ -120,14 +121,14 @@ final class UnconfirmedTest {
   void aChangeThatWasCutInATryThatIsUndoneStaysOpenAndDoesNotCount() {
     changed("0/0#0");
     entries.add(
-        new Entry.Intent(AT, "0/1#0", Optional.of("a"), "./install", "a.upg:1", Optional.of("job"), List.of("0"), 1000,
-            "ask", Optional.empty(), Optional.empty()));
-    entries.add(new Entry.Dropped(AT, "0", Entry.Dropped.UNDONE));
+        new Entry.Intent(AT, Place.parse("0/1#0"), Optional.of("a"), "./install", "a.upg:1", Optional.of("job"),
+            List.of("0"), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
+    entries.add(new Entry.Dropped(AT, Place.parse("0"), Entry.Dropped.UNDONE));
     var history = History.of(entries);
     assertEquals(1, history.open().size());
-    var settled = history.with(new Entry.Result(AT, "0/1#0", new Answer.OfCommand(0, "", "", false)));
+    var settled = history.with(new Entry.Result(AT, Place.parse("0/1#0"), new Answer.OfCommand(0, "", "", false)));
     assertEquals(List.of(true, false, false),
-        List.of(settled.open().isEmpty(), settled.answer("0/0#0").isPresent(), settled
-            .answer("0/1#0").isPresent()));
+        List.of(settled.open().isEmpty(), settled.answer(Place.parse("0/0#0")).isPresent(), settled
+            .answer(Place.parse("0/1#0")).isPresent()));
   }
 }

@@ -5,8 +5,8 @@ import dev.upg.machines.postgres.PostgresAddress;
 import dev.upg.machines.postgres.PostgresServer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.Place;
 import dev.upg.run.journal.RunStore;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
-
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 
@@ -61,7 +60,7 @@ abstract class StoreFixture {
   }
 
   static Entry done(String place) {
-    return new Entry.Done(Instant.EPOCH, place);
+    return new Entry.Done(Instant.EPOCH, Place.parse(place));
   }
 
   final List<Entry> stored() throws Exception {

@@ -6,13 +6,13 @@ import dev.upg.machines.host.OutputListener.Stream;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.show.evidence.EvidenceFile;
 import dev.upg.show.evidence.EvidenceReader;
 import dev.upg.show.evidence.ProcessFacts;
 import dev.upg.show.view.Recorded;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,13 +142,13 @@ final class Tales {
   }
 
   private void nodes(Entry.Node.State state, String node) {
-    entries.add(new Entry.Planned(at(1), "3", List.of(node)));
+    entries.add(new Entry.Planned(at(1), Place.parse("3"), List.of(node)));
     entries.add(new Entry.Node(at(1), node, state));
     if (state == Entry.Node.State.STARTED) {
       var key = "3[" + node + "]/0#0";
       entries
-          .add(new Entry.Intent(at(2), key, Optional.of(node), "./kv restart", "kv.upg:4", Optional.empty(), List.of(),
-              1000, "ask", Optional.empty(), Optional.empty()));
+          .add(new Entry.Intent(at(2), Place.parse(key), Optional.of(node), "./kv restart", "kv.upg:4",
+              Optional.empty(), List.of(), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
     }
   }
 

@@ -4,20 +4,18 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.upg.machines.host.Host;
-
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import org.junit.jupiter.api.Test;
-
+import dev.upg.machines.host.Host;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 
 /** Which package knows which. */
 final class PackagesTest {
@@ -72,14 +70,14 @@ final class PackagesTest {
           store: clock host journal postgres
           lock: clock host
           revision: check journal source tree type
-          state: clock event host journal
+          state: clock event host journal value
           effect: clock diagnostic event host journal source state tree value
           eval: bind check clock diagnostic effect event host journal source state tree type value
           builtin: dolphindb effect eval host http value
-          execute: bind check clock diagnostic effect eval event host journal source state tree type value
-          plan: bind check clock diagnostic effect eval event host source state tree value
+          execute: bind check clock diagnostic effect eval event host journal revision source state tree type value
+          plan: bind check clock diagnostic effect eval event host journal source state tree value
           worstcase: bind check effect eval source tree type value
-          session: bind check clock compile diagnostic effect eval event execute host journal library lock plan revision source state store tree value worstcase
+          session: bind builtin check clock compile diagnostic effect eval event execute host journal library lock plan revision source state store tree value worstcase
           practice: clock diagnostic dolphindb host local parse shell source
           view: clock diagnostic event host journal plan session source
           evidence: event host journal json

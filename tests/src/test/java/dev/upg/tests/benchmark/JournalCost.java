@@ -24,8 +24,8 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.Place;
 import dev.upg.run.state.Recording;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,10 +57,11 @@ final class JournalCost {
       long start = System.nanoTime();
       for (int i = 0; i < EFFECTS; i++) {
         var key = "3/body[replica-1]/0#" + i;
-        journal.keep(new Entry.Intent(Instant.now(), key, Optional.of("replica-1"), "./run.sh stop replica", "a.upg:12",
-            Optional.of("20261121-140211-1f2e-1-" + i), List.of("0"), 60_000, "ask", Optional.empty(),
-            Optional.empty()));
-        journal.keep(new Entry.Result(Instant.now(), key, new Answer.OfCommand(0, "stopped\n", "", false)));
+        journal.keep(new Entry.Intent(Instant.now(), Place.parse(key), Optional.of("replica-1"),
+            "./run.sh stop replica", "a.upg:12", Optional.of("20261121-140211-1f2e-1-" + i), List.of("0"), 60_000,
+            "ask", Optional.empty(), Optional.empty(), Optional.empty()));
+        journal
+            .keep(new Entry.Result(Instant.now(), Place.parse(key), new Answer.OfCommand(0, "stopped\n", "", false)));
       }
       return (System.nanoTime() - start) / 1e3 / EFFECTS;
     }

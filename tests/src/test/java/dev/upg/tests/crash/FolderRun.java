@@ -24,8 +24,8 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.JournalFile;
+import dev.upg.run.state.Instructions;
 import dev.upg.run.state.Recording;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +90,8 @@ final class FolderRun {
   Outcome goOn(int process, boolean rerun) throws IOException {
     var contents = JournalFile.read(journal);
     try (var appended = JournalFile.append(journal, contents); var machines = machines()) {
-      var recording = new Recording(appended, History.of(contents.entries()), jobs() + process, false, rerun, List.of(),
+      var recording = new Recording(appended, History.of(contents.entries(), rerun), jobs() + process,
+          Instructions.of(false, rerun), List.of(),
           "",
           "");
       return prepared(machines, recording).execute();

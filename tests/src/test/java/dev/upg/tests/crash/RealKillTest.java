@@ -12,6 +12,7 @@ import dev.upg.practice.host.SshHosts;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.Step;
 import dev.upg.tests.endtoend.UpgProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,7 @@ final class RealKillTest {
     }
     var entries = JournalFile.read(RunFolder.all(folder).getFirst().journal()).entries();
     assertEquals(List.of(), entries.reversed().stream().takeWhile(one -> !(one instanceof Entry.Began))
-        .filter(one -> one instanceof Entry.Intent intent && !intent.key().contains("/leave")).toList(),
+        .filter(one -> one instanceof Entry.Intent intent && !intent.key().isIn(Step.Part.LEAVE)).toList(),
         "an abort only restores");
   }
 

@@ -146,7 +146,7 @@ class OpenmldbCrashTest {
     }
 
     Upgrade.Result abort() throws IOException {
-      return run(History.forAbort(journal.entries()), true, event -> false);
+      return run(History.of(journal.entries()), true, event -> false);
     }
 
     private Upgrade.Result run(History history, boolean aborting, Predicate<RunEvent> stopAt) throws IOException {

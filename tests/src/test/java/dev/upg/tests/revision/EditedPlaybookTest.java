@@ -3,14 +3,14 @@ package dev.upg.tests.revision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.run.event.RunEvent.Outcome;
+import dev.upg.run.journal.Entry.Edited.Choice;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.nio.file.Path;
-import java.util.List;
 
 /** A command fails, somebody edits the playbook, and the run goes on. */
 final class EditedPlaybookTest {
@@ -151,13 +151,21 @@ final class EditedPlaybookTest {
     runsThen(List.of("n2 zero", "n2 two", "n1 loud"), SCOPE, "remote kv[1] \"zero\"\n" + scope);
   }
 
-  /** A scope that is gone from the playbook can't be left by it: a person has to know. */
+  /** The journal has all that its `leave` needs. */
   @Test
   void aScopeInForceThatWasRemoved() {
     run.deadly = "n2 two";
     assertEquals(Outcome.STOPPED, run.run(SCOPE, "with lib.quiet(kv[0]) {\n  remote kv[1] \"two\"\n}\n"));
     run.deadly = "";
-    assertEquals(Outcome.FAILED, run.run(SCOPE, "remote kv[1] \"two\"\n"));
+    runsThen(List.of("n2 two", "n1 loud"), SCOPE, "remote kv[1] \"two\"\n");
+  }
+
+  @Test
+  void aScopeInForceWhoseDeclarationWasRemoved() {
+    run.deadly = "n2 two";
+    assertEquals(Outcome.STOPPED, run.run(SCOPE, "with lib.quiet(kv[0]) {\n  remote kv[1] \"two\"\n}\n"));
+    run.deadly = "";
+    assertEquals(Outcome.FAILED, run.run("remote kv[1] \"two\"\n"));
     assertEquals(List.of("n2 two"), run.ran);
   }
 
@@ -165,7 +173,7 @@ final class EditedPlaybookTest {
   void anEditedCommandThatRanIsKept() {
     failsAt("n1 two", LOOP.replace("one", "install 1"));
     runsThen(List.of("n1 two", "n2 install 2", "n2 two"), LOOP.replace("one", "install 2"));
-    assertEquals(List.of("Not repeated: install 1 already ran on n1; skipping the edited command: install 2"),
+    assertEquals(List.of("Not repeated: n1 ran the old command at edited.upg:8: install 1; it is now: install 2"),
         run.told);
   }
 
@@ -179,18 +187,36 @@ final class EditedPlaybookTest {
   }
 
   @Test
-  void anotherCommandAtTheSamePlaceRuns() {
-    failsAt("n1 two", LOOP);
-    runsThen(List.of("n1 other", "n1 two", "n2 other", "n2 two"), LOOP.replace("one", "other"));
+  void aReplacedCommandRunsOnFinishedNodesOnlyIfTheOperatorChooses() {
+    failsAt("n2 two", LOOP);
+    run.failing.add("n2 two");
+    assertEquals(Outcome.FAILED, run.run(LOOP.replace("one", "other")));
+    assertEquals(List.of("n2 two"), run.ran);
+    assertEquals(List.of("Not repeated: n1, n2 ran the old command at edited.upg:8: one; it is now: other"), run.told);
+    run.failing.clear();
+    run.edited = Choice.RERUN;
+    runsThen(List.of("n2 other", "n2 two", "n1 other", "n1 two"), LOOP.replace("one", "other"));
+    assertEquals(List.of(), run.told);
   }
 
-  /** Two loops aren't the same one just because each has a step, a message or a branch. */
+  @Test
+  void aCommandThatMovedIntoAFunctionIsNotMistakenForItsReplacement() {
+    failsAt("n1 two", LOOP);
+    runsThen(List.of("n1 zero", "n1 two", "n2 zero", "n2 one", "n2 two"),
+        "action first(server: node) { remote server \"one\" }\n",
+        LOOP.replace("remote node \"one\"", "remote node \"zero\"\n  lib.first(node)"));
+  }
+
+  /** Nobody but the operator knows whether it is another loop, or the same one corrected. */
   @ParameterizedTest
   @ValueSource(strings = {"step \"NAME\" { remote node \"NAME\" }", "say \"NAME\"; remote node \"NAME\"",
       "if node.name != \"NAME\" { remote node \"NAME\" }"})
-  void anotherLoopAtTheSamePlaceRuns(String body) {
+  void aReplacedLoopNeedsAChoice(String body) {
     var statements = "foreach node in kv { " + body + " }\nremote kv[0] \"last\"\n";
     failsAt("n1 last", statements.replace("NAME", "backup"));
+    assertEquals(Outcome.FAILED, run.run(statements.replace("NAME", "restart")));
+    assertEquals(List.of(), run.ran);
+    run.edited = Choice.RERUN;
     runsThen(List.of("n1 restart", "n2 restart", "n1 last"), statements.replace("NAME", "restart"));
   }
 
@@ -198,6 +224,7 @@ final class EditedPlaybookTest {
   void aLoopWhoseStepWasRenamedAndItsCommandEditedIsNotRepeated() {
     var statements = "foreach node in kv { step \"NAME\" { remote node \"restart NAME\" } }\nremote kv[0] \"last\"\n";
     failsAt("n1 last", statements.replace("NAME", "now"));
+    run.edited = Choice.SKIP;
     runsThen(List.of("n1 last"), statements.replace("NAME", "gently"));
   }
 

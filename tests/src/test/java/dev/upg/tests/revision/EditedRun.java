@@ -17,6 +17,7 @@ import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.execute.Cluster;
+import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
 import dev.upg.run.journal.Entry;
@@ -24,9 +25,9 @@ import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.Renumbering;
 import dev.upg.run.revision.Revision;
+import dev.upg.run.state.Instructions;
 import dev.upg.run.state.Recording;
 import dev.upg.tests.library.JoblessHost;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,8 @@ final class EditedRun {
   final Set<String> failing = new HashSet<>();
   /** The command right after whose beginning the process is killed. */
   String deadly = "";
+  /** As {@code --edited} says. */
+  Entry.Edited.Choice edited = Entry.Edited.Choice.DEFAULT;
 
   private final List<Entry> entries = new ArrayList<>();
   private final Path hosts;
@@ -85,8 +88,14 @@ final class EditedRun {
     var run = new Run(new Program(bound, Natives.all()), Cluster.of(new Noting()), Clock.leaping(), event -> {
       if (event instanceof RunEvent.Drifted drifted) {
         told.add(drifted.text());
+      } else if (event instanceof RunEvent.Edited edit) {
+        told.add(edit.text());
       }
-    }, Operator.answering(question -> true), new Recording(new Memory(), before(entries), "test", false));
+    }, new Operator("", question -> true, false, question -> {
+      throw new Confirmation.CannotAsk("no terminal");
+    }, Optional.empty()),
+        new Recording(new Memory(), before(entries), "test", new Instructions(false, false, edited, false, Map.of()),
+            List.of(), "", ""));
     try {
       return run.execute();
     } catch (Killed killed) {
@@ -102,8 +111,8 @@ final class EditedRun {
     int number = programs.size();
     var found = new Revision(programs.getLast(), now, Set.of(), number).renumbering(entries,
         earlier -> Optional.of(new Revision(programs.get(earlier - 1), now, Set.of(), number)));
-    var revised = new Entry.Revised(Instant.EPOCH, Map.of(), Optional.empty(), found.places(), List.copyOf(found
-        .again()), List.copyOf(found.unsure()));
+    var revised = new Entry.Revised(Instant.EPOCH, Map.of(), Optional.empty(), found.written(),
+        List.copyOf(found.again()), List.copyOf(found.unsure()), List.of());
     var current = Renumbering.revised(entries, revised);
     entries.clear();
     entries.addAll(current);

@@ -5,7 +5,6 @@ import dev.upg.language.value.Show;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.show.view.StatusBlock;
-
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -28,6 +27,8 @@ final class EventLines implements EventListener {
       case RunEvent.LoopStarted e -> add("", time + e.loop() + ": " + e.nodes() + " without " + e.skipped());
       case RunEvent.RunResumed e -> add("", time + (e.aborting() ? "abort" : "resume") + " " + e.done() + ", begun "
           + e.begun());
+      case RunEvent.GivenUp e -> add("", time + e.text());
+      case RunEvent.Edited e -> add("", time + e.text());
       case RunEvent.Drifted e -> add("", time + "drift: " + e.text());
       case RunEvent.CheckFailing e -> add(e.node(), time + "failing now: " + e.text());
       case RunEvent.Measured e -> add("", time + "measured " + e.title() + ": " + Show.duration(e.total()));

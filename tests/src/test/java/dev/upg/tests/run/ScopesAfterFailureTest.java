@@ -20,10 +20,6 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.OpenScope;
 import dev.upg.run.state.Recording;
 import dev.upg.tests.library.JoblessHost;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +30,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Scopes that end by themselves, and those that remain when their block failed. A server is a few values in memory. */
 final class ScopesAfterFailureTest {
@@ -263,9 +262,8 @@ final class ScopesAfterFailureTest {
   }
 
   private void assertStillSet(String... scopes) {
-    var open = OpenScope.entered(journal.entries());
-    open.keySet().retainAll(journal.history().enteredScopes().keySet());
-    assertEquals(List.of(scopes), open.values().stream().map(OpenScope::text).toList());
+    assertEquals(List.of(scopes),
+        journal.history().enteredScopes().values().stream().map(OpenScope::of).map(OpenScope::text).toList());
   }
 
   private List<String> about(String node) {

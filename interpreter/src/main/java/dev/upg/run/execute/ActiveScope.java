@@ -1,0 +1,181 @@
+package dev.upg.run.execute;
+
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedModule;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.source.Lines;
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.value.Value;
+import dev.upg.run.effect.Failure;
+import dev.upg.run.effect.Stopped;
+import dev.upg.run.eval.Calls;
+import dev.upg.run.eval.Context;
+import dev.upg.run.eval.Frame;
+import dev.upg.run.eval.Globals;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.Answer;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.OpenScope;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
+import dev.upg.run.state.Ledger;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A scope with its arguments and saved values. The journal has all of it, so any process can leave it.
+ *
+ * @param shown its call as written
+ * @param at where a failure in it is reported
+ */
+record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside) {
+  /** Evaluates the arguments of one of a {@code with}'s calls. */
+  static ActiveScope called(Expression.Call call, int index, Frame with) {
+    return new ActiveScope(with.module().resolution(call).function().orElseThrow(),
+        with.context().run().reporter().hideSecrets(Lines.oneLine(call.span().text())), call.span(),
+        Calls.insideScope(call, with).then(new Step.Scope(index)));
+  }
+
+  /** Empty if the record can't be read, or doesn't have what the scope's {@code leave} needs now. */
+  static Optional<ActiveScope> recorded(Entry.ScopeEntered entered, Frame top) {
+    var frame = entered.node().map(top::onNode).orElse(top).at(top.position().at(entered.place()));
+    return saved(entered, top)
+        .flatMap(saved -> scopes(top.module()).filter(function -> name(function).equals(saved.type())).findFirst()
+            .map(function -> new ActiveScope(function, entered.shown(), function.declaration().span(),
+                Calls.insideScope(function, saved.values(), frame))))
+        .filter(ActiveScope::canLeave);
+  }
+
+  private static Optional<Value.Fields> saved(Entry.ScopeEntered entered, Frame frame) {
+    return entered.saved().flatMap(frame.context().run().ledger().results()::value)
+        .map(value -> (Value.Fields) Globals.current(value, frame));
+  }
+
+  private static Stream<CheckedFunction> scopes(CheckedModule module) {
+    return Stream.concat(
+        module.functions().values().stream().filter(function -> function.declaration() instanceof Declaration.Scope),
+        module.uses().values().stream().flatMap(ActiveScope::scopes));
+  }
+
+  private static String name(CheckedFunction function) {
+    return function.declaration().span().file().name() + " " + function.signature().name();
+  }
+
+  Declaration.Scope declaration() {
+    return (Declaration.Scope) function.declaration();
+  }
+
+  Place place() {
+    return inside.place();
+  }
+
+  private Ledger ledger() {
+    return inside.context().run().ledger();
+  }
+
+  ActiveScope in(Context context) {
+    return new ActiveScope(function, shown, at, inside.in(context));
+  }
+
+  /** Takes the recorded values, if the scope is in force and the journal has them all. */
+  boolean recall() {
+    var saved = Optional.ofNullable(ledger().history().enteredScopes().get(place()))
+        .flatMap(entered -> saved(entered, inside)).filter(record -> record.type().equals(name(function)));
+    saved.ifPresent(record -> record.values().forEach(inside.environment()::set));
+    return saved.isPresent() && variables().allMatch(inside.environment()::has);
+  }
+
+  boolean canLeave() {
+    return ownNames().allMatch(name -> inside.environment().has(name) || !uses(declaration().leave(), name));
+  }
+
+  private static boolean uses(Node part, String name) {
+    return Children.any(part,
+        node -> node instanceof Expression.NameUse use && use.name().equals(name)
+            || node instanceof Expression.RemoteCommand command
+                && command.inherited().stream().anyMatch(env -> uses(env, name)));
+  }
+
+  private Stream<String> variables() {
+    return declaration().before().stream().filter(Statement.Let.class::isInstance)
+        .map(let -> ((Statement.Let) let).name().text());
+  }
+
+  private Stream<String> ownNames() {
+    return Stream.concat(declaration().parameters().stream().map(parameter -> parameter.name().text()), variables());
+  }
+
+  /** Includes the groups that the scope names, so that {@code kv[0]} stays the same node. */
+  Entry entered(Instant now) {
+    var groups = inside.context().program().bound().groups().keySet().stream()
+        .filter(group -> inside.environment().has(group) && uses(declaration(), group));
+    var values = new LinkedHashMap<String, Value>();
+    Stream.concat(ownNames(), groups).forEach(name -> values.put(name, inside.environment().get(name)));
+    values.values().removeIf(Value.Function.class::isInstance);
+    return new Entry.ScopeEntered(now, place(), inside.node(), shown, before(),
+        Optional.of(ledger().results().stored(new Answer.OfValue(new Value.Fields(name(function), values)))));
+  }
+
+  /** The saved values, for whoever has to restore them manually. */
+  private Map<String, String> before() {
+    var values = new LinkedHashMap<String, String>();
+    variables().filter(inside.environment()::has).forEach(
+        name -> values.put(name, inside.context().run().reporter().hideSecrets(inside.environment().get(name).show())));
+    return values;
+  }
+
+  String text() {
+    return new OpenScope(shown, inside.node(), before()).text();
+  }
+
+  /**
+   * @param completed whether the block has completed, so that a resumed run needn't enter again
+   * @return why it isn't restored
+   */
+  Optional<Failure> leave(boolean completed) {
+    var run = inside.context().run();
+    var ledger = ledger();
+    ledger.keep(now -> new Entry.ScopeLeaving(now, place(), completed));
+    var why = Optional.of("this is a bug in upg");
+    try {
+      run.stopping().undisturbed(() -> inside.then(Step.Part.LEAVE).shield().run(declaration().leave()));
+      why = Optional.empty();
+      return Optional.empty();
+    } catch (Failure failure) {
+      var gone = failure.goneNode().filter(ledger::isGivenUp);
+      gone.ifPresent(node -> ledger.progress().leftOut(place(), node));
+      var failed = gone.isPresent() ? Optional.<Failure>empty() : Optional.of(failure.calledAt(at));
+      why = failed.map(Failure::getMessage);
+      return failed;
+    } catch (Stopped stopped) {
+      why = Optional.of("Stopped while restoring settings");
+      return Optional.of(Failure.of(Code.LEAVE_FAILED, why.get(), at, "not restored"));
+    } finally {
+      left(completed, why);
+    }
+  }
+
+  private void left(boolean completed, Optional<String> why) {
+    var ledger = ledger();
+    var gone = ledger.progress().leftOut(place()).stream().filter(ledger::isGivenUp).toList();
+    gone.forEach(node -> ledger.notRestored(node, text()));
+    ledger.unfinished(place(), why.isPresent());
+    if (why.isPresent()) {
+      ledger.progress().notPutBack(place(), text() + ": " + why.get());
+    } else {
+      ledger.restored(place());
+      ledger.progress().left(place(), gone.isEmpty() ? Optional.of(shown) : Optional.empty());
+    }
+    ledger.keep(now -> new Entry.ScopeLeft(now, place(), shown, completed, why.isEmpty()));
+    inside.context().run().reporter()
+        .report(now -> new RunEvent.ScopeLeft(now, inside.node(), shown, why.isEmpty() && gone.isEmpty()));
+  }
+}

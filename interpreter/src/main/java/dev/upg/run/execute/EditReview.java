@@ -1,0 +1,153 @@
+package dev.upg.run.execute;
+
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Names;
+import dev.upg.language.diagnostic.Note;
+import dev.upg.run.effect.Failure;
+import dev.upg.run.eval.Frame;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Entry.Edited.Choice;
+import dev.upg.run.journal.History;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Unconfirmed;
+import dev.upg.run.state.Ledger;
+import dev.upg.run.state.Request;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Before a resume with other sources or inputs: finds the completed changes that are different now, and has the operator decide. */
+final class EditReview {
+  private final Frame top;
+  private final Ledger ledger;
+  private final History history;
+  private final Questions questions;
+  private final Map<Place, Request> requests;
+  private final Unconfirmed made;
+
+  EditReview(Frame top, Questions questions) {
+    this.top = top;
+    this.ledger = top.context().run().ledger();
+    this.history = ledger.history();
+    this.questions = questions;
+    this.requests = new Retrace(top).changes();
+    this.made = ledger.verdicts().made();
+  }
+
+  /** @throws Failure if finished items have run nothing that their loop has now, and the operator hasn't chosen */
+  void run() {
+    var completed = history.completed().filter(change -> history.isEarlier(change.key()) && !change.key().isOfScope())
+        .toList();
+    var different = new ArrayList<>(completed.stream()
+        .filter(change -> change.key().isRemoved() || requests.containsKey(change.key()) && !isAt(change, change.key()))
+        .toList());
+    findMoved(different);
+    var edits = new LinkedHashMap<Entry.Intent, Request>();
+    different.forEach(change -> Optional.ofNullable(requests.get(change.key())).filter(request -> request.isOn(change))
+        .ifPresent(request -> edits.put(change, request)));
+    var replaced = new HashSet<Entry.Intent>();
+    completed.stream()
+        .collect(Collectors.groupingBy(change -> work(change.key()), LinkedHashMap::new, Collectors.toList()))
+        .forEach((item, changes) -> {
+          var first = requests.entrySet().stream()
+              .filter(request -> request.getKey().isUnder(item) && !request.getKey().isOfScope()).findFirst();
+          if (history.isDone(item) && first.isPresent() && different.containsAll(changes) && changes.stream()
+              .noneMatch(change -> edits.containsKey(change) && edits.get(change).what().equals(change.what()))) {
+            changes.forEach(change -> edits.putIfAbsent(change, first.get().getValue()));
+            replaced.addAll(changes);
+          }
+        });
+    edits.entrySet().removeIf(edit -> earlierChoice(edit.getKey(), edit.getValue()).equals(Optional.of(Choice.SKIP)));
+    edits.keySet().stream()
+        .collect(Collectors.groupingBy(change -> change.key().pattern(), LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .forEach(changes -> decide(changes, change -> Objects.requireNonNull(edits.get(change)),
+            changes.stream().anyMatch(replaced::contains)));
+  }
+
+  private boolean isAt(Entry.Intent change, Place key) {
+    return Optional.ofNullable(requests.get(key)).filter(request -> request.isLike(change)).isPresent();
+  }
+
+  /** Equal requests match wherever they stand. One whose statement was removed is found when the run reaches it. */
+  private void findMoved(List<Entry.Intent> different) {
+    var moves = new LinkedHashMap<Place, Entry.Intent>();
+    for (var key : requests.keySet()) {
+      if (history.answer(key).isEmpty() || history.intent(key).filter(own -> isAt(own, key)).isEmpty()) {
+        var same = different.stream().filter(change -> isAt(change, key)).findFirst();
+        same.ifPresent(different::remove);
+        same.filter(change -> !change.key().isRemoved() && !history.isFinished(key))
+            .ifPresent(change -> moves.put(key, change));
+      }
+    }
+    moves.forEach((key, change) -> ledger.results().move(change, history.answer(change.key()).orElseThrow(), key));
+    moves.values().stream().filter(change -> !moves.containsKey(change.key()))
+        .forEach(change -> ledger.settle(now -> new Entry.Dropped(now, change.key(), Entry.Dropped.MOVED)));
+    different.removeIf(change -> moves.containsKey(change.key()));
+  }
+
+  /** The work on a node, or else the innermost item. */
+  private Place work(Place key) {
+    var work = made.work(key);
+    return work.equals(Place.ROOT) ? key.branch() : work;
+  }
+
+  private Optional<Choice> earlierChoice(Entry.Intent change, Request request) {
+    return Optional.ofNullable(history.edited().get(change.key())).filter(edit -> edit.now().equals(request.what()))
+        .map(Entry.Edited::choice);
+  }
+
+  /** @param changes those of one statement */
+  private void decide(List<Entry.Intent> changes, Function<Entry.Intent, Request> request, boolean isReplaced) {
+    var first = changes.getFirst();
+    var nodes = Names.of(changes.stream().map(change -> change.node().orElse("")).distinct().toList());
+    var was = first.what();
+    var now = request.apply(first).what();
+    var choice = ledger.instructions().edited();
+    if (choice == Choice.DEFAULT && (isReplaced
+        || ledger.instructions().asksAboutEdits() && earlierChoice(first, request.apply(first)).isEmpty())) {
+      choice = questions
+          .answer("A command that completed on " + nodes + " has changed (" + first.where() + "):\n  was: " + was
+              + "\n  now: " + now + (was.equals(now) ? " (with other input or environment)" : "")
+              + "\nRun the new command there, and repeat the commands after it?")
+          .map(yes -> yes ? Choice.RERUN : Choice.SKIP).orElse(Choice.DEFAULT);
+    }
+    if (choice == Choice.DEFAULT && isReplaced) {
+      throw Failure.of(Diagnostic
+          .failed(Code.DIVERGED, "A loop no longer has any command that its finished items ran",
+              top.context().program().title(), "nothing was changed")
+          .with(new Note("finished", nodes)).with(new Note("completed", was)).with(new Note("now", now))
+          .help(
+              "Run `upg resume --edited rerun` to run the new commands there too, or `upg resume --edited skip` to leave them as they are."));
+    }
+    var at = top.context().run().clock().now();
+    var entries = new ArrayList<Entry>();
+    for (var change : changes) {
+      if (!earlierChoice(change, request.apply(change)).equals(Optional.of(choice))) {
+        entries.add(new Entry.Edited(at, change.key(), change.node().orElse(""), change.where(), change.what(),
+            request.apply(change).what(), choice));
+      }
+      if (choice == Choice.RERUN) {
+        // The last one first, so that a server is never stopped again and not started.
+        withLater(change).reversed().forEach(place -> entries.add(new Entry.Dropped(at, place, "edited")));
+      }
+    }
+    ledger.settle(entries);
+  }
+
+  private List<Place> withLater(Entry.Intent change) {
+    var work = work(change.key());
+    return made.all().stream().dropWhile(other -> !other.intent().key().equals(change.key()))
+        .filter(other -> other.intent().key().equals(change.key())
+            || work(other.intent().key()).equals(work) && (work.isItem() || other.intent().node().equals(change.node()))
+                && !other.intent().key().isOfScope() && !other.intent().onResume().equals("skip"))
+        .map(Unconfirmed.Change::again).distinct().toList();
+  }
+}

@@ -1,0 +1,97 @@
+package dev.upg.run.execute;
+
+import dev.upg.language.check.CheckedModule;
+import dev.upg.language.tree.Block;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.WaitUntil;
+import dev.upg.language.type.Effect;
+import dev.upg.language.type.Type;
+import dev.upg.language.type.Types;
+import dev.upg.run.eval.Frame;
+import dev.upg.run.journal.Entry.Look.Use;
+import dev.upg.run.state.Position.Purpose;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Tells the probes that only check something from those whose value a change can depend on. */
+final class Purposes {
+  private Purposes() {}
+
+  /** The frame of a block's statement. */
+  static Frame frame(List<Statement> statements, int index, Frame block) {
+    var position = block.position().statement(index);
+    if (block.looks() || !position.recorded()) {
+      return block.at(position);
+    }
+    var statement = statements.get(index);
+    var outer = position.purpose();
+    Purpose purpose;
+    if (isCheck(statement, statements.subList(index + 1, statements.size()), block.module())) {
+      purpose = new Purpose(position.place(), Use.CHECK);
+    } else if (outer.use() == Use.VARIABLE || outer.use() == Use.NODE) {
+      purpose = outer;
+    } else if (statement instanceof Statement.Let let) {
+      boolean holdsNode = block.module().typeOf(let.name().span())
+          .filter(type -> Types.holds(type, Type.NodeWith.class::isInstance)).isPresent();
+      purpose = new Purpose(block.place(), holdsNode ? Use.NODE : Use.VARIABLE);
+    } else {
+      purpose = new Purpose(
+          statement instanceof Statement.If && mayReturn(statement) ? block.place() : position.place(), Use.ARGUMENT);
+    }
+    return block.at(position.serving(purpose));
+  }
+
+  private static boolean isCheck(Statement statement, List<Statement> later, CheckedModule module) {
+    return switch (statement) {
+      case Statement.Require require -> true;
+      case Statement.Ensure ensure -> true;
+      case Statement.Guard guard -> true;
+      case WaitUntil wait -> true;
+      case Statement.Say say -> true;
+      case Statement.If branch ->
+        endsInFailure(Optional.of(branch.then()), module) || endsInFailure(branch.otherwise(), module);
+      case Statement.Let let -> isOnlyChecked(let.name().text(), later, module);
+      default -> false;
+    };
+  }
+
+  /** Whether no change can get a variable's value. */
+  private static boolean isOnlyChecked(String name, List<Statement> later, CheckedModule module) {
+    var users = IntStream.range(0, later.size()).filter(
+        at -> Children.any(later.get(at), node -> node instanceof Expression.NameUse use && use.name().equals(name)))
+        .boxed().toList();
+    return !users.isEmpty() && users.stream().allMatch(
+        at -> !changes(later.get(at), module) && isCheck(later.get(at), later.subList(at + 1, later.size()), module));
+  }
+
+  static boolean changes(Node part, CheckedModule module) {
+    return Children.any(part, node -> node instanceof Expression.RemoteCommand command && command.changes()
+        || node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION);
+  }
+
+  static boolean mayReturn(Node part) {
+    return Children.any(part, Statement.Return.class::isInstance);
+  }
+
+  /** Then the condition of its {@code if} is that of a {@code require}, written in another way. */
+  static boolean endsInFailure(Optional<Block> block, CheckedModule module) {
+    if (block.isEmpty() || block.get().statements().isEmpty() || mayReturn(block.get())) {
+      return false;
+    }
+    return switch (block.get().statements().getLast()) {
+      case Statement.Fail fail -> true;
+      case Statement.Step step -> endsInFailure(Optional.of(step.body()), module);
+      case Statement.Evaluate evaluate when evaluate.expression() instanceof Expression.Call call ->
+        module.resolution(call).function()
+            .filter(function -> function.declaration() instanceof Declaration.Function declared
+                && endsInFailure(declared.body(), function.module()))
+            .isPresent();
+      default -> false;
+    };
+  }
+}

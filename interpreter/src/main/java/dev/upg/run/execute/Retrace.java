@@ -1,0 +1,243 @@
+package dev.upg.run.execute;
+
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.Block;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.OnResume;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.WaitUntil;
+import dev.upg.language.value.Value;
+import dev.upg.run.effect.Effect;
+import dev.upg.run.effect.Effects;
+import dev.upg.run.effect.Failure;
+import dev.upg.run.effect.RunServices;
+import dev.upg.run.effect.Site;
+import dev.upg.run.eval.Context;
+import dev.upg.run.eval.Evaluator;
+import dev.upg.run.eval.Frame;
+import dev.upg.run.eval.Interpreter;
+import dev.upg.run.eval.NotKnown;
+import dev.upg.run.eval.Tries;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.History;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Renumbering;
+import dev.upg.run.journal.Step;
+import dev.upg.run.state.Position;
+import dev.upg.run.state.Request;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Goes through what earlier processes did, with recorded answers alone: it changes nothing, checks nothing and skips what it can't know.
+ * That gives the requests of the completed changes as the sources have them now, and the blocks that an abort has no record of.
+ */
+final class Retrace implements Interpreter, Effects {
+  private final Context live;
+  private final RunServices run;
+  private final History history;
+  private final Set<Place> reached = new HashSet<>();
+  private final Map<Place, Request> changes = new LinkedHashMap<>();
+  private final Map<Place, ActiveScope> scopes = new HashMap<>();
+  private final Map<Place, Always> always = new LinkedHashMap<>();
+
+  /** The {@code always} of a {@code try} that was interrupted. */
+  record Always(Block block, Frame frame) {}
+
+  Retrace(Frame top) {
+    live = top.context();
+    history = live.run().ledger().history().withAllAnswers();
+    run = live.run().retracing(history);
+    Renumbering.places(history.all(Entry.class).toList())
+        .forEach(place -> IntStream.rangeClosed(0, place.depth()).mapToObj(place::first).forEach(reached::add));
+    var bound = live.program().bound();
+    try {
+      top.in(new Context(live.program().oneAtATime(), run, this, this)).inner()
+          .run(bound.program().unit().statements());
+    } catch (NotKnown unknown) {
+      // What was found up to here counts.
+    }
+  }
+
+  Map<Place, Request> changes() {
+    return changes;
+  }
+
+  Optional<ActiveScope> scope(Place place) {
+    return Optional.ofNullable(scopes.get(place)).filter(ActiveScope::canLeave);
+  }
+
+  Map<Place, Always> always() {
+    return always;
+  }
+
+  @Override
+  public Optional<Value> run(List<Statement> statements, Frame frame) {
+    boolean isKnown = true;
+    for (int i = 0; i < statements.size(); i++) {
+      var statement = statements.get(i);
+      Optional<Value> returned = Optional.empty();
+      try {
+        returned = run(statement, Purposes.frame(statements, i, frame));
+      } catch (NotKnown | Failure unknown) {
+        isKnown &= !Purposes.mayReturn(statement);
+        if (statement instanceof Statement.Let let) {
+          frame.environment().unknown(let.name().text(), "");
+        }
+      }
+      if (returned.isPresent() && isKnown) {
+        return returned;
+      }
+    }
+    if (!isKnown) {
+      throw new NotKnown("");
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Value> run(Statement statement, Frame frame) {
+    return switch (statement) {
+      case Statement.Let let -> {
+        frame.environment().set(let.name().text(), Evaluator.evaluate(let.value(), frame));
+        yield Optional.empty();
+      }
+      case Statement.Evaluate evaluate -> {
+        Evaluator.evaluate(evaluate.expression(), frame);
+        yield Optional.empty();
+      }
+      case Statement.Return back -> Optional.of(Evaluator.result(back, frame));
+      case Statement.Step step -> frame.run(step.body());
+      case Statement.Guard guard -> frame.run(guard.body());
+      case Statement.Ensure ensure -> ifReached(Optional.of(ensure.body()), frame);
+      case WaitUntil wait -> ifReached(wait.otherwise(), frame.then(Step.Part.ELSE));
+      case Statement.If branch -> branch(branch, frame);
+      case Statement.Try attempt -> attempt(attempt, frame);
+      case Statement.With with -> with(with, frame);
+      case Foreach loop -> loop(loop, frame);
+      default -> Optional.empty();
+    };
+  }
+
+  private Optional<Value> ifReached(Optional<Block> block, Frame frame) {
+    return block.filter(inner -> frame.position().recorded() && IntStream.range(0, inner.statements().size())
+        .anyMatch(at -> reached.contains(frame.position().statement(at).place()))).flatMap(frame::run);
+  }
+
+  private Optional<Value> branch(Statement.If branch, Frame frame) {
+    var otherwise = frame.then(Step.Part.ELSE);
+    boolean holds;
+    try {
+      holds = Evaluator.truth(branch.condition(), frame);
+    } catch (NotKnown | Failure unknown) {
+      ifReached(Optional.of(branch.then()), frame);
+      ifReached(branch.otherwise(), otherwise);
+      throw unknown;
+    }
+    // An earlier process may have taken the other branch.
+    ifReached(holds ? branch.otherwise() : Optional.of(branch.then()), holds ? otherwise : frame);
+    return holds ? frame.run(branch.then()) : branch.otherwise().flatMap(otherwise::run);
+  }
+
+  private Optional<Value> attempt(Statement.Try attempt, Frame frame) {
+    var place = frame.place();
+    if (frame.position().recorded() && history.mayHaveChanged(place) && !history.isCleanedUp(place)
+        && !history.isFinished(place)) {
+      attempt.always().ifPresent(block -> always.put(place, new Always(block, frame.then(Step.Part.ALWAYS))));
+    }
+    var error = Tries.rescued(frame);
+    var rescuing = frame.then(Step.Part.RESCUE).inner();
+    attempt.rescue()
+        .ifPresent(rescue -> rescuing.environment().set(rescue.error().text(), Value.text(error.orElse(""))));
+    try {
+      var returned = frame.run(attempt.body());
+      if (error.isEmpty()) {
+        return returned;
+      }
+    } catch (NotKnown unknown) {
+      if (error.isEmpty()) {
+        throw unknown;
+      }
+    }
+    return attempt.rescue().flatMap(rescue -> rescuing.run(rescue.body()));
+  }
+
+  private Optional<Value> with(Statement.With with, Frame frame) {
+    for (int i = 0; i < with.scopes().size(); i++) {
+      try {
+        var scope = ActiveScope.called((Expression.Call) with.scopes().get(i), i, frame);
+        if (!scope.recall()) {
+          scope.inside().run(scope.declaration().before());
+        }
+        scopes.put(scope.place(), scope.in(live));
+        ifReached(Optional.of(scope.declaration().enter()), scope.inside().then(Step.Part.ENTER));
+      } catch (NotKnown | Failure unknown) {
+        // Its block doesn't depend on it.
+      }
+    }
+    return frame.then(Step.Part.BODY).run(with.body());
+  }
+
+  private Optional<Value> loop(Foreach loop, Frame frame) {
+    var list = new LoopList(loop, frame);
+    boolean isWhole = frame.looks() || !frame.position().recorded();
+    for (var item : isWhole ? list.ofProbeFunction() : list.recorded().orElseGet(() -> unrecorded(list, frame))) {
+      var inside = frame.forItem(loop, item.value()).at(frame.position().at(item.place()));
+      if (isWhole || reached.contains(item.place())) {
+        var returned = (item.value() instanceof Value.NodeRef node ? inside.onNode(node.name()) : inside)
+            .run(loop.body());
+        if (returned.isPresent()) {
+          return returned;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Older formats have no lists, so one that leads to a scope may have to be probed. */
+  private List<LoopList.Item> unrecorded(LoopList list, Frame frame) {
+    try {
+      return list.merged(List.of(), list.evaluate(frame.unrecorded()));
+    } catch (NotKnown | Failure unknown) {
+      var nodes = list.merged(List.of(), List.of());
+      boolean isNeeded = history.enteredScopes().values().stream()
+          .anyMatch(scope -> scope.saved().isEmpty() && scope.place().isUnder(frame.place()));
+      return nodes.isEmpty() && isNeeded ? list.merged(List.of(), list.evaluate(frame.in(live).unrecorded())) : nodes;
+    }
+  }
+
+  @Override
+  public <X extends Exception> Value look(Effect<X> effect, Site site, Span at) {
+    var ledger = run.ledger();
+    return Optional.of(site.position()).filter(Position::recorded)
+        .flatMap(position -> ledger.results().probe(ledger.key(position), effect.request(run), position.purpose()))
+        .flatMap(answer -> effect.value(answer, at)).orElseThrow(() -> new NotKnown(""));
+  }
+
+  @Override
+  public <X extends Exception> Value change(Effect<X> effect, Site site, Span at, OnResume onResume) {
+    var key = run.ledger().key(site.position());
+    var request = effect.request(run);
+    if (site.position().recorded()) {
+      changes.put(key, request);
+    }
+    return history.answer(key)
+        .or(() -> run.ledger().results().removed(request).flatMap(change -> history.answer(change.key())))
+        .map(run.ledger().results()::opened)
+        .flatMap(answer -> effect.value(answer, at)).orElseThrow(() -> new NotKnown(""));
+  }
+
+  @Override
+  public void versionSeen(String node, Optional<String> before, Optional<String> after, Site site) {}
+
+  @Override
+  public Context ahead() {
+    throw new IllegalStateException("nothing is probed ahead here");
+  }
+}

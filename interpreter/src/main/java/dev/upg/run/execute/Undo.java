@@ -1,0 +1,126 @@
+package dev.upg.run.execute;
+
+import dev.upg.run.effect.Failure;
+import dev.upg.run.effect.RunServices;
+import dev.upg.run.eval.Frame;
+import dev.upg.run.eval.NotKnown;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.OpenScope;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
+import dev.upg.run.state.Ledger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Restores what earlier processes have set and this one doesn't reach. It needs only the journal and the nodes that were changed. */
+final class Undo {
+  private final Frame top;
+  private final RunServices run;
+  private final Ledger ledger;
+  private final Questions questions;
+  private final String selector;
+  private @Nullable Retrace retrace;
+
+  /** @param selector what follows {@code upg abort} to name the run */
+  Undo(Frame top, Questions questions, String selector) {
+    this.top = top;
+    this.run = top.context().run();
+    this.ledger = run.ledger();
+    this.questions = questions;
+    this.selector = selector;
+  }
+
+  /**
+   * The innermost first, then the latest first.
+   *
+   * @param withAlways whether the {@code always} of each interrupted {@code try} runs too
+   * @throws Failure the first one, after everything was tried
+   */
+  void run(boolean withAlways) {
+    var scopes = ledger.history().enteredScopes();
+    scopes.keySet().retainAll(ledger.unreached());
+    var pending = new ArrayList<>(List.copyOf(scopes.keySet()).reversed());
+    if (withAlways) {
+      pending.addAll(retrace().always().keySet());
+    }
+    var failures = new ArrayList<Failure>();
+    while (!pending.isEmpty()) {
+      var next = pending.stream().filter(outer -> pending.stream().noneMatch(inner -> isInside(inner, outer)))
+          .findFirst().orElseThrow();
+      pending.remove(next);
+      var scope = scopes.get(next);
+      (scope == null ? always(Objects.requireNonNull(retrace().always().get(next))) : leave(scope))
+          .ifPresent(failures::add);
+    }
+    if (!failures.isEmpty()) {
+      throw failures.getFirst();
+    }
+  }
+
+  private static boolean isInside(Place inner, Place outer) {
+    if (!(outer.steps().getLast() instanceof Step.Scope scope) || !inner.isUnder(outer.parent())
+        || inner.depth() < outer.depth()) {
+      return inner.isUnder(outer) && !inner.equals(outer);
+    }
+    return inner.steps().get(outer.depth() - 1) instanceof Step.Scope other
+        ? other.index() > scope.index() || other.equals(scope) && !inner.equals(outer)
+        : true;
+  }
+
+  private Retrace retrace() {
+    if (retrace == null) {
+      retrace = new Retrace(top);
+    }
+    return retrace;
+  }
+
+  private Optional<Failure> leave(Entry.ScopeEntered entered) {
+    var scope = ActiveScope.recorded(entered, top).or(() -> retrace().scope(entered.place()));
+    ledger.reach(entered.place());
+    var failed = scope.flatMap(active -> active.leave(false));
+    if (scope.isEmpty() || failed.flatMap(Failure::goneNode).isPresent()) {
+      askOperator(entered);
+      return Optional.empty();
+    }
+    return failed;
+  }
+
+  private Optional<Failure> always(Retrace.Always always) {
+    try {
+      run.stopping().undisturbed(() -> always.frame().in(top.context()).shield().run(always.block()));
+      return Optional.empty();
+    } catch (Failure failure) {
+      return Optional.of(failure).filter(any -> failure.goneNode().isEmpty());
+    } catch (NotKnown unknown) {
+      var at = always.block().span();
+      run.reporter().report(now -> new RunEvent.Drifted(now, "The `always` block at " + at.file().name() + ":"
+          + at.line() + " was not completed: it needs a value that the journal doesn't have"));
+      return Optional.empty();
+    }
+  }
+
+  /** Its node has left the inventory, its declaration the playbook, or its values can't be decrypted. */
+  private void askOperator(Entry.ScopeEntered scope) {
+    var where = OpenScope.of(scope).node().map(node -> " on " + node).orElse("");
+    var givenUp = scope.node().filter(ledger::isGivenUp);
+    givenUp.ifPresent(node -> ledger.notRestored(node, OpenScope.of(scope).text()));
+    if (givenUp.isEmpty() && !questions.answer("`" + scope.shown() + "`" + where
+        + " was set earlier in this run and can't be restored automatically.\nWas it restored manually, or is it no longer needed?")
+        .orElse(false)) {
+      ledger.progress().notPutBack(scope.place(), scope.shown() + where
+          + ": set earlier in this run and can't be restored automatically; restore it manually, then run `upg abort"
+          + selector + "` in a terminal to confirm");
+      return;
+    }
+    ledger.progress().left(scope.place(), Optional.empty());
+    ledger.keep(now -> new Entry.ScopeLeft(now, scope.place(), scope.shown(), false, true));
+    if (givenUp.isEmpty()) {
+      run.reporter().report(now -> new RunEvent.Drifted(now, scope.shown() + where + ": restored manually"));
+    }
+  }
+
+}

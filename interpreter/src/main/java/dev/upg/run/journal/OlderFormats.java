@@ -1,0 +1,49 @@
+package dev.upg.run.journal;
+
+import dev.upg.language.value.Value;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What journals of formats 1 and 2 lack. A resume appends entries of the current format to them.
+ *
+ * <ul>
+ * <li>Format 1 has no verdicts of checks, so none of its changes is in doubt.
+ * <li>Requests have no fingerprint. A change is compared by its node and text, a probe not at all.
+ * <li>Output that held a secret is stored masked, and can't be used. Such a probe isn't stored at all.
+ * <li>Loops have no list, and an item is named by its printed form.
+ * <li>Scopes have no record for {@code leave}. It is rebuilt from the recorded answers.
+ * </ul>
+ */
+public final class OlderFormats {
+  private static final String MASK = "<hidden>";
+
+  private OlderFormats() {}
+
+  static List<Entry> current(List<Entry> entries) {
+    return format(entries) == JournalFile.FORMAT ? entries : entries.stream().map(OlderFormats::current).toList();
+  }
+
+  private static Entry current(Entry entry) {
+    return entry instanceof Entry.Result(var at, var key, Answer.OfCommand output)
+        && (output.stdout().contains(MASK) || output.stderr().contains(MASK))
+            ? new Entry.Result(at, key, new Answer.Masked(output, Optional.empty()))
+            : entry;
+  }
+
+  static boolean hasVerdicts(List<Entry> entries) {
+    return format(entries) > 1;
+  }
+
+  /** The step under which an older upg has recorded work on an item, if it has. */
+  public static Optional<Step.Item> item(History history, Place loop, Value value) {
+    return Optional.of(new Step.Item(value.show(), 0)).filter(step -> history.isOlder())
+        .filter(step -> history.isKnown(loop.then(step)) || history.isStarted(loop.then(step)));
+  }
+
+  static int format(List<Entry> entries) {
+    return !entries.isEmpty() && entries.getFirst() instanceof Entry.Opened opened
+        ? opened.format()
+        : JournalFile.FORMAT;
+  }
+}

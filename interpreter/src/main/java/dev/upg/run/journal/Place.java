@@ -1,0 +1,172 @@
+package dev.upg.run.journal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A path through a running program. Comments and layout don't affect it. The place of an effect is also called its key. */
+public record Place(List<Step> steps) implements Comparable<Place> {
+  public static final Place ROOT = new Place(List.of());
+  private static final Pattern STEP = Pattern.compile("\\[([^]#]*)(?:#(\\d+))?]|#(\\d+)|/([^/\\[#]+)");
+  private static final Pattern ESCAPE = Pattern.compile("%([0-9a-f]{2})");
+
+  public Place {
+    steps = List.copyOf(steps);
+  }
+
+  /** Reads what {@link #toString} wrote. */
+  public static Place parse(String text) {
+    return new Place(text.startsWith("~")
+        ? List.of(new Step.Home(text))
+        : STEP.matcher("/" + text).results().map(Place::step).toList());
+  }
+
+  private static Step step(MatchResult found) {
+    if (found.group(1) != null) {
+      var name = ESCAPE.matcher(found.group(1))
+          .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))));
+      return new Step.Item(name, found.group(2) == null ? 0 : Integer.parseInt(found.group(2)));
+    }
+    if (found.group(3) != null) {
+      return new Step.Effect(Integer.parseInt(found.group(3)));
+    }
+    var word = found.group(4);
+    var stem = word.replaceFirst("\\d+$", "");
+    if (stem.equals(word)) {
+      return Step.Part.valueOf(word.toUpperCase(Locale.ROOT));
+    }
+    int number = Integer.parseInt(word.substring(stem.length()));
+    return switch (stem) {
+      case "" -> new Step.Statement(number);
+      case "scope" -> new Step.Scope(number);
+      case "gone-" -> new Step.Removed(number);
+      default -> new Step.Call(stem.substring(0, stem.length() - 1), number);
+    };
+  }
+
+  public Place then(Step step) {
+    return then(new Place(List.of(step)));
+  }
+
+  public Place then(Place rest) {
+    var all = new ArrayList<>(steps);
+    all.addAll(rest.steps);
+    return new Place(all);
+  }
+
+  public int depth() {
+    return steps.size();
+  }
+
+  public Place first(int count) {
+    return new Place(steps.subList(0, count));
+  }
+
+  public Place after(int count) {
+    return new Place(steps.subList(count, depth()));
+  }
+
+  public Place parent() {
+    return first(depth() - 1);
+  }
+
+  public boolean endsWith(Predicate<Step> kind) {
+    return !steps.isEmpty() && kind.test(steps.getLast());
+  }
+
+  public boolean isItem() {
+    return endsWith(Step.Item.class::isInstance);
+  }
+
+  /** Whether this is the other place, or inside it. */
+  public boolean isUnder(Place other) {
+    return depth() >= other.depth() && shared(other) == other.depth();
+  }
+
+  /** Whether the program reaches this place first, as two statements of one block. */
+  public boolean isBefore(Place other) {
+    int at = shared(other);
+    return at < Math.min(depth(), other.depth()) && steps.get(at) instanceof Step.Statement one
+        && other.steps.get(at) instanceof Step.Statement two && one.index() < two.index();
+  }
+
+  private int shared(Place other) {
+    int at = 0;
+    while (at < depth() && at < other.depth() && steps.get(at).equals(other.steps.get(at))) {
+      at++;
+    }
+    return at;
+  }
+
+  public boolean isIn(Step.Part part) {
+    return steps.contains(part);
+  }
+
+  /** Whether this is where a scope sets or restores its setting. */
+  public boolean isOfScope() {
+    return isIn(Step.Part.ENTER) || isIn(Step.Part.LEAVE);
+  }
+
+  /** Whether an edit has removed the statement. */
+  public boolean isRemoved() {
+    return steps.stream().anyMatch(Step.Removed.class::isInstance);
+  }
+
+  /** The places on the way here that end with such a step, the outermost first. */
+  public List<Place> around(Predicate<Step> kind) {
+    return IntStream.range(0, depth()).filter(at -> kind.test(steps.get(at))).mapToObj(at -> first(at + 1)).toList();
+  }
+
+  public List<Place> items() {
+    return around(Step.Item.class::isInstance);
+  }
+
+  /** The names of the items around this place, the innermost first. */
+  public Stream<String> itemNames() {
+    return steps.reversed().stream().flatMap(
+        step -> step instanceof Step.Item item && !item.name().isEmpty() ? Stream.of(item.name()) : Stream.empty());
+  }
+
+  public Optional<String> itemName() {
+    return itemNames().findFirst();
+  }
+
+  /** The innermost item; the root outside of loops. */
+  public Place branch() {
+    int end = depth();
+    while (end > 0 && !(steps.get(end - 1) instanceof Step.Item)) {
+      end--;
+    }
+    return first(end);
+  }
+
+  /** False for places in two items side by side. */
+  public boolean isSameBranch(Place other) {
+    return isUnder(other.branch()) || other.isUnder(branch());
+  }
+
+  /** The statement in the sources: the same for every item, and for each of its effects. */
+  public Place pattern() {
+    return new Place(steps.stream().filter(step -> !(step instanceof Step.Effect))
+        .map(step -> step instanceof Step.Item ? Step.Item.ANY : step).toList());
+  }
+
+  @Override
+  public int compareTo(Place other) {
+    return toString().compareTo(other.toString());
+  }
+
+  @Override
+  public String toString() {
+    var text = steps.stream().map(Step::toString).collect(Collectors.joining());
+    return text.startsWith("/") ? text.substring(1) : text;
+  }
+}

@@ -1,0 +1,98 @@
+package dev.upg.run.journal;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.PBEKeySpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/** The key of a run, derived slowly from its secrets when it is first needed. Thread-safe. */
+public final class RunKey {
+  /** The fact that overrides the number of rounds of a run's slow hashes. */
+  public static final String ROUNDS = "hash-rounds";
+  /** What OWASP recommends for PBKDF2 with SHA-512. */
+  private static final int USUAL_ROUNDS = 210_000;
+  private static final int NONCE_BYTES = 12;
+  private static final int TAG_BITS = 128;
+  private static final int KEY_BYTES = 32;
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final String secrets;
+  private final String salt;
+  private final int rounds;
+  private byte @Nullable [] keys;
+
+  /** @param secrets at least one */
+  public RunKey(Set<String> secrets, Optional<Entry.Opened> run) {
+    this.secrets = secrets.stream().sorted().map(secret -> secret.length() + ":" + secret)
+        .collect(Collectors.joining());
+    this.salt = "upg " + run.map(opened -> opened.at() + " " + opened.secrets().orElse("")).orElse("");
+    this.rounds = run.map(opened -> opened.facts().get(ROUNDS)).map(Integer::parseInt).orElse(USUAL_ROUNDS);
+  }
+
+  /** AES-GCM, in Base64. */
+  public String encrypt(Answer answer) {
+    var nonce = new byte[NONCE_BYTES];
+    RANDOM.nextBytes(nonce);
+    try {
+      var text = cipher(Cipher.ENCRYPT_MODE, nonce).doFinal(MAPPER.writeValueAsBytes(ValueCodec.write(answer)));
+      return Base64.getEncoder()
+          .encodeToString(ByteBuffer.allocate(NONCE_BYTES + text.length).put(nonce).put(text).array());
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Empty if it was encrypted with other secrets. */
+  public Optional<Answer> decrypt(String encrypted) {
+    var bytes = Base64.getDecoder().decode(encrypted);
+    try {
+      return Optional.of(ValueCodec.readAnswer(
+          MAPPER.readTree(cipher(Cipher.DECRYPT_MODE, bytes).doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES))));
+    } catch (GeneralSecurityException | IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** A hash that nobody can compute without the secrets. */
+  public String hash(String text) {
+    try {
+      var mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(keys(), KEY_BYTES, KEY_BYTES, mac.getAlgorithm()));
+      return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)), 0, NONCE_BYTES);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private Cipher cipher(int mode, byte[] nonce) throws GeneralSecurityException {
+    var cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    cipher.init(mode, new SecretKeySpec(keys(), 0, KEY_BYTES, "AES"),
+        new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
+    return cipher;
+  }
+
+  /** One for encrypting, then one for hashing. */
+  private synchronized byte[] keys() throws GeneralSecurityException {
+    if (keys == null) {
+      var password = new PBEKeySpec(secrets.toCharArray(), salt.getBytes(StandardCharsets.UTF_8), rounds,
+          2 * KEY_BYTES * Byte.SIZE);
+      keys = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(password).getEncoded();
+    }
+    return keys;
+  }
+}

@@ -1,0 +1,82 @@
+package dev.upg.run.journal;
+
+import java.util.Locale;
+
+/** One step of a {@link Place}. {@code toString} is its form in the journal. */
+public sealed interface Step {
+  /** A statement, by its index in its block. */
+  record Statement(int index) implements Step {
+    @Override
+    public String toString() {
+      return "/" + index;
+    }
+  }
+
+  /**
+   * An item of a loop.
+   *
+   * @param name of its node; empty for other values, which formats 1 and 2 named by their printed form
+   * @param number tells items of the same name apart
+   */
+  record Item(String name, int number) implements Step {
+    /** Stands for every item in a {@link Place#pattern}. */
+    public static final Item ANY = new Item("", 0);
+
+    @Override
+    public String toString() {
+      var text = new StringBuilder("[");
+      name.chars().forEach(c -> text.append("/[]#~%".indexOf(c) >= 0 || c < ' ' ? "%%%02x".formatted(c) : (char) c));
+      return text + (number == 0 ? "]" : "#" + number + "]");
+    }
+  }
+
+  /** A block that isn't its statement's first. */
+  enum Part implements Step {
+    BODY, ELSE, RESCUE, ALWAYS, ENTER, LEAVE;
+
+    @Override
+    public String toString() {
+      return "/" + name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** A scope, by its index in its {@code with}. */
+  record Scope(int index) implements Step {
+    @Override
+    public String toString() {
+      return "/scope" + index;
+    }
+  }
+
+  /** @param count how often the statement has called the function before */
+  record Call(String function, int count) implements Step {
+    @Override
+    public String toString() {
+      return "/" + function + "~" + count;
+    }
+  }
+
+  /** A probe or a change, by its order in its statement. */
+  record Effect(int count) implements Step {
+    @Override
+    public String toString() {
+      return "#" + count;
+    }
+  }
+
+  /** An edit removed what was here. The whole old place follows. */
+  record Removed(int revision) implements Step {
+    @Override
+    public String toString() {
+      return "/gone-" + revision;
+    }
+  }
+
+  /** A home directory, such as {@code ~store@kv-1}. It belongs to no statement. */
+  record Home(String name) implements Step {
+    @Override
+    public String toString() {
+      return name;
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package dev.upg.run.state;
+
+import dev.upg.run.journal.Entry;
+import java.util.Map;
+
+/**
+ * How the operator wants a run continued.
+ *
+ * @param aborting only to restore settings
+ * @param rerun where a check still fails, repeat all that was done on its node, without asking
+ * @param edited what becomes of completed commands that are different now
+  * @param asksAboutEdits whether an operator at a terminal is asked, unless {@code edited} says it
+ * @param givenUp the reason for each node that is dead for good
+ */
+public record Instructions(boolean aborting, boolean rerun, Entry.Edited.Choice edited, boolean asksAboutEdits,
+    Map<String, String> givenUp) {
+  public static Instructions of(boolean aborting, boolean rerun) {
+    return new Instructions(aborting, rerun, Entry.Edited.Choice.DEFAULT, false, Map.of());
+  }
+}

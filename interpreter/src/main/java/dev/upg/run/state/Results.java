@@ -1,0 +1,145 @@
+package dev.upg.run.state;
+
+import dev.upg.language.value.Value;
+import dev.upg.run.event.Reporter;
+import dev.upg.run.journal.Answer;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.RunKey;
+import dev.upg.run.journal.Step;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Records answers whole, and gives each only to the request that it answered. Thread-safe. */
+public final class Results {
+  private static final int DIGEST_BYTES = 12;
+
+  private final Ledger ledger;
+  private final Reporter reporter;
+  private final Map<String, String> files = new ConcurrentHashMap<>();
+  private volatile Optional<RunKey> key = Optional.empty();
+
+  Results(Ledger ledger, Reporter reporter) {
+    this.ledger = ledger;
+    this.reporter = reporter;
+    files.putAll(ledger.history().files());
+  }
+
+  /** Without a key, an answer that contains a secret isn't saved. */
+  public void unlock(Optional<RunKey> runKey) {
+    key = runKey;
+  }
+
+  public Optional<RunKey> key() {
+    return key;
+  }
+
+  /** @param parts all that is sent */
+  public Request request(String node, String what, List<String> parts) {
+    var whole = joined(parts.stream());
+    var masked = joined(parts.stream().map(reporter::hideSecrets));
+    return new Request(node, what, digest(node + " " + masked)
+        + key.filter(any -> !masked.equals(whole)).map(secret -> "." + secret.hash(whole)).orElse(""));
+  }
+
+  private static String joined(Stream<String> parts) {
+    return parts.map(part -> part.length() + ":" + part).collect(Collectors.joining());
+  }
+
+  public static String digest(String text) {
+    try {
+      return HexFormat.of().formatHex(
+          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)), 0, DIGEST_BYTES);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /**
+   * The recorded answer to a probe. It may have another key: when a list has lost a node, or an edit has moved the statement. A check that
+   * can't be decrypted is repeated.
+   */
+  public Optional<Answer> probe(Place at, Request request, Position.Purpose purpose) {
+    var history = ledger.history();
+    var own = history.probe(at);
+    var found = own.isPresent() && own.get().request().map(request::isLike).orElse(true)
+        ? Optional.of(at)
+        : Optional.<Place>empty();
+    return found.or(() -> history.probes(request::isLike).stream().map(Entry.Look::key)
+        .filter(other -> !request.node().isEmpty() || own.isPresent())
+        .filter(other -> own.isPresent()
+            ? uncounted(other).equals(uncounted(at))
+            : !purpose.isCheck() && other.isRemoved() && other.itemName().equals(at.itemName()))
+        .findFirst())
+        .flatMap(history::answer).map(this::opened)
+        .filter(answer -> !(answer instanceof Answer.Masked) || !purpose.isCheck());
+  }
+
+  private static List<Step> uncounted(Place key) {
+    return key.parent().steps().stream()
+        .map(step -> step instanceof Step.Call call ? new Step.Call(call.function(), 0) : step).toList();
+  }
+
+  public void probed(Place at, Request request, Position.Purpose purpose, Answer answer) {
+    var stored = stored(answer);
+    ledger.write(now -> new Entry.Look(now, at, stored, Optional.of(request.fingerprint()),
+        Optional.of(purpose.owner()), Optional.of(purpose.use())));
+  }
+
+  /** A completed change with this request, whose statement an edit has removed. */
+  public Optional<Entry.Intent> removed(Request request) {
+    return ledger.history().completed().filter(change -> change.key().isRemoved() && request.isLike(change))
+        .findFirst();
+  }
+
+  /** Records that a completed change is at another place in the edited sources. */
+  public void move(Entry.Intent change, Answer answer, Place to) {
+    ledger.settle(now -> change.moved(to, Optional.empty()));
+    ledger.settle(now -> new Entry.Result(now, to, answer));
+  }
+
+  /** @return false if the run has read other content under this name */
+  public boolean read(String file, String sha256) {
+    var before = files.putIfAbsent(file, sha256);
+    if (before == null) {
+      ledger.write(now -> new Entry.FileRead(now, file, sha256));
+    }
+    return before == null || before.equals(sha256);
+  }
+
+  /** The form of an answer in the journal. */
+  public Answer stored(Answer answer) {
+    var shown = switch (answer) {
+      case Answer.OfCommand(var code, var stdout, var stderr, var truncated) ->
+        new Answer.OfCommand(code, reporter.hideSecrets(stdout), reporter.hideSecrets(stderr), truncated);
+      case Answer.OfValue(var value) when value.parts().anyMatch(this::isSecret) -> new Answer.OfValue(Value.NOTHING);
+      default -> answer;
+    };
+    return shown.equals(answer) ? answer : new Answer.Masked(shown, key.map(secret -> secret.encrypt(answer)));
+  }
+
+  private boolean isSecret(Value part) {
+    return part instanceof Value.Secret || (part instanceof Value.Str || part instanceof Value.Json)
+        && !reporter.hideSecrets(part.show()).equals(part.show());
+  }
+
+  /** Stays masked if it can't be decrypted. */
+  public Answer opened(Answer stored) {
+    return stored instanceof Answer.Masked masked
+        ? masked.encrypted().flatMap(text -> key.flatMap(secret -> secret.decrypt(text))).orElse(stored)
+        : stored;
+  }
+
+  /** Empty if it can't be decrypted. */
+  public Optional<Value> value(Answer stored) {
+    return opened(stored) instanceof Answer.OfValue(var value) ? Optional.of(value) : Optional.empty();
+  }
+}
