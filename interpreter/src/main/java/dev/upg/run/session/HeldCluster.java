@@ -11,7 +11,6 @@ import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Claim;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
-
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,7 +112,8 @@ final class HeldCluster {
       }
       told.add(lock.with(new Note("lock", "available on " + (unknown.nodes() - unknown.reasons().size()) + " of "
           + unknown.nodes() + " nodes, " + (unknown.nodes() / 2 + 1) + " required"))
-          .help("If you are sure that nobody else is working on this cluster, run again with `--take-over "
+          .help("To resume or abort without a node that is dead for good, add `--give-up NODE --reason TEXT`.\n"
+              + "If you are sure that nobody else is working on this cluster, run again with `--take-over "
               + Claim.UNKNOWN + "`."));
     }
     return told;

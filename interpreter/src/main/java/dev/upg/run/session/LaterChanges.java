@@ -7,7 +7,6 @@ import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
-
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -28,7 +27,7 @@ final class LaterChanges {
 
   /** @param last by the name of a node, the run that changed it last */
   static Map<String, LockFailure.Held> of(Map<String, LockFailure.Held> last, RunRecord record, Instant now) {
-    var since = record.processes().getLast().at();
+    var since = record.processes().isEmpty() ? record.opened().at() : record.processes().getLast().at();
     var later = new LinkedHashMap<>(last);
     later.values().removeIf(change -> change.holder().run().equals(record.folder().name()) || !isLater(change, since,
         now));

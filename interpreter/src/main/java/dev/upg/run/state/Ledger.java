@@ -139,6 +139,11 @@ public final class Ledger {
     return mayHaveChanged(at) || at.recorded() && history.mayHaveChanged(at.place());
   }
 
+  /** The same for a rollback, unless an earlier process has already recorded what that undid. */
+  boolean hasRolledBack(Position branch) {
+    return mayHaveChanged(branch) || hasChanged(branch) && verdicts.isRollbackCut(branch);
+  }
+
   /** Whether this process may have changed something on the way to a place, or in a loop below it. */
   boolean mayHaveChangedBeside(Position at) {
     return changes.stream().anyMatch(at.place()::isSameBranch);
@@ -211,7 +216,7 @@ public final class Ledger {
     var rescue = attempt.then(Step.Part.RESCUE);
     boolean hasScopes = Stream.concat(progress.notPutBackByPlace().keySet().stream(), unreached.stream())
         .anyMatch(attempt::contains);
-    if (!hasScopes && !isStopped && hasChanged(rescue)) {
+    if (!hasScopes && !isStopped && hasRolledBack(rescue)) {
       rollbacks.rolledBack(attempt, rescue);
       keep(now -> new Entry.Dropped(now, attempt.place(), Entry.Dropped.UNDONE));
     } else {

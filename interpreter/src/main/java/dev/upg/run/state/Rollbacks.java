@@ -63,7 +63,7 @@ public final class Rollbacks {
 
   /** The same where no {@code rescue} goes on from there. */
   public void rolledBack(Position check, Position branch) {
-    if (!check.recorded() || !ledger.hasChanged(branch)) {
+    if (!check.recorded() || !ledger.hasRolledBack(branch)) {
       return;
     }
     var changes = ledger.verdicts().rolledBack(check, branch);

@@ -64,5 +64,5 @@ sealed interface Event {
     }
   }
 
-  enum Topic { COMMAND, EXIT, YES, NO, FIX, CHANGE, DISASTER, PROBE }
+  enum Topic { COMMAND, EXIT, YES, FIX, CHANGE, DISASTER, PROBE }
 }

@@ -9,18 +9,19 @@ record Repeats(List<Request> rollbacks, List<Event.Note> answers) {
     return new Repeats(log.requests().stream().filter(Request::isRollback).toList(), log.notes(Event.Topic.YES));
   }
 
-  /** How often the change ran, not counting repeats after a rollback or a yes. */
+  /** How often the change ran at most without a rollback or a yes in between. */
   int unexcused(List<Request> applied) {
     int count = Math.min(1, applied.size());
+    int most = count;
     for (int i = 1; i < applied.size(); i++) {
       var first = applied.get(i - 1);
       var again = applied.get(i);
       // A yes also repeats the later changes on that node, so it isn't matched with one command.
-      if (!startedOver(first, again) && answers.stream().noneMatch(yes -> isBetween(yes, first, again))) {
-        count++;
-      }
+      boolean isExcused = startedOver(first, again) || answers.stream().anyMatch(yes -> isBetween(yes, first, again));
+      count = isExcused ? 1 : count + 1;
+      most = Math.max(most, count);
     }
-    return count;
+    return most;
   }
 
   /** Whether a rollback between the two may have made the work start over. One in another node's turn doesn't. */

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import net.jqwik.api.Disabled;
 import net.jqwik.api.Example;
 
 /** Generated scenarios keep the invariants of resume and abort. {@code tests/README.md} describes the options. */
@@ -20,8 +19,8 @@ final class ResumeInvariantsTest {
   private static final int SCENARIOS_PER_PLAYBOOK = 10;
   private static final int SCENARIOS = Integer.getInteger("resume.scenarios", Sample.count(300, 100_000));
   private static final int FIRST = Integer.getInteger("resume.first", 0);
-  /** One playbook in so many has secrets, because each of its commands derives a key, slowly. */
-  private static final int SECRETS = Integer.getInteger("resume.secrets", 100);
+  /** One playbook in so many has secrets. */
+  private static final int SECRETS = 5;
   /** If positive, the test goes on after a failure, and shows up to this many examples for each rule. */
   private static final int EXAMPLES = Integer.getInteger("resume.examples", 0);
   private static final Pattern RULE = Pattern.compile(System.getProperty("resume.rule", ""));
@@ -29,7 +28,6 @@ final class ResumeInvariantsTest {
   private static final List<String> ONLY = Pattern.compile(",").splitAsStream(System.getProperty("resume.only", ""))
       .filter(feature -> !feature.isEmpty()).toList();
 
-  @Disabled("awaits the new engine")
   @Example
 
   void generatedScenariosKeepTheInvariants() throws IOException {
@@ -72,8 +70,8 @@ final class ResumeInvariantsTest {
       if (scenario >= FIRST && isSelected(new Scenario(playbook, story))) {
         var result = scenario == first ? plain : Trial.play(upg, new Scenario(playbook, story));
         if (result.violation().filter(violation -> RULE.matcher(violation.rule()).find()).isPresent()) {
-          findings.add(result, "-Dseed=%d -Dresume.secrets=%d -Dresume.first=%d -Dresume.scenarios=1"
-              .formatted(Seed.VALUE, SECRETS, scenario));
+          findings.add(result, "-Dseed=%d -Dresume.first=%d -Dresume.scenarios=1"
+              .formatted(Seed.VALUE, scenario));
         }
       }
     }

@@ -20,7 +20,9 @@ import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Operator;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunFiles;
+import dev.upg.run.journal.RunKey;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.FrontEnd;
@@ -36,6 +38,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -80,7 +83,7 @@ final class Upg {
   Exit execute(CommandLine line, Cluster cluster, String run, Map<String, ByteArrayOutputStream> files,
       Invocation invocation, Instant now) {
     var store = new MemoryStore(run, files, invocation);
-    var front = new Terminal(invocation, cluster.log, !line.givenUp().isEmpty());
+    var front = new Terminal(invocation, cluster.log);
     Status status;
     try {
       status = execute(line, cluster, store, front, new SuspendingClock(now, invocation));
@@ -100,21 +103,25 @@ final class Upg {
     check(line.playbook()).ifPresent(errors -> {
       throw new AssertionError("A generated playbook doesn't compile:\n" + line.playbook() + errors);
     });
-    // The only way to give up a node is to remove it from the inventory.
-    var nodes = line.inventory().stream().filter(node -> !line.givenUp().contains(node)).toList();
-    var limit = line.limit().stream().filter(nodes::contains).toList();
+
     var diagnostics = new Diagnostics();
-    var bound = Binder.bind(programs.get(line.playbook()), inventories.computeIfAbsent(nodes, this::inventory),
-        line.parameters(), limit.isEmpty() ? line.limit() : limit, diagnostics);
+    var bound = Binder.bind(programs.get(line.playbook()),
+        inventories.computeIfAbsent(line.inventory(), this::inventory),
+        line.parameters(), line.limit(), diagnostics);
     if (bound.isEmpty()) {
       front.show(diagnostics.sorted());
       return Status.REFUSED;
     }
     var continuation = line.verb() == CommandLine.Verb.RUN
         ? Optional.<Continuation>empty()
-        : Optional.of(Continuation.of(store, line.verb() == CommandLine.Verb.ABORT, line.acceptsChanges(), false));
+        : Optional
+            .of(Continuation.of(store, line.verb() == CommandLine.Verb.ABORT, line.acceptsChanges(), false).deciding(
+                line.edited().map(choice -> Entry.Edited.Choice.valueOf(choice.toUpperCase(Locale.ROOT)))
+                    .orElse(Entry.Edited.Choice.DEFAULT),
+                line.givenUp().stream().collect(Collectors.toMap(node -> node, node -> "dead"))));
     var request = new RunRequest(bound.get(), directory, PLAYBOOK, List.of(Path.of("hosts.ini")),
-        Map.of("title", "Generated"), Optional.empty(), Optional.empty(), List.of(), continuation, Optional.empty(),
+        Map.of("title", "Generated", RunKey.ROUNDS, "1"), Optional.empty(), Optional.empty(), List.of(), continuation,
+        Optional.empty(),
         store);
     var hosts = new Hosts(cluster, store.invocation(), clock);
     return Status.valueOf(new RunSession(request, NATIVES, () -> hosts, file -> file, clock, front).execute().name());
@@ -150,16 +157,15 @@ final class Upg {
     public void close() {}
   }
 
-  /** The operator agrees to run a command again, and to do without a dead node, but restores nothing by hand and takes over no lock. */
+  /** The operator agrees to run a command again, and answers no other question. */
   private static final class Terminal implements FrontEnd, FrontEnd.Observer {
     private final Invocation invocation;
     private final Log log;
-    private final boolean givesUp;
     private final Collection<String> errors = new ConcurrentLinkedQueue<>();
     private volatile boolean sawBug;
 
-    Terminal(Invocation invocation, Log log, boolean givesUp) {
-      this.givesUp = givesUp;
+    Terminal(Invocation invocation, Log log) {
+
       this.invocation = invocation;
       this.log = log;
     }
@@ -217,9 +223,11 @@ final class Upg {
         if (invocation.isKilled()) {
           throw new InterruptedException();
         }
-        boolean agrees = question.endsWith("again?") || givesUp;
-        log.note(agrees ? Event.Topic.YES : Event.Topic.NO, question.replace('\n', ' '));
-        return agrees;
+        if (!question.endsWith("again?")) {
+          throw new Confirmation.CannotAsk("no answer");
+        }
+        log.note(Event.Topic.YES, question.replace('\n', ' '));
+        return true;
       }, Optional.empty());
     }
 
