@@ -29,7 +29,8 @@ final class GivenUpTest extends ServersInFolders {
   @Test
   void itUsesUpASlotOfTheBatchAndStaysGivenUp() throws IOException {
     failing(LOOP.formatted("batch 1"));
-    assertTrue(run("resume", "--give-up", "a", "--reason", "disk failed").out().contains("a given-up node counts as down"));
+    assertTrue(
+        run("resume", "--give-up", "a", "--reason", "disk failed").out().contains("a given-up node counts as down"));
     assertEquals(Exit.FINE, run("abort").code());
     assertEquals("0 1", read("a/weight") + " " + read("b/version"));
   }
@@ -62,9 +63,12 @@ final class GivenUpTest extends ServersInFolders {
     try (var closed = new Socket()) {
       closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       write("ssh", "");
-      write("hosts.ini", read("hosts.ini") + "\nc ansible_connection=local home=" + folder + "\nd ansible_host=127.0.0.1 home=/ ansible_port=" + closed.getLocalPort() + "\n");
-      write("a.upg", HEAD + "foreach node in db order by node.name != \"d\" { remote node in node.home \"touch changed\" }");
-      var ran = new Session(folder).answering("give-up", "it burned").run("run", "a.upg", "-i", "hosts.ini", "--ssh-config", "ssh");
+      write("hosts.ini", read("hosts.ini") + "\nc ansible_connection=local home=" + folder
+          + "\nd ansible_host=127.0.0.1 home=/ ansible_port=" + closed.getLocalPort() + "\n");
+      write("a.upg",
+          HEAD + "foreach node in db order by node.name != \"d\" { remote node in node.home \"touch changed\" }");
+      var ran = new Session(folder).answering("give-up", "it burned").run("run", "a.upg", "-i", "hosts.ini",
+          "--ssh-config", "ssh");
       assertEquals(Exit.FINE, ran.code(), ran.toString());
       assertTrue(Files.exists(folder.resolve("b/changed")));
       assertEquals("it burned", RunRecord.of(RunFolder.all(folder).getFirst()).givenUp().getFirst().reason());

@@ -24,7 +24,8 @@ final class RecordedFactsTest extends ServersInFolders {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"let node = leader()\n WORK", "hand_over(leader())", "foreach node in db.where(one -> has(one, \"leads\")) { WORK }",
+  @ValueSource(strings = {"let node = leader()\n WORK", "hand_over(leader())",
+      "foreach node in db.where(one -> has(one, \"leads\")) { WORK }",
       "foreach node in db { if has(node, \"leads\") { WORK } }"})
   void workStaysOnItsNodeEvenIfItsFirstCommandFailed(String statement) throws IOException {
     write("a/leads", "");
@@ -34,7 +35,8 @@ final class RecordedFactsTest extends ServersInFolders {
           fail "no leader"
         }
         action hand_over(node: node { home: path }) { WORK }
-        """ + statement).replace("WORK", "remote node in node.home \"./db stop; rm -f leads; test ! -e broken-2\"\n remote node in node.home \"./db start\""));
+        """ + statement).replace("WORK",
+        "remote node in node.home \"./db stop; rm -f leads; test ! -e broken-2\"\n remote node in node.home \"./db start\""));
     resumes();
     assertEquals("stop stop start", log("a"));
   }
@@ -51,7 +53,8 @@ final class RecordedFactsTest extends ServersInFolders {
   @ValueSource(strings = {"[\"x\", \"y\", \"x\"]", "(probe node in node.home \"cat tasks; : > tasks\").lines"})
   void anItemIsItsPositionInTheRecordedList(String list) throws IOException {
     write("a/tasks", "x\ny\nx\n");
-    failing("let node = db[0]\n foreach task in " + list + " { remote node in node.home \"test ${task} = x -o ! -e broken-2 && ./db ${task}\" }");
+    failing("let node = db[0]\n foreach task in " + list
+        + " { remote node in node.home \"test ${task} = x -o ! -e broken-2 && ./db ${task}\" }");
     resumes();
     assertEquals("x y x", log("a"));
   }
@@ -80,7 +83,8 @@ final class RecordedFactsTest extends ServersInFolders {
 
   /** The first check was made false by the work itself, and has served its purpose. */
   @ParameterizedTest
-  @ValueSource(strings = {"wait until has(node, \"empty\") every 20ms timeout 1m repeating { DRAIN }", "ensure has(node, \"empty\") { DRAIN }",
+  @ValueSource(strings = {"wait until has(node, \"empty\") every 20ms timeout 1m repeating { DRAIN }",
+      "ensure has(node, \"empty\") { DRAIN }",
       "DRAIN\n wait until has(node, \"empty\") every 20ms timeout 40ms", "DRAIN\n require has(node, \"empty\")"})
   void aDrainIsRepeatedOnceItsScopeWasLeft(String drain) throws IOException {
     failing("""
@@ -93,7 +97,8 @@ final class RecordedFactsTest extends ServersInFolders {
           require not has(node, "broken-2")
           remote node in node.home "./db migrate"
         }
-        """.formatted(drain.replace("DRAIN", "remote node in node.home on resume rerun \"./db drain; touch empty\"")).replace("\"./db stop\"", "on resume skip \"./db stop\""));
+        """.formatted(drain.replace("DRAIN", "remote node in node.home on resume rerun \"./db drain; touch empty\""))
+        .replace("\"./db stop\"", "on resume skip \"./db stop\""));
     Files.delete(folder.resolve("a/empty"));
     resumes();
     assertEquals("quiet drain stop loud quiet drain migrate loud", log("a"));
@@ -123,7 +128,8 @@ final class RecordedFactsTest extends ServersInFolders {
 
   @Test
   void anAbortRunsAnAlwaysThatWasStillDueOnce() throws IOException {
-    failing("let node = db[0]\n try { remote node in node.home \"./db off\"\n" + MENDED + " } always { remote node in node.home \"test ! -e broken-2 && ./db on\" }");
+    failing("let node = db[0]\n try { remote node in node.home \"./db off\"\n" + MENDED
+        + " } always { remote node in node.home \"test ! -e broken-2 && ./db on\" }");
     Files.delete(folder.resolve("a/broken-2"));
     assertEquals(Exit.FINE, run("abort").code());
     assertEquals("off on", log("a"));
@@ -156,7 +162,8 @@ final class RecordedFactsTest extends ServersInFolders {
     failing("let node = db[0]\n remote node in node.home \"./db stop\"\n" + MENDED);
     write("hosts.ini", read("hosts.ini").replaceFirst("\na .*", ""));
     var diverged = run("resume", "--accept-changes");
-    assertTrue(diverged.out().contains("UPG9022") && diverged.out().contains("a: ./db stop") && diverged.out().contains("b: ./db stop"), diverged.out());
+    assertTrue(diverged.out().contains("UPG9022") && diverged.out().contains("a: ./db stop")
+        && diverged.out().contains("b: ./db stop"), diverged.out());
     assertFalse(Files.exists(folder.resolve("b/log")));
     resumes("--edited", "rerun");
     assertEquals("stop", log("b"));

@@ -26,8 +26,9 @@ record RecordedChange(Ledger ledger, Place key, Request request, Span at) {
       return intent.isPresent() ? Optional.empty() : ledger.results().removed(request).flatMap(this::moved);
     }
     var change = intent.orElseThrow();
-    boolean isAccepted = history.isEarlier(key) && request.isLike(change) || history.edited().containsKey(key)
-        && history.edited().get(key).now().equals(request.what()) && request.isOn(change);
+    var edit = Optional.ofNullable(history.edited().get(key))
+        .filter(kept -> kept.now().equals(request.what()) && request.isOn(change));
+    boolean isAccepted = edit.isPresent() || (history.isEarlier(key) && request.isLike(change));
     if (!request.is(change) && !isAccepted) {
       var choice = ledger.instructions().edited();
       if (choice == Entry.Edited.Choice.DEFAULT && !(history.isEarlier(key) && request.isOn(change))) {

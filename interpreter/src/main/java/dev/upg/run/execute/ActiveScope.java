@@ -99,9 +99,9 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
 
   private static boolean uses(Node part, String name) {
     return Children.any(part,
-        node -> node instanceof Expression.NameUse use && use.name().equals(name)
-            || node instanceof Expression.RemoteCommand command
-                && command.inherited().stream().anyMatch(env -> uses(env, name)));
+        node -> (node instanceof Expression.NameUse use && use.name().equals(name))
+            || (node instanceof Expression.RemoteCommand command
+                && command.inherited().stream().anyMatch(env -> uses(env, name))));
   }
 
   private Stream<String> variables() {
@@ -137,8 +137,9 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   }
 
   /**
+   * Returns why it isn't restored, if it isn't.
+   *
    * @param completed whether the block has completed, so that a resumed run needn't enter again
-   * @return why it isn't restored
    */
   Optional<Failure> leave(boolean completed) {
     var run = inside.context().run();

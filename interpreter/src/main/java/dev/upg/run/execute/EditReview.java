@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Before a resume with other sources or inputs: finds the completed changes that are different now, and has the operator decide. */
@@ -46,7 +47,8 @@ final class EditReview {
     var completed = history.completed().filter(change -> history.isEarlier(change.key()) && !change.key().isOfScope())
         .toList();
     var different = new ArrayList<>(completed.stream()
-        .filter(change -> change.key().isRemoved() || requests.containsKey(change.key()) && !isAt(change, change.key()))
+        .filter(
+            change -> change.key().isRemoved() || (requests.containsKey(change.key()) && !isAt(change, change.key())))
         .toList());
     findMoved(different);
     var edits = new LinkedHashMap<Entry.Intent, Request>();
@@ -112,7 +114,7 @@ final class EditReview {
     var now = request.apply(first).what();
     var choice = ledger.instructions().edited();
     if (choice == Choice.DEFAULT && (isReplaced
-        || ledger.instructions().asksAboutEdits() && earlierChoice(first, request.apply(first)).isEmpty())) {
+        || (ledger.instructions().asksAboutEdits() && earlierChoice(first, request.apply(first)).isEmpty()))) {
       choice = questions
           .answer("A command that completed on " + nodes + " has changed (" + first.where() + "):\n  was: " + was
               + "\n  now: " + now + (was.equals(now) ? " (with other input or environment)" : "")
@@ -142,12 +144,14 @@ final class EditReview {
     ledger.settle(entries);
   }
 
+  /** The change, and those after it in the same work; outside of loops, on the same node. */
   private List<Place> withLater(Entry.Intent change) {
     var work = work(change.key());
+    Predicate<Entry.Intent> follows = later -> work(later.key()).equals(work)
+        && (work.isItem() || later.node().equals(change.node())) && !later.key().isOfScope()
+        && !later.onResume().equals("skip");
     return made.all().stream().dropWhile(other -> !other.intent().key().equals(change.key()))
-        .filter(other -> other.intent().key().equals(change.key())
-            || work(other.intent().key()).equals(work) && (work.isItem() || other.intent().node().equals(change.node()))
-                && !other.intent().key().isOfScope() && !other.intent().onResume().equals("skip"))
+        .filter(other -> other.intent().key().equals(change.key()) || follows.test(other.intent()))
         .map(Unconfirmed.Change::again).distinct().toList();
   }
 }

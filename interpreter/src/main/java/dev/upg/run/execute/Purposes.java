@@ -70,8 +70,8 @@ final class Purposes {
   }
 
   static boolean changes(Node part, CheckedModule module) {
-    return Children.any(part, node -> node instanceof Expression.RemoteCommand command && command.changes()
-        || node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION);
+    return Children.any(part, node -> (node instanceof Expression.RemoteCommand command && command.changes())
+        || (node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION));
   }
 
   static boolean mayReturn(Node part) {

@@ -61,14 +61,14 @@ final class Undo {
     }
   }
 
+  /** A scope is around the later scopes of its {@code with}, and around the block. */
   private static boolean isInside(Place inner, Place outer) {
-    if (!(outer.steps().getLast() instanceof Step.Scope scope) || !inner.isUnder(outer.parent())
-        || inner.depth() < outer.depth()) {
-      return inner.isUnder(outer) && !inner.equals(outer);
+    if (inner.isUnder(outer)) {
+      return !inner.equals(outer);
     }
-    return inner.steps().get(outer.depth() - 1) instanceof Step.Scope other
-        ? other.index() > scope.index() || other.equals(scope) && !inner.equals(outer)
-        : true;
+    return outer.steps().getLast() instanceof Step.Scope scope && inner.isUnder(outer.parent())
+        && inner.depth() >= outer.depth()
+        && !(inner.steps().get(outer.depth() - 1) instanceof Step.Scope other && other.index() < scope.index());
   }
 
   private Retrace retrace() {

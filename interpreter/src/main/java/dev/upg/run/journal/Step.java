@@ -48,7 +48,7 @@ public sealed interface Step {
     }
   }
 
-  /** @param count how often the statement has called the function before */
+  /** A call, by how often its statement has called the function before. */
   record Call(String function, int count) implements Step {
     @Override
     public String toString() {

@@ -42,7 +42,7 @@ public final class Results {
     return key;
   }
 
-  /** @param parts all that is sent */
+  /** Identifies a request by {@code parts}, which is all that it sends. */
   public Request request(String node, String what, List<String> parts) {
     var whole = joined(parts.stream());
     var masked = joined(parts.stream().map(reporter::hideSecrets));
@@ -106,7 +106,7 @@ public final class Results {
     ledger.settle(now -> new Entry.Result(now, to, answer));
   }
 
-  /** @return false if the run has read other content under this name */
+  /** Returns false if the run has read other content under this name. */
   public boolean read(String file, String sha256) {
     var before = files.putIfAbsent(file, sha256);
     if (before == null) {
@@ -127,8 +127,8 @@ public final class Results {
   }
 
   private boolean isSecret(Value part) {
-    return part instanceof Value.Secret || (part instanceof Value.Str || part instanceof Value.Json)
-        && !reporter.hideSecrets(part.show()).equals(part.show());
+    return part instanceof Value.Secret || ((part instanceof Value.Str || part instanceof Value.Json)
+        && !reporter.hideSecrets(part.show()).equals(part.show()));
   }
 
   /** Stays masked if it can't be decrypted. */

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PlaceTest {
   /** As formats 1 and 2 wrote them, and the items that format 3 adds. */
   @ParameterizedTest
-  @ValueSource(strings = {"", "3/body/0[kv-1]/2/stop2~1/0#0", "1/scope10/leave/0#2", "0[a%2fb%5d]/1/else/0/rescue", "0[n1]/gone-2/0[n1]/1#0", "~store@kv-1", "2[#3]/0[n1#1]/停止~0"})
+  @ValueSource(strings = {"", "3/body/0[kv-1]/2/stop2~1/0#0", "1/scope10/leave/0#2", "0[a%2fb%5d]/1/else/0/rescue",
+      "0[n1]/gone-2/0[n1]/1#0", "~store@kv-1", "2[#3]/0[n1#1]/停止~0"})
   void aPlaceIsWrittenAsItWasRead(String text) {
     assertEquals(text, Place.parse(text).toString());
   }
