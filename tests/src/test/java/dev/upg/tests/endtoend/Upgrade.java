@@ -10,6 +10,7 @@ import dev.upg.machines.clock.Clock;
 import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.machines.ssh.MachineConnector;
 import dev.upg.machines.ssh.SshOptions;
+import dev.upg.practice.ClusterControl;
 import dev.upg.practice.FastConnector;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeCluster;
@@ -201,6 +202,15 @@ final class Upgrade implements AutoCloseable {
       running.set(run);
       return new Result(run.execute(), List.copyOf(events), Map.copyOf(waited));
     }
+  }
+
+  /** This cluster's playbook as one process of a run that is recorded. */
+  Result run(Recording recording, Predicate<RunEvent> seen, String... limit) throws IOException {
+    return run(cluster, clock, playbook, Map.of(), seen, question -> false, recording, limit);
+  }
+
+  ClusterControl control() throws IOException {
+    return cluster.control();
   }
 
   /** The cluster before the first run. */

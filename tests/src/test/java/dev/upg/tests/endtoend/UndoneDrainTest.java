@@ -1,0 +1,76 @@
+package dev.upg.tests.endtoend;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.Thorough;
+import dev.upg.practice.ClusterControl;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.event.RunEvent.Outcome;
+import dev.upg.run.state.Recording;
+import dev.upg.tests.run.ListJournal;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * A Pegasus server gets its secondaries back once the settings that kept it drained are restored. On a real cluster, a resume that trusted the earlier
+ * drain closed those live replicas, and partitions stopped taking writes.
+ */
+@Thorough
+@Timeout(600)
+final class UndoneDrainTest {
+  private static final String DRAINED = "replica-2";
+  private static final String OTHER = "replica-1";
+
+  @Test
+  void aResumeDrainsAgainBeforeItClosesReplicas() throws Exception {
+    try (var upgrade = new Upgrade()) {
+      var control = upgrade.control();
+      var journal = new ListJournal();
+      var failed = upgrade.run(new Recording(journal, journal.history(), "undone-1", false), event -> {
+        if (event instanceof RunEvent.StepEnded step && step.title().equals("drain")) {
+          crash(control, OTHER);
+        }
+        return false;
+      }, DRAINED);
+      assertEquals(DRAINED + " was not stopped: other replica servers are down or not responding: [" + OTHER
+          + "]; start them first", failed.failure().title());
+
+      control.start(List.of(OTHER));
+      upgrade.awaitHealthy();
+      assertNotEquals(0, upgrade.now().node(DRAINED).replicas(), "the drain has undone itself");
+
+      var liveWhenClosed = new CopyOnWriteArrayList<Integer>();
+      var resumed = upgrade.run(new Recording(journal, journal.history(), "undone-2", false), event -> {
+        if (event instanceof RunEvent.CommandStarted command && closesReplicas(command)) {
+          liveWhenClosed.add(upgrade.now().node(DRAINED).replicas());
+        }
+        return false;
+      }, DRAINED);
+      assertEquals(Set.of(0), Set.copyOf(liveWhenClosed), "replicas in use when `kill_partition` was sent");
+      assertEquals(Outcome.SUCCEEDED, resumed.outcome(), resumed::toString);
+      assertEquals("2.5.0", upgrade.now().node(DRAINED).version());
+      assertTrue(upgrade.now().healthy());
+      assertEquals(HighAvailabilityTest.settings(upgrade.before()), HighAvailabilityTest.settings(upgrade.now()));
+    }
+  }
+
+  private static boolean closesReplicas(RunEvent.CommandStarted command) {
+    return (command.text() + command.input().orElse("")).contains("replica.kill_partition");
+  }
+
+  private static void crash(ClusterControl control, String server) {
+    try {
+      control.crash(server);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
