@@ -36,6 +36,8 @@ public record Disaster(String id, Kind kind, String description, Optional<Span> 
     DRIFT("cluster changes before resume"),
     /** Leadership moves between a kill or a failure and the resume. */
     LEADER("leader moves before resume"),
+    /** A host never responds again, and the operator gives up its nodes. */
+    DEAD("node is dead for good"),
     /** Any other script in a practice directory's {@code faults}. */
     FAULT("custom fault"),
     /** Many kills in one run. */

@@ -37,15 +37,18 @@ public final class Inspection {
   private final Monitor monitor;
   private final SourceMap sources;
   private final PracticeState state;
+  private final List<String> dead;
   private final List<Violation> violations = new ArrayList<>();
 
+  /** @param dead the servers of a host that is dead for good. Nothing is expected of them, or of their host */
   public Inspection(ClusterControl cluster, Baseline baseline, Monitor monitor, SourceMap sources,
-      PracticeState state) {
+      PracticeState state, List<String> dead) {
     this.cluster = cluster;
     this.baseline = baseline;
     this.monitor = monitor;
     this.sources = sources;
     this.state = state;
+    this.dead = dead;
     violations.addAll(monitor.brokenInvariants());
   }
 
@@ -163,6 +166,7 @@ public final class Inspection {
         || state.servers().stream().allMatch(PracticeState.Server::running)) {
       names.addAll(expected.keySet());
     }
+    names.removeIf(name -> Stream.of(name.split(" ")).anyMatch(dead::contains));
     for (var name : names) {
       if (!Objects.equals(expected.get(name), state.settings().get(name))) {
         violations.add(new Violation(Invariant.SETTINGS_RESTORED, name.replaceFirst(" on \\S+$", ""),
@@ -183,6 +187,9 @@ public final class Inspection {
   /** @param unlocked false if upg was killed after its last entry. The next run takes such a lock without asking */
   public void nothingLeft(boolean unlocked) {
     for (var host : cluster.hosts()) {
+      if (dead.stream().map(cluster::host).anyMatch(host::equals)) {
+        continue;
+      }
       if (host.hasJobs()) {
         add(Invariant.NOTHING_LEFT, "a job directory was left in ~/.upg/jobs on " + host.name());
       }
@@ -234,7 +241,7 @@ public final class Inspection {
     for (var server : state.servers()) {
       var name = server.name();
       var expected = baseline.after().server(name);
-      if (tampered && !baseline.restarted().contains(name)) {
+      if (tampered && !baseline.restarted().contains(name) || dead.contains(name)) {
         continue;
       }
       boolean upgraded = !expected.version().equals(baseline.before().server(name).version());
@@ -251,8 +258,10 @@ public final class Inspection {
     if (!tampered && !state.healthy()) {
       add(Invariant.NO_FALSE_SUCCESS, "the run succeeded, but some data doesn't have all its replicas");
     }
-    cluster.brokenPostconditions().forEach((title, text) -> violations
-        .add(new Violation(Invariant.CUSTOM, title, "after the run, " + text, Optional.empty())));
+    if (dead.isEmpty()) {
+      cluster.brokenPostconditions().forEach((title, text) -> violations
+          .add(new Violation(Invariant.CUSTOM, title, "after the run, " + text, Optional.empty())));
+    }
   }
 
   /** For the undisturbed run, which has nothing to be compared with. */

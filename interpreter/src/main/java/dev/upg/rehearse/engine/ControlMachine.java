@@ -38,6 +38,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Where the operator of a trial types: it starts, resumes and aborts one run, through the same session as the commands do. */
@@ -78,6 +79,7 @@ final class ControlMachine implements AutoCloseable {
   private Optional<RunFiles> run = Optional.empty();
   private Optional<JournalFile.Contents> journal = Optional.empty();
   private final List<Invocation> invocations = new ArrayList<>();
+  private Map<String, String> givenUp = Map.of();
   private final Set<String> leaks = new TreeSet<>();
 
   ControlMachine(Stage stage, RehearsalRequest.Playbook playbook, Injector injector, SkippingClock clock,
@@ -99,11 +101,18 @@ final class ControlMachine implements AutoCloseable {
     return journal.map(JournalFile.Contents::entries).orElse(List.of());
   }
 
+  /** Every later resume and abort gets {@code --give-up} for those of these nodes that the playbook has. */
+  Set<String> giveUp(Stream<String> nodes) {
+    givenUp = nodes.distinct().filter(stage.bound(playbook).addresses()::containsKey)
+        .collect(Collectors.toMap(node -> node, node -> "dead for good"));
+    return new TreeSet<>(givenUp.keySet());
+  }
+
   Exit invoke(Mode mode, EventListener listener, Consumer<String> asked) throws IOException, InterruptedException {
     var bound = stage.bound(playbook);
     var continuation = hasStarted()
         ? Optional.of(Continuation.of(run.orElseThrow(), mode == Mode.ABORT,
-            false, mode == Mode.RERUN))
+            false, mode == Mode.RERUN).deciding(Entry.Edited.Choice.DEFAULT, givenUp))
         : Optional.<Continuation>empty();
     var request = new RunRequest(bound, directory, playbook.file(), List.of(stage.cluster().inventory()),
         Map.of("title", bound.program().title(), "playbook", playbook.file().toString(), "practice", "yes"),

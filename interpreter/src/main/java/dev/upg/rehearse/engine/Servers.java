@@ -22,6 +22,7 @@ final class Servers implements Injector.Observer {
   private boolean pending;
   private boolean struck;
   private boolean healed;
+  private volatile Optional<DirectHost> dead = Optional.empty();
   /** A problem of the practice cluster itself. The run must not take it for one of its journal. */
   private Optional<IOException> failure = Optional.empty();
 
@@ -101,6 +102,29 @@ final class Servers implements Injector.Observer {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  @Override
+  public synchronized void destroy(DirectHost host) {
+    dead = Optional.of(host);
+    try {
+      host.powerOff();
+      for (var server : serversOn(host)) {
+        crash(server);
+      }
+    } catch (IOException e) {
+      failure = failure.or(() -> Optional.of(e));
+    }
+  }
+
+  @Override
+  public boolean isDead(DirectHost host) {
+    return dead.equals(Optional.of(host));
+  }
+
+  /** The servers of the host that is dead for good. */
+  List<String> dead() {
+    return dead.map(this::serversOn).orElse(List.of());
   }
 
   private List<String> serversOn(DirectHost host) {

@@ -23,6 +23,7 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -36,13 +37,15 @@ final class Trial implements AutoCloseable {
   /** After these, upg alone must end exactly as the undisturbed run does. */
   private static final Set<Kind> TRANSPARENT = EnumSet.of(Kind.KILL, Kind.KILLS, Kind.ABORT, Kind.DROP, Kind.DROPS);
   /** These stop servers behind the playbook's back. */
-  private static final Set<Kind> TAMPERING = EnumSet.of(Kind.CRASH, Kind.REBOOT, Kind.DRIFT, Kind.FAULT);
+  private static final Set<Kind> TAMPERING = EnumSet.of(Kind.CRASH, Kind.REBOOT, Kind.DRIFT, Kind.DEAD, Kind.FAULT);
   /** After a disaster, a wait times out early once it has polled as often as in the undisturbed run, plus this. */
   private static final int SPARE_POLLS = 4;
   /** A slow server gets longer, so that a gate has the chance to pass too early. */
   private static final int SLOW_FACTOR = 3;
   /** Without a limit, a run that can't be finished would poll through a timeout of hours. */
   private static final int LAST_FACTOR = 30;
+  /** Nobody gives up a node at once, so a simulation has had time for an election. */
+  private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(2);
 
   /** What the operator tries after each failure, in order. */
   private enum Remedy {
@@ -145,6 +148,9 @@ final class Trial implements AutoCloseable {
         return exit;
       }
       applyNextRemedy();
+      if (!servers.dead().isEmpty() && remedy != Remedy.FIX_CAUSE) {
+        mode = ControlMachine.Mode.ABORT;
+      }
       mode = remedy == Remedy.RERUN && mode == ControlMachine.Mode.RESUME ? ControlMachine.Mode.RERUN : mode;
     }
   }
@@ -153,9 +159,14 @@ final class Trial implements AutoCloseable {
     remedy = Remedy.values()[remedy.ordinal() + 1];
     if (remedy == Remedy.FIX_CAUSE) {
       servers.heal();
+      if (isModel && !servers.dead().isEmpty()) {
+        clock.sleepAtWork(GIVE_UP_AFTER);
+      }
+      upg.giveUp(servers.dead().stream().map(cluster.nodes()::get)).forEach(node -> story.add("the operator gives up " + node));
       return;
     }
     var down = cluster.state().servers().stream().filter(server -> !server.running()).map(PracticeState.Server::name)
+        .filter(name -> !servers.dead().contains(name))
         .filter(name -> baseline().after().server(name).running() || !monitor.stops().containsKey(name)).toList();
     if (!down.isEmpty()) {
       story.add("the operator starts " + String.join(", ", down));
@@ -183,7 +194,7 @@ final class Trial implements AutoCloseable {
   }
 
   private List<Violation> inspect(ControlMachine.Exit exit, PracticeState state) throws IOException {
-    var inspection = new Inspection(cluster, baseline(), monitor, sources, state);
+    var inspection = new Inspection(cluster, baseline(), monitor, sources, state, servers.dead());
     boolean exact = is(TRANSPARENT) && remedy.compareTo(Remedy.FIX_CAUSE) <= 0;
     // These can strike between a health check and the next change, where no playbook can notice them.
     if (!is(Set.of(Kind.DRIFT, Kind.REBOOT))) {

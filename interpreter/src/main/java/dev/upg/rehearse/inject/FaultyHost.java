@@ -41,7 +41,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
     // The hosts are directories of this machine, so `as USER` must not lead to sudo.
     var command = new Command(given.text(), Optional.empty(), given.directory(), given.environment(), given.stdin(),
         given.upload(),
-        generous(given.timeout()), given.job(), given.repl());
+        generous(given.timeout()), given.job(), given.repl(), given.restores());
     var point = point(command);
     Call<CommandResult> call = link -> {
       var result = point.type() == Point.Type.PROBE ? link.probe(command, output) : link.execute(command, output);
@@ -63,6 +63,11 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
         observer.struck(Strike.HANG.at(point));
         clock.skip(given.timeout());
         throw new HostFailure.TimedOut(name(), given.timeout(), true);
+      }
+      case DIE -> {
+        observer.struck(Strike.DIE.at(point));
+        target.ifPresent(observer::destroy);
+        yield send(call);
       }
       default -> throw drop(strike.get(), point, call);
     };
@@ -141,6 +146,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
   }
 
   private <T> T send(Call<T> call) throws HostFailure, InterruptedException {
+    requireAlive();
     var connection = target.orElseThrow(() -> outside("run commands outside the practice hosts")).connection();
     Runnable cut = connection::cut;
     if (!process.register(cut)) {
@@ -176,6 +182,9 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
   private void requireAlive() throws HostFailure {
     if (process.isKilled()) {
       throw killed();
+    }
+    if (target.filter(observer::isDead).isPresent()) {
+      throw new HostFailure.Unreachable(name(), "ssh " + name(), "Can't connect to `" + name() + "`: no route to host", null);
     }
   }
 

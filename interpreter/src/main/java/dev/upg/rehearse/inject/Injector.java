@@ -27,6 +27,10 @@ public final class Injector {
     void recorded(Entry entry);
 
     void reboot(DirectHost host);
+
+    void destroy(DirectHost host);
+
+    boolean isDead(DirectHost host);
   }
 
   private final Trace trace = new Trace();

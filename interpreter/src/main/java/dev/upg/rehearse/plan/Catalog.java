@@ -116,8 +116,8 @@ public final class Catalog {
     return switch (point.type()) {
       case INTENT, RESULT, ENTRY -> List.of(Strike.KILL_BEFORE, Strike.KILL_AFTER);
       case CHANGE -> List.of(Strike.KILL_DURING, Strike.DROP_BEFORE, Strike.DROP_DURING, Strike.DROP_AFTER, Strike.FAIL,
-          Strike.HANG, Strike.REBOOT);
-      case PROBE -> List.of(Strike.DROP_AFTER, Strike.FAIL, Strike.HANG);
+          Strike.HANG, Strike.REBOOT, Strike.DIE);
+      case PROBE -> List.of(Strike.DROP_AFTER, Strike.FAIL, Strike.HANG, Strike.DIE);
       case CALL -> List.of(Strike.FAIL);
       case INTERNAL -> List.of(Strike.DROP_BEFORE, Strike.DROP_AFTER);
     };
@@ -131,8 +131,9 @@ public final class Catalog {
         case FAIL -> Kind.FAIL;
         case HANG -> Kind.HANG;
         case REBOOT -> Kind.REBOOT;
+        case DIE -> Kind.DEAD;
       };
-      if (kind != Kind.REBOOT || cluster.features().contains(Feature.CRASHES)) {
+      if (kind != Kind.REBOOT && kind != Kind.DEAD || cluster.features().contains(Feature.CRASHES)) {
         add(kind, point, strike, kind == Kind.KILL ? ", then the run is resumed" : "", Optional.empty());
       }
       if (strike == Strike.KILL_AFTER || strike == Strike.KILL_DURING) {

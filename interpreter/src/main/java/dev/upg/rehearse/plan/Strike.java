@@ -19,7 +19,9 @@ public enum Strike {
   /** The command has no effect, and uses up its timeout. */
   HANG("%s hangs"),
   /** The job and the host's servers are killed, and the servers start again. */
-  REBOOT("the node reboots during %s");
+  REBOOT("the node reboots during %s"),
+  /** The command never arrives, and the host's servers are killed. */
+  DIE("the node dies for good before %s");
 
   private final String sentence;
 

@@ -34,7 +34,9 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     /** A loop was through with it, and another one wasn't yet. */
     PENDING,
     /** By a command outside of loops that succeeded. */
-    CHANGED, NOT_TOUCHED
+    CHANGED, NOT_TOUCHED,
+    /** The operator has declared it dead for good. */
+    GIVEN_UP
   }
 
   /**

@@ -13,7 +13,7 @@ public final class NodeRecord {
 
   /** A node whose work began and changed nothing yet counts as not started. */
   public enum State {
-    NOT_STARTED, HALF_DONE, DONE
+    NOT_STARTED, HALF_DONE, DONE, GIVEN_UP
   }
 
   public enum Fate { MADE, FAILED, SKIPPED, CUT }
@@ -44,7 +44,13 @@ public final class NodeRecord {
   }
 
   void is(Entry.Node.State now) {
-    state = now == Entry.Node.State.DONE ? State.DONE : State.HALF_DONE;
+    if (state != State.GIVEN_UP) {
+      state = now == Entry.Node.State.DONE ? State.DONE : State.HALF_DONE;
+    }
+  }
+
+  void giveUp() {
+    state = State.GIVEN_UP;
   }
 
   /** A loop that was begun hasn't come to the end of it. */

@@ -77,6 +77,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
       switch (entry) {
         case Entry.Planned planned -> planned.nodes().forEach(node -> nodes.putIfAbsent(node, new NodeRecord(node)));
         case Entry.Node node -> nodes.computeIfAbsent(node.node(), NodeRecord::new).is(node.state());
+        case Entry.GivenUp node -> nodes.computeIfAbsent(node.node(), NodeRecord::new).giveUp();
         case Entry.Intent intent -> of(intent.key(), nodes).ifPresent(node -> node.began(intent));
         case Entry.Result result -> tell(result.key(), NodeRecord.Fate.MADE, result.at(), "", nodes);
         case Entry.Failed failed -> tell(failed.key(), NodeRecord.Fate.FAILED, failed.at(), failed.why(), nodes);

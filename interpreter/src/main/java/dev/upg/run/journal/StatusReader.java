@@ -28,6 +28,7 @@ public final class StatusReader {
     /** Whether a loop changed it and came to its end. */
     private boolean wasChanged;
     private boolean isAtWork;
+    private boolean isGivenUp;
     /** The changes of its work that were made or cut, by key. */
     private final Set<Place> changes = new HashSet<>();
     /** Whether a change outside of loops was made there. */
@@ -37,6 +38,9 @@ public final class StatusReader {
     private boolean changedSince;
 
     private State state(boolean isRunning, boolean hasMoreToCome) {
+      if (isGivenUp) {
+        return State.GIVEN_UP;
+      }
       if (isDone && !hasMoreToCome) {
         return State.DONE;
       }
@@ -70,6 +74,7 @@ public final class StatusReader {
           node.changes.clear();
         }
       }
+      case Entry.GivenUp dead -> node(dead.node()).isGivenUp = true;
       case Entry.Intent intent -> changed(intent);
       case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD && !gate.place().isOfScope() ->
         worker(gate.place()).ifPresent(node -> node.isChecked = true);

@@ -2,7 +2,7 @@ package dev.upg.show.notify;
 
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
-
+import dev.upg.run.journal.Caveats;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +16,7 @@ public final class Notices implements EventListener, AutoCloseable {
 
   private final List<Webhook> webhooks;
   private final String run;
+  private final Caveats caveats = new Caveats();
   private String title = "";
   private int done;
 
@@ -35,6 +36,7 @@ public final class Notices implements EventListener, AutoCloseable {
     if (webhooks.isEmpty()) {
       return;
     }
+    caveats.on(event);
     switch (event) {
       case RunEvent.RunStarted e -> {
         title = e.title();
@@ -47,8 +49,11 @@ public final class Notices implements EventListener, AutoCloseable {
         send(Notice.Kind.QUESTION, e.at(), e.node(), "waiting for a decision in the terminal: "
             + e.diagnostic().title());
       case RunEvent.Failed e -> send(Notice.Kind.FAILED, e.at(), e.node(), e.diagnostic().title());
-      case RunEvent.RunEnded e -> send(Notice.Kind.ENDED, e.at(), Optional.empty(), e.outcome().name().toLowerCase(
-          Locale.ROOT));
+      case RunEvent.RunEnded e -> {
+        var text = new StringBuilder(e.outcome().name().toLowerCase(Locale.ROOT));
+        caveats.forEach((label, lines) -> lines.forEach(line -> text.append("\n" + label + ": " + line)));
+        send(Notice.Kind.ENDED, e.at(), Optional.empty(), text.toString());
+      }
       default -> {
       }
     }

@@ -91,7 +91,7 @@ final class Facts {
 
   private static String kind(NodeRow.Result result) {
     return switch (result) {
-      case FAILED -> "bad";
+      case FAILED, GIVEN_UP -> "bad";
       case HALF_DONE -> "warn";
       case DONE -> "ok";
       case NOT_STARTED, LEFT_OUT, SEEN -> "idle";

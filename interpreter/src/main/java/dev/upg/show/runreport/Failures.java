@@ -93,10 +93,12 @@ final class Failures {
     var record = report.record().get();
     var half = report.nodes().stream().filter(node -> node.result() == NodeRow.Result.HALF_DONE
         || node.result() == NodeRow.Result.FAILED).map(NodeRow::name).toList();
-    if (record.openScopes().isEmpty() && record.cut().isEmpty() && record.skipped().isEmpty() && half.isEmpty()) {
+    if (record.openScopes().isEmpty() && record.cut().isEmpty() && record.skipped().isEmpty() && half.isEmpty()
+        && report.caveats().isEmpty()) {
       return;
     }
     html.open("section", "id", "left").text("h2", "Remaining work").open("dl", "class", "facts");
+    report.caveats().forEach(this::row);
     row("unfinished", half);
     row("still set", record.openScopes());
     row("result unknown", record.cut().stream().map(intent -> intent.node().map(node -> node

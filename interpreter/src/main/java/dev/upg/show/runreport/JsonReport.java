@@ -3,10 +3,10 @@ package dev.upg.show.runreport;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.upg.run.journal.Caveats;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.json.JsonOutput;
 import dev.upg.show.evidence.Evidence;
-
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Map;
@@ -68,6 +68,7 @@ public final class JsonReport {
     var skipped = json.putArray("skipped");
     report.record().ifPresent(record -> {
       record.openScopes().forEach(stillSet::add);
+      Caveats.write(record, json);
       record.cut().forEach(intent -> change(unknown.addObject(), intent));
       record.skipped().forEach(skip -> {
         var one = skipped.addObject().put("at", skip.at().toString()).put("why", skip.why());

@@ -50,6 +50,8 @@ public final class JunitReport {
     xml.empty("property", "name", "run", "value", report.run());
     xml.empty("property", "name", "state", "value", report.state().word());
     report.answers().forEach(answer -> xml.empty("property", "name", "answer", "value", answer.text()));
+    report.caveats()
+        .forEach((title, texts) -> texts.forEach(text -> xml.empty("property", "name", title, "value", text)));
     report.nodes().forEach(node -> node.after().or(node::before).ifPresent(version -> xml.empty("property", "name",
         "version of " + node.name(), "value", version)));
     xml.close("properties");
@@ -113,12 +115,12 @@ public final class JunitReport {
       case DONE, SEEN -> Result.PASSED;
       case FAILED -> Result.FAILED;
       case HALF_DONE -> Result.ERROR;
-      case NOT_STARTED, LEFT_OUT -> Result.SKIPPED;
+      case NOT_STARTED, LEFT_OUT, GIVEN_UP -> Result.SKIPPED;
     };
     var message = switch (node.result()) {
       case FAILED -> failure.map(Evidence.Problem::title).orElse(report.why());
       case LEFT_OUT -> "left out by `" + node.why() + "`";
-      default -> node.result().word();
+      default -> givenUp(node.name()).orElse(node.result().word());
     };
     var text = result == Result.FAILED ? failure.map(JunitReport::text).orElse("") : "";
     return new Case(node.name(), "the node as a whole", node.took().orElse(Duration.ZERO), result, message, text);
@@ -135,6 +137,10 @@ public final class JunitReport {
     var took = times.stream().map(step -> evidence.took(step.time())).reduce(Duration.ZERO, Duration::plus);
     var last = times.getLast();
     var of = node.orElse(RUN);
+    var givenUp = node.flatMap(this::givenUp);
+    if (givenUp.isPresent() && !last.succeeded().orElse(false)) {
+      return new Case(of, title, took, Result.SKIPPED, givenUp.get(), "");
+    }
     if (last.succeeded().isEmpty()) {
       return new Case(of, title, took, Result.ERROR, "cut: its process ended before it", "");
     }
@@ -148,6 +154,11 @@ public final class JunitReport {
         ? ""
         : RunReport.count(before, "time") + " it failed or was cut, then it was made (" + times.size() + " in all)";
     return new Case(of, title, took, Result.PASSED, "", text);
+  }
+
+  private Optional<String> givenUp(String node) {
+    return report.record().stream().flatMap(run -> run.givenUp().stream()).filter(entry -> entry.node().equals(node))
+        .findAny().map(entry -> "given up by " + entry.by() + ": " + entry.reason());
   }
 
   /** Why the work on a node ended: told of itself, or of the run, which ended with it. */

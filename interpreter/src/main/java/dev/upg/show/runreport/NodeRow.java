@@ -23,7 +23,7 @@ record NodeRow(String name, Result result, Optional<String> before, Optional<Str
     List<String> steps, String why) {
 
   enum Result {
-    FAILED, HALF_DONE, NOT_STARTED, DONE, LEFT_OUT,
+    FAILED, HALF_DONE, NOT_STARTED, DONE, LEFT_OUT, GIVEN_UP,
     /** Named by the evidence only: no loop over it is in the journal. */
     SEEN;
 
@@ -33,7 +33,7 @@ record NodeRow(String name, Result result, Optional<String> before, Optional<Str
         case NOT_STARTED -> "not touched";
         case LEFT_OUT -> "skipped";
         case SEEN -> "checked only";
-        case FAILED, DONE -> word();
+        case FAILED, DONE, GIVEN_UP -> word();
       };
     }
 
@@ -71,6 +71,7 @@ record NodeRow(String name, Result result, Optional<String> before, Optional<Str
       case DONE -> Result.DONE;
       case HALF_DONE -> Result.HALF_DONE;
       case NOT_STARTED -> Result.NOT_STARTED;
+      case GIVEN_UP -> Result.GIVEN_UP;
     };
   }
 

@@ -1,10 +1,10 @@
 package dev.upg.show.runreport;
 
+import dev.upg.run.journal.Caveats;
 import dev.upg.run.journal.GivenAnswer;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.show.evidence.Evidence;
 import dev.upg.show.evidence.ProcessFacts;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -60,6 +60,10 @@ public record RunReport(String run, String title, State state, String why, Optio
   /** To the playbook's questions. */
   List<GivenAnswer> answers() {
     return record.map(RunRecord::answers).orElse(List.of());
+  }
+
+  Caveats caveats() {
+    return record.map(Caveats::of).orElseGet(Caveats::new);
   }
 
   List<Worker> workers() {

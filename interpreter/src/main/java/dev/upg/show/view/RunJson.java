@@ -2,11 +2,11 @@ package dev.upg.show.view;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.upg.run.journal.Caveats;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.NodeRecord;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.TakenOver;
-
 import java.util.Locale;
 
 /**
@@ -28,11 +28,13 @@ import java.util.Locale;
  * last       when it was last heard of, ISO 8601
  * halfDone   whether the cluster isn't as it was before or as it is to be: a node half done, a setting not put back
  * processes  [{how user host pid at}] that worked on it
- * nodes      [{name state changes}]: not_started, half_done or done, with [{at node command written fate why}]; fate: made, failed, skipped or cut
+ * nodes      [{name state changes}]: not_started, half_done, done or given_up, with [{at node command written fate why}]; fate: made, failed, skipped or cut
  * stillSet   [text] what was entered and not put back: the scope, its node and its old values
  * unknown    [{at node command written}] changes of which nobody knows whether they were made
  * skipped    [{at command why}] what a person, or `on resume skip`, left out
  * answers    [{at question yes by beforehand}] to the playbook's questions, if there were any; beforehand: by {@code --yes}
+ * givenUp    [{at node by reason notRestored}] nodes that the operator declared dead for good, if there are any
+ * edited     [{at node written was now}] completed commands that were edited and not repeated, if there are any
  * next       {resume abort secrets} only when it can be gone on with: what is typed for that, or to put back and end it; FILE in it gives these parameters
  * </pre>
  */
@@ -76,6 +78,7 @@ public final class RunJson {
     record.answers().forEach(
         answer -> json.withArray("answers").addObject().put("at", answer.at().toString()).put("question", answer
             .question()).put("yes", answer.yes()).put("by", answer.by()).put("beforehand", answer.beforehand()));
+    Caveats.write(record, json);
     if (record.state().canGoOn() && !record.opened().facts().containsKey("practice")) {
       var next = json.putObject("next").put("resume", record.resume()).put("abort", record.abort());
       record.secrets().forEach(next.putArray("secrets")::add);

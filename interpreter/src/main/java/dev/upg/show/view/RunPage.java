@@ -3,6 +3,7 @@ package dev.upg.show.view;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
+import dev.upg.run.journal.Caveats;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.NodeRecord;
 import dev.upg.run.journal.Reasons;
@@ -87,6 +88,7 @@ public final class RunPage {
 
   /** What a person may have to look after by hand. */
   private void details() {
+    Caveats.of(record).forEach(this::rows);
     var halfDone = record.nodes(NodeRecord.State.HALF_DONE);
     halfDone.forEach(this::changes);
     record.cut().stream().filter(intent -> halfDone.stream().noneMatch(node -> last(node).stream().anyMatch(

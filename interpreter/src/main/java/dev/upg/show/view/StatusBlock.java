@@ -5,8 +5,8 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.event.ClusterStatus.Node;
+import dev.upg.run.journal.Caveats;
 import dev.upg.show.view.Screen.Style;
-
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -54,6 +54,12 @@ public final class StatusBlock {
     return block.lines;
   }
 
+  static List<String> lines(Caveats caveats, Screen screen, int width) {
+    var block = new StatusBlock(screen, width);
+    caveats.forEach((title, texts) -> block.rows(title, texts, Style.YELLOW));
+    return block.lines;
+  }
+
   private void nodes(List<Node> nodes) {
     var groups = new LinkedHashMap<String, List<Node>>();
     nodes.stream().sorted(Comparator.comparing(Node::state))
@@ -62,7 +68,7 @@ public final class StatusBlock {
     for (var group : groups.entrySet()) {
       var state = group.getValue().getFirst().state();
       row(title.orElse(""), names(group.getValue()) + ": " + group.getKey(), switch (state) {
-        case MAY_BE_DOWN -> Style.RED;
+        case MAY_BE_DOWN, GIVEN_UP -> Style.RED;
         case DONE -> Style.GREEN;
         case IN_PROGRESS, UNFINISHED, CHANGED -> Style.YELLOW;
         case PENDING, NOT_TOUCHED -> Style.PLAIN;
@@ -90,6 +96,7 @@ public final class StatusBlock {
       case PENDING -> "pending";
       case CHANGED -> "changed";
       case NOT_TOUCHED -> "not touched";
+      case GIVEN_UP -> "given up";
     };
   }
 

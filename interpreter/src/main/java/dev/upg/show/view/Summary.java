@@ -3,6 +3,7 @@ package dev.upg.show.view;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.machines.clock.TimeText;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.Caveats;
 import dev.upg.show.view.Screen.Style;
 import dev.upg.show.view.Table.Cell;
 import java.time.Duration;
@@ -24,6 +25,7 @@ final class Summary {
   private final List<RunEvent.Measured> measured = new ArrayList<>();
   private final List<RunEvent.CheckFailing> failing = new ArrayList<>();
   private final List<RunEvent.Decided> skipped = new ArrayList<>();
+  private final Caveats caveats = new Caveats();
   private boolean practice;
   private boolean stopping;
   private boolean aborting;
@@ -31,7 +33,7 @@ final class Summary {
   /** A node may be in several loops: what failed stays failed, and it is done when its last loop is through with it. */
   private enum State {
     SKIPPED("skipped", Style.DIM), NOT_STARTED("not touched", Style.YELLOW), DONE("done", Style.GREEN), UNFINISHED(
-        "unfinished", Style.YELLOW), FAILED("failed", Style.RED);
+        "unfinished", Style.YELLOW), FAILED("failed", Style.RED), GIVEN_UP("given up", Style.RED);
 
     private final String word;
     private final Style style;
@@ -78,7 +80,7 @@ final class Summary {
       state = switch (state) {
         case SKIPPED, NOT_STARTED -> State.NOT_STARTED;
         case DONE, UNFINISHED -> State.UNFINISHED;
-        case FAILED -> State.FAILED;
+        case FAILED, GIVEN_UP -> state;
       };
     }
 
@@ -107,6 +109,7 @@ final class Summary {
   }
 
   void on(RunEvent event) {
+    caveats.on(event);
     switch (event) {
       case RunEvent.RunStarted e -> practice = e.practice().isPresent();
       case RunEvent.RunResumed e -> {
@@ -115,8 +118,7 @@ final class Summary {
         aborting = e.aborting();
         stopping = e.aborting();
       }
-      case RunEvent.GivenUp e -> {
-      }
+      case RunEvent.GivenUp e -> row(e.node()).state = State.GIVEN_UP;
       case RunEvent.Edited e -> {
       }
       case RunEvent.Drifted e -> {
@@ -221,6 +223,10 @@ final class Summary {
     }
     if (!measured.isEmpty()) {
       lines.addAll(measurements(screen, width));
+      lines.add("");
+    }
+    if (!caveats.isEmpty()) {
+      lines.addAll(StatusBlock.lines(caveats, screen, width));
       lines.add("");
     }
     lines.add(outcome(end, screen, here));

@@ -166,8 +166,10 @@ public final class TextView implements EventListener {
     switch (event) {
       case RunEvent.RunStarted e -> title(e);
       case RunEvent.RunResumed e -> resumed(e);
-      case RunEvent.GivenUp e -> print(screen.paint(Style.YELLOW, Cells.oneLine(e.text())));
-      case RunEvent.Edited e -> print(screen.paint(Style.YELLOW, Cells.oneLine(e.text())));
+      case RunEvent.GivenUp e -> {
+      }
+      case RunEvent.Edited e -> {
+      }
       case RunEvent.Drifted e -> print(screen.paint(Style.YELLOW, Cells.oneLine(e.text())));
       case RunEvent.LoopStarted e -> loop(e);
       case RunEvent.NodeStarted e -> {

@@ -69,6 +69,16 @@ final class NoticesTest {
   }
 
   @Test
+  void theEndNamesANodeThatWasGivenUp() {
+    try (var notices = new Notices(List.of(Target.of(address())), "20261128-020311-77b0", LONG)) {
+      notices.on(new RunEvent.GivenUp(AT, "kv-2", "ann@ops", "disk failure", List.of("drained(node) (on kv-2)")));
+      notices.on(new RunEvent.Edited(AT, List.of("kv-1"), "a.upg:7", "./kv stop", "./kv stop --wait"));
+      notices.on(new RunEvent.RunEnded(AT, Outcome.SUCCEEDED, Duration.ofMinutes(4)));
+    }
+    Golden.compare(EXPECTED.resolve("caveats.txt"), String.join("\n", heard) + "\n");
+  }
+
+  @Test
   void withoutAFormItIsPlainJson() {
     tell(address(), LONG);
     assertTrue(heard.getFirst().startsWith("{\"version\":1,\"event\":\"started\""), heard.getFirst());

@@ -204,6 +204,24 @@ final class InvariantsTest {
   }
 
   @Test
+  void aRunIsResumedWithoutADeadNodeIfItsBatchHasRoom() throws IOException {
+    var trial = toy.run("foreach node in [kv[2]] batch 2 { remote node \"true\" }", 1, "dead").trials().getFirst();
+    assertEquals(List.of(), trial.violations());
+    assertEquals(List.of("the operator gives up kv-3", "`upg resume` succeeds"), trial.story().subList(2, 4));
+  }
+
+  @Test
+  void aSettingThatOnlyADeadNodeCanRestore() throws IOException {
+    var result = toy.run("""
+        scope drained(via: node) { enter { remote via "echo 0 > ../kv-2/weight" }; leave { remote via "echo 100 > ../kv-2/weight" } }
+        with drained(kv[0]) {
+          remote kv[0] "true"
+        }""", 1, "dead:26");
+    afterDisaster(result, Invariant.SETTINGS_RESTORED, "weight on kv-2 is `0`, expected `100`");
+    assertEquals("`upg abort` succeeds", result.trials().getFirst().story().getLast());
+  }
+
+  @Test
   void aTemporaryFileThatAFailureLeaves() throws IOException {
     afterDisaster(toy.run("""
         try { remote kv[0] "touch package.tmp"; remote kv[0] "rm package.tmp" } rescue e { say e }""", 2, "fail"),

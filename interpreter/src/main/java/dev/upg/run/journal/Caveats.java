@@ -1,0 +1,62 @@
+package dev.upg.run.journal;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.upg.run.event.RunEvent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/** Where even a successful run falls short of its playbook: nodes that were given up, and nodes that ran a command before it was edited. */
+public final class Caveats {
+  private final Map<String, List<String>> rows = new LinkedHashMap<>();
+
+  public static Caveats of(RunRecord run) {
+    var caveats = new Caveats();
+    run.givenUp().forEach(
+        node -> caveats.on(new RunEvent.GivenUp(node.at(), node.node(), node.by(), node.reason(), node.notRestored())));
+    run.edited().stream()
+        .collect(Collectors.groupingBy(edit -> edit.key().pattern(), LinkedHashMap::new, Collectors.toList())).values()
+        .forEach(edits -> {
+          var first = edits.getFirst();
+          caveats.on(new RunEvent.Edited(first.at(), edits.stream().map(Entry.Edited::node).distinct().toList(),
+              first.where(), first.was(), first.now()));
+        });
+    return caveats;
+  }
+
+  /** Ignores other events. */
+  public void on(RunEvent event) {
+    if (event instanceof RunEvent.GivenUp e) {
+      add("given up", e.node() + ", by " + e.by() + ": " + e.reason());
+      e.notRestored().forEach(scope -> add("not restored", scope));
+    } else if (event instanceof RunEvent.Edited e) {
+      add("not repeated", String.join(", ", e.nodes()) + " ran the old command at " + e.where() + ": " + e.was()
+          + (e.was().equals(e.now()) ? " (with other input or environment)" : "; it is now: " + e.now()));
+    }
+  }
+
+  private void add(String title, String text) {
+    rows.computeIfAbsent(title, any -> new ArrayList<>()).add(text);
+  }
+
+  public boolean isEmpty() {
+    return rows.isEmpty();
+  }
+
+  /** Passes each title with its texts. */
+  public void forEach(BiConsumer<String, List<String>> action) {
+    rows.forEach(action);
+  }
+
+  /** Adds {@code givenUp} and {@code edited}, unless they would be empty. */
+  public static void write(RunRecord run, ObjectNode json) {
+    run.givenUp().forEach(node -> node.notRestored()
+        .forEach(json.withArray("givenUp").addObject().put("at", node.at().toString()).put("node", node.node())
+            .put("by", node.by()).put("reason", node.reason()).putArray("notRestored")::add));
+    run.edited().forEach(edit -> json.withArray("edited").addObject().put("at", edit.at().toString())
+        .put("node", edit.node()).put("written", edit.where()).put("was", edit.was()).put("now", edit.now()));
+  }
+}

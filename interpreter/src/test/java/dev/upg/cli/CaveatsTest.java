@@ -1,0 +1,86 @@
+package dev.upg.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion.VersionFlag;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How a node that was given up, and one that ran a command before it was edited, appear in summaries and reports. */
+final class CaveatsTest extends CommandsInFolder {
+  private static final Path EXPECTED = Path.of("src/test/resources/cli");
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final String PLAYBOOK = """
+      playbook "Install"
+
+      param folder: path
+
+      inventory { group web { nodes 1.. } }
+
+      scope drained(server: node) {
+        enter { remote server "true" }
+        leave { remote server in folder "test ! -e dead-${server.name}" }
+      }
+
+      foreach node in web batch 2 {
+        with drained(node) {
+          step "install" { remote node in folder "test ! -e dead-${node.name} -a ! -e full-${node.name} && echo old" }
+        }
+      }
+      """;
+
+  /** web-1 is done, web-2 has failed and is still drained, and web-3 is not touched. */
+  @BeforeEach
+  void failOnTheSecondNode() throws IOException {
+    write("hosts.ini", "[web]\nweb-[1:3] ansible_connection=local\n");
+    write("a.upg", PLAYBOOK);
+    write("dead-web-2", "");
+    assertEquals(Exit.STOPPED, run("run", "a.upg", "-i", "hosts.ini", "--set", "folder=" + folder).code());
+  }
+
+  @Test
+  void aRunFailsAndThenSucceeds() throws IOException {
+    write("a.upg", PLAYBOOK.replace("echo old", "echo new"));
+    write("full-web-3", "");
+    show("resume", "--accept-changes", "--give-up", "web-2", "--reason", "the disk <sda> is gone");
+    Files.delete(folder.resolve("full-web-3"));
+    show("resume");
+    show("show");
+
+    var status = MAPPER.readTree(run("show", "--format", "json").out());
+    var report = MAPPER.readTree(run("report", "--format", "json").out());
+    try (var schema = CaveatsTest.class.getResourceAsStream("/run-report.schema.json")) {
+      assertEquals(Set.of(), JsonSchemaFactory.getInstance(VersionFlag.V7).getSchema(schema).validate(report));
+    }
+    assertEquals("given_up", status.at("/nodes/1/state").asText());
+    assertEquals("given up", report.at("/nodes/1/result").asText());
+    for (var key : List.of("givenUp", "edited")) {
+      assertEquals(status.get(key), report.get(key));
+      shown.add(Scrubbed.text(key + ": " + status.get(key) + "\n", folder));
+    }
+    show("report", "--format", "junit");
+    compare(EXPECTED.resolve("caveats-resume.txt"));
+
+    run("report", "--output", "report.html");
+    var page = Files.readString(folder.resolve("report.html"));
+    for (var part : List.of("<dt>given up</dt>", "the disk &lt;sda&gt; is gone", "<dt>not restored</dt>",
+        "<dt>not repeated</dt>", "\"badge bad\">given up<")) {
+      assertTrue(page.contains(part), part);
+    }
+  }
+
+  @Test
+  void aRunIsAborted() {
+    show("abort", "--give-up", "web-2", "--reason", "the disk is gone");
+    show("show");
+    compare(EXPECTED.resolve("caveats-abort.txt"));
+  }
+}
