@@ -50,13 +50,13 @@ final class CaveatsTest extends CommandsInFolder {
   void aRunFailsAndThenSucceeds() throws IOException {
     write("a.upg", PLAYBOOK.replace("echo old", "echo new"));
     write("full-web-3", "");
-    show("resume", "--accept-changes", "--give-up", "web-2", "--reason", "the disk <sda> is gone");
+    show("resume", "--accept-changes", "--edited", "skip", "--give-up", "web-2", "--reason", "the disk <sda> is gone");
     Files.delete(folder.resolve("full-web-3"));
     show("resume");
     show("show");
 
     var status = MAPPER.readTree(run("show", "--format", "json").out());
-    var report = MAPPER.readTree(run("report", "--format", "json").out());
+    var report = MAPPER.readTree(run("report", "--format", "json", "--out", "-").out());
     try (var schema = CaveatsTest.class.getResourceAsStream("/run-report.schema.json")) {
       assertEquals(Set.of(), JsonSchemaFactory.getInstance(VersionFlag.V7).getSchema(schema).validate(report));
     }
@@ -66,10 +66,11 @@ final class CaveatsTest extends CommandsInFolder {
       assertEquals(status.get(key), report.get(key));
       shown.add(Scrubbed.text(key + ": " + status.get(key) + "\n", folder));
     }
-    show("report", "--format", "junit");
-    compare(EXPECTED.resolve("caveats-resume.txt"));
+    shown.add(Scrubbed.text(run("report", "--format", "junit", "--out", "-").out(), folder)
+        .replaceAll("time=\"[\\d.]+\"", "time=\"1\""));
+    compareSummaries(EXPECTED.resolve("caveats-resume.txt"));
 
-    run("report", "--output", "report.html");
+    run("report", "--out", "report.html");
     var page = Files.readString(folder.resolve("report.html"));
     for (var part : List.of("<dt>given up</dt>", "the disk &lt;sda&gt; is gone", "<dt>not restored</dt>",
         "<dt>not repeated</dt>", "\"badge bad\">given up<")) {
@@ -81,6 +82,11 @@ final class CaveatsTest extends CommandsInFolder {
   void aRunIsAborted() {
     show("abort", "--give-up", "web-2", "--reason", "the disk is gone");
     show("show");
-    compare(EXPECTED.resolve("caveats-abort.txt"));
+    compareSummaries(EXPECTED.resolve("caveats-abort.txt"));
+  }
+
+  private void compareSummaries(Path expected) {
+    shown.replaceAll(text -> text.replaceAll("(?m)^TIME .*\n+", ""));
+    compare(expected);
   }
 }

@@ -143,7 +143,7 @@ public final class Inspection {
   /** Only a takedown counts, because the work for one node may send commands to any other. */
   public void limit(Set<String> nodes) {
     monitor.takedowns().stream()
-        .filter(takedown -> !nodes.contains(takedown.node()) && takedown.by().key().itemName().isPresent())
+        .filter(takedown -> !nodes.contains(takedown.node()) && !takedown.by().key().items().isEmpty())
         .findFirst().ifPresent(takedown -> add(Invariant.LIMIT,
             "a loop took down " + takedown.node() + ", which is outside --limit",
             sources.statement(takedown.by().key())));

@@ -110,6 +110,6 @@ public final class Batches {
     if (wanted < 1) {
       throw Failure.of(Code.BAD_VALUE, "The batch size must be at least 1", size.span(), "this is " + evaluated.show());
     }
-    return (int) Math.min(wanted, total);
+    return (int) Math.min(wanted, Integer.MAX_VALUE);
   }
 }

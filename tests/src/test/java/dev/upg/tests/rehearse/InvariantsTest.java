@@ -168,11 +168,11 @@ final class InvariantsTest {
 
   @Thorough
   @Test
-  void aLoopOverRecordsIgnoresTheLimit() throws IOException {
+  void aLoopRestartsAnotherNodeThanItsOwn() throws IOException {
     toy.limit("kv-1");
     assertEquals(List.of(),
         toy.run(ROLL + "\nrestart(kv[2]); wait until healthy(kv) timeout 1m", 0).undisturbed().violations());
-    find(List.of(toy.run("foreach i in [0, 1] { restart(kv[i]); wait until healthy(kv) timeout 1m }", 0).undisturbed()),
+    find(List.of(toy.run("foreach node in kv { remote kv[1] \"./kv restart\"; wait until healthy(kv) timeout 1m }", 0).undisturbed()),
         Invariant.LIMIT, "a loop took down kv-2, which is outside --limit");
   }
 
