@@ -162,7 +162,8 @@ final class Trial implements AutoCloseable {
       if (isModel && !servers.dead().isEmpty()) {
         clock.sleepAtWork(GIVE_UP_AFTER);
       }
-      upg.giveUp(servers.dead().stream().map(cluster.nodes()::get)).forEach(node -> story.add("the operator gives up " + node));
+      upg.giveUp(servers.dead().stream().map(cluster.nodes()::get))
+          .forEach(node -> story.add("the operator gives up " + node));
       return;
     }
     var down = cluster.state().servers().stream().filter(server -> !server.running()).map(PracticeState.Server::name)

@@ -184,7 +184,8 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
       throw killed();
     }
     if (target.filter(observer::isDead).isPresent()) {
-      throw new HostFailure.Unreachable(name(), "ssh " + name(), "Can't connect to `" + name() + "`: no route to host", null);
+      throw new HostFailure.Unreachable(name(), "ssh " + name(), "Can't connect to `" + name() + "`: no route to host",
+          null);
     }
   }
 

@@ -172,7 +172,9 @@ final class InvariantsTest {
     toy.limit("kv-1");
     assertEquals(List.of(),
         toy.run(ROLL + "\nrestart(kv[2]); wait until healthy(kv) timeout 1m", 0).undisturbed().violations());
-    find(List.of(toy.run("foreach node in kv { remote kv[1] \"./kv restart\"; wait until healthy(kv) timeout 1m }", 0).undisturbed()),
+    find(
+        List.of(toy.run("foreach node in kv { remote kv[1] \"./kv restart\"; wait until healthy(kv) timeout 1m }", 0)
+            .undisturbed()),
         Invariant.LIMIT, "a loop took down kv-2, which is outside --limit");
   }
 
@@ -212,11 +214,13 @@ final class InvariantsTest {
 
   @Test
   void aSettingThatOnlyADeadNodeCanRestore() throws IOException {
-    var result = toy.run("""
-        scope drained(via: node) { enter { remote via "echo 0 > ../kv-2/weight" }; leave { remote via "echo 100 > ../kv-2/weight" } }
-        with drained(kv[0]) {
-          remote kv[0] "true"
-        }""", 1, "dead:26");
+    var result = toy.run(
+        """
+            scope drained(via: node) { enter { remote via "echo 0 > ../kv-2/weight" }; leave { remote via "echo 100 > ../kv-2/weight" } }
+            with drained(kv[0]) {
+              remote kv[0] "true"
+            }""",
+        1, "dead:26");
     afterDisaster(result, Invariant.SETTINGS_RESTORED, "weight on kv-2 is `0`, expected `100`");
     assertEquals("`upg abort` succeeds", result.trials().getFirst().story().getLast());
   }
