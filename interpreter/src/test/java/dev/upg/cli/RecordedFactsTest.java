@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,5 +179,22 @@ final class RecordedFactsTest extends ServersInFolders {
     assertEquals(Exit.STOPPED, audited.code());
     assertTrue(audited.out().contains("Work on a was begun and not finished"), audited.out());
     assertEquals(Exit.FINE, new Session(folder).answering("y").run("resume").code());
+  }
+
+  @Test
+  void aLongListOfNodesIsRecordedOnceForAllScopes() throws IOException {
+    write("hosts.ini", read("hosts.ini") + IntStream.range(0, 20)
+        .mapToObj(n -> "\nspare-" + n + " ansible_connection=local home=/").collect(Collectors.joining()));
+    failing("""
+        scope counted(all: list<node { home: path }>) {
+          enter { }
+          leave on failure skip { remote all[0] in all[0].home "./db ${all.size()}" }
+        }
+        with counted(db), counted(db) { remote db[0] "false" }
+        """);
+    assertEquals(1,
+        Files.readAllLines(journal()).stream().filter(line -> line.contains("\"node\":\"spare-7\"")).count());
+    assertEquals(Exit.FINE, run("abort").code());
+    assertEquals("22 22", log("a"));
   }
 }

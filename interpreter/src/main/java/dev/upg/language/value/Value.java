@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A value of the language; immutable. */
@@ -159,5 +160,23 @@ public sealed interface Value {
   /** The nodes among its {@link #parts}. */
   default List<NodeRef> nodes() {
     return parts().filter(NodeRef.class::isInstance).map(NodeRef.class::cast).toList();
+  }
+
+  /** The same with each of its {@link #parts} replaced, the innermost first. */
+  default Value mapped(UnaryOperator<Value> change) {
+    return change.apply(switch (this) {
+      case Items items -> new Items(items.values().stream().map(item -> item.mapped(change)).toList());
+      case Entries entries -> {
+        var now = new LinkedHashMap<Value, Value>();
+        entries.values().forEach((key, item) -> now.put(key.mapped(change), item.mapped(change)));
+        yield new Entries(now);
+      }
+      case Fields fields -> {
+        var now = new LinkedHashMap<>(fields.values());
+        now.replaceAll((name, item) -> item.mapped(change));
+        yield new Fields(fields.type(), now);
+      }
+      default -> this;
+    });
   }
 }

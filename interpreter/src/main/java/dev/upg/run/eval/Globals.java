@@ -47,25 +47,15 @@ public final class Globals {
 
   /** A recorded value with its nodes as the inventory has them now. A node that has left it stays as recorded. */
   public static Value current(Value value, Frame frame) {
-    return switch (value) {
-      case Value.NodeRef node ->
-        nodes(node.name(), frame).filter(now -> now.variables().keySet().containsAll(node.variables().keySet()))
-            .max(Comparator.comparing((Value.NodeRef now) -> now.variables().entrySet().stream()
-                .filter(node.variables().entrySet()::contains).count()))
-            .orElse(node);
-      case Value.Items(var items) -> new Value.Items(items.stream().map(item -> current(item, frame)).toList());
-      case Value.Entries(var entries) -> {
-        var now = new LinkedHashMap<Value, Value>();
-        entries.forEach((key, item) -> now.put(current(key, frame), current(item, frame)));
-        yield new Value.Entries(now);
-      }
-      case Value.Fields(var type, var fields) -> {
-        var now = new LinkedHashMap<>(fields);
-        now.replaceAll((name, item) -> current(item, frame));
-        yield new Value.Fields(type, now);
-      }
-      default -> value;
-    };
+    return value
+        .mapped(
+            part -> part instanceof Value.NodeRef node
+                ? nodes(node.name(), frame)
+                    .filter(now -> now.variables().keySet().containsAll(node.variables().keySet()))
+                    .max(Comparator.comparing(now -> now.variables().entrySet().stream()
+                        .filter(node.variables().entrySet()::contains).count()))
+                    .orElse(node)
+                : part);
   }
 
   /** A node with the variables of all its groups. */

@@ -59,7 +59,7 @@ final class HomeFolders {
   /** The journal has it, too: what was done on a node that is down by now is still known to be done. */
   private String folder(String home, Value.NodeRef node, Frame frame, Span at) {
     var key = home + "@" + node.name();
-    var place = Place.ROOT.then(new Step.Home(key));
+    var place = Place.ROOT.then(new Step.Global(key));
     var results = frame.ledger().results();
     var folder = Optional.ofNullable(known.get(key))
         .or(() -> frame.ledger().history().answer(place).flatMap(results::value).map(Value::show));

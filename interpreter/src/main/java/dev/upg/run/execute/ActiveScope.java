@@ -18,7 +18,6 @@ import dev.upg.run.eval.Context;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Globals;
 import dev.upg.run.event.RunEvent;
-import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.OpenScope;
 import dev.upg.run.journal.Place;
@@ -121,7 +120,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     Stream.concat(ownNames(), groups).forEach(name -> values.put(name, inside.environment().get(name)));
     values.values().removeIf(Value.Function.class::isInstance);
     return new Entry.ScopeEntered(now, place(), inside.node(), shown, before(),
-        Optional.of(ledger().results().stored(new Answer.OfValue(new Value.Fields(name(function), values)))));
+        Optional.of(ledger().results().storedOften(new Value.Fields(name(function), values))));
   }
 
   /** The saved values, for whoever has to restore them manually. */

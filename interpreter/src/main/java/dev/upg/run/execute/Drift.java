@@ -1,9 +1,11 @@
 package dev.upg.run.execute;
 
+import dev.upg.run.effect.RunServices;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
 
 /** How the nodes of a loop differ from those that an earlier process of the run found. */
 final class Drift {
@@ -12,28 +14,29 @@ final class Drift {
   /**
    * A sentence for each node that differs.
    *
-   * @param before the nodes that were left then; empty when the loop hadn't begun
-   * @param all the nodes there are now
-   * @param wanted those of them that are to be done
+   * @param wanted the nodes that the loop takes now
    * @param skipped those that {@code where} leaves out
    */
-  static List<String> of(Optional<List<String>> before, List<String> all, List<String> wanted, List<String> skipped,
-      Predicate<String> isDone, Predicate<String> isStarted) {
+  static List<String> of(RunServices run, Place loop, List<String> wanted, List<String> skipped) {
+    var history = run.ledger().history();
+    var before = history.planned(loop).orElse(List.of());
     var told = new ArrayList<String>();
-    for (var node : before.orElse(List.of())) {
-      if (!isDone.test(node) && !all.contains(node)) {
-        told.add(node + " was removed from its inventory group; it was " + (isStarted.test(node)
-            ? "unfinished"
-            : "not touched"));
-      } else if (!isDone.test(node) && skipped.contains(node)) {
-        told.add(node + " is now skipped: the loop's `where` excludes it");
+    for (var node : before) {
+      var item = loop.then(new Step.Item(node, 0));
+      if (history.isDone(item) || run.ledger().isGivenUp(node) || wanted.contains(node)) {
+        continue;
       }
+      told.add(node + (skipped.contains(node)
+          ? " is now skipped: the loop's `where` excludes it"
+          : (run.hosts().addresses().containsKey(node)
+              ? " is no longer in the loop's list"
+              : " was removed from its inventory group") + "; it was "
+              + (history.isStarted(item) ? "unfinished" : "not touched")));
     }
-    for (var node : wanted) {
-      if (before.isPresent() && !before.get().contains(node) && !isStarted.test(node)) {
-        told.add(node + " was added since the run started");
-      }
-    }
+    wanted.stream()
+        .filter(node -> history.planned(loop).isPresent() && !before.contains(node)
+            && !history.isStarted(loop.then(new Step.Item(node, 0))))
+        .forEach(node -> told.add(node + (history.all(Entry.Opened.class).anyMatch(opened -> opened.identity().containsKey("node " + node)) ? " is now included in the loop" : " was added since the run started")));
     return told;
   }
 }

@@ -182,7 +182,7 @@ public final class Run implements Stoppable {
 
     interruptedChanges = Optional.of(new InterruptedChanges(run, program.bound(), questions, recording.aborting()));
     interruptedChanges.get().settle(cluster.permission().predecessorMayBeAlive());
-    if (!recording.aborting() && history.all(Entry.Revised.class).findAny().isPresent()) {
+    if (!recording.aborting() && history.isRevised()) {
       new EditReview(top, questions).run();
     }
   }

@@ -153,7 +153,8 @@ final class Scopes {
         // That process may have left it, and died before it could record that.
         ledger.repeat(scope.place().then(Step.Part.LEAVE));
       }
-      ledger.keep(scope::entered);
+      var entered = scope.entered(run.clock().now());
+      ledger.keep(now -> entered);
       // An interrupted change there needs no decision: it is made again anyway.
       (reentry.isPresent() ? entering.at(entering.position().settling()) : entering).run(scope.declaration().enter());
     } catch (Failure failure) {

@@ -51,6 +51,7 @@ public final class History {
   final Map<Place, List<String>> planned = new HashMap<>();
   /** The index of the last intent that isn't a scope's leaving. */
   int lastChange = -1;
+  boolean isRevised;
   private final List<Entry> entries;
   private final boolean probesAgain;
   private final Map<Place, History> replaced = new LinkedHashMap<>();
@@ -107,6 +108,11 @@ public final class History {
 
   public <T extends Entry> Stream<T> all(Class<T> kind) {
     return entries.stream().filter(kind::isInstance).map(kind::cast);
+  }
+
+  /** Whether the operator has ever accepted other sources or inputs. */
+  public boolean isRevised() {
+    return isRevised;
   }
 
   boolean isOlder() {
@@ -170,7 +176,7 @@ public final class History {
   /** The answered probes with this fingerprint. */
   public synchronized List<Entry.Look> probes(Predicate<String> request) {
     return probes.values().stream()
-        .filter(look -> answers.containsKey(look.key()) && look.request().filter(request).isPresent()).toList();
+        .filter(look -> look.request().filter(request).isPresent() && answers.containsKey(look.key())).toList();
   }
 
   public synchronized Optional<Intent> intent(Place key) {

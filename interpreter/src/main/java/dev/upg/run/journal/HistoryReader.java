@@ -99,7 +99,7 @@ final class HistoryReader {
         history.answers.put(look.key(), look.answer());
         history.probes.put(look.key(), look);
         history.intents.remove(look.key());
-        if (!look.key().endsWith(Step.Home.class::isInstance)) {
+        if (!look.key().endsWith(Step.Global.class::isInstance)) {
           looks.put(look.key(), at);
         }
       }
@@ -135,6 +135,7 @@ final class HistoryReader {
         }
       }
       case Entry.Revised revised -> {
+        history.isRevised = true;
         history.earlier.addAll(history.intents.keySet());
         history.earlier.addAll(history.lists.keySet());
         history.files.values().removeAll(revised.replacedFiles());

@@ -25,7 +25,7 @@ public record Place(List<Step> steps) implements Comparable<Place> {
   /** Reads what {@link #toString} wrote. */
   public static Place parse(String text) {
     return new Place(text.startsWith("~")
-        ? List.of(new Step.Home(text))
+        ? List.of(new Step.Global(text))
         : STEP.matcher("/" + text).results().map(Place::step).toList());
   }
 

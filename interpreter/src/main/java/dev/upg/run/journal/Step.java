@@ -72,8 +72,8 @@ public sealed interface Step {
     }
   }
 
-  /** A home directory, such as {@code ~store@kv-1}. It belongs to no statement. */
-  record Home(String name) implements Step {
+  /** A fact that belongs to no statement and is never dropped, such as the home directory {@code ~store@kv-1}. */
+  record Global(String name) implements Step {
     @Override
     public String toString() {
       return name;

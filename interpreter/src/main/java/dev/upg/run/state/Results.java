@@ -21,10 +21,14 @@ import java.util.stream.Stream;
 /** Records answers whole, and gives each only to the request that it answered. Thread-safe. */
 public final class Results {
   private static final int DIGEST_BYTES = 12;
+  private static final int LONG_LIST = 16;
+  /** Not a type of the language: its field {@code name} refers to a list of nodes. */
+  private static final String SHARED = "(list)";
 
   private final Ledger ledger;
   private final Reporter reporter;
   private final Map<String, String> files = new ConcurrentHashMap<>();
+  private final Map<Place, Value> shared = new ConcurrentHashMap<>();
   private volatile Optional<RunKey> key = Optional.empty();
 
   Results(Ledger ledger, Reporter reporter) {
@@ -63,24 +67,27 @@ public final class Results {
     }
   }
 
-  /**
-   * The recorded answer to a probe. It may have another key: when a list has lost a node, or an edit has moved the statement. A check that
-   * can't be decrypted is repeated.
-   */
+  /** The recorded answer to a probe. A check that can't be decrypted is repeated. */
   public Optional<Answer> probe(Place at, Request request, Position.Purpose purpose) {
+    return keyOf(at, request, purpose).flatMap(ledger.history()::answer).map(this::opened)
+        .filter(answer -> !(answer instanceof Answer.Masked) || !purpose.isCheck());
+  }
+
+  /** An equal probe may have another key: when a list has lost a node, or an edit has moved its statement. */
+  private Optional<Place> keyOf(Place at, Request request, Position.Purpose purpose) {
     var history = ledger.history();
     var own = history.probe(at);
-    var found = own.isPresent() && own.get().request().map(request::isLike).orElse(true)
-        ? Optional.of(at)
-        : Optional.<Place>empty();
-    return found.or(() -> history.probes(request::isLike).stream().map(Entry.Look::key)
-        .filter(other -> !request.node().isEmpty() || own.isPresent())
+    if (own.isPresent() && own.get().request().map(request::isLike).orElse(true)) {
+      return Optional.of(at);
+    }
+    if (own.isEmpty() && (!history.isRevised() || purpose.isCheck() || request.node().isEmpty())) {
+      return Optional.empty();
+    }
+    return history.probes(request::isLike).stream().map(Entry.Look::key)
         .filter(other -> own.isPresent()
             ? uncounted(other).equals(uncounted(at))
-            : !purpose.isCheck() && other.isRemoved() && other.itemName().equals(at.itemName()))
-        .findFirst())
-        .flatMap(history::answer).map(this::opened)
-        .filter(answer -> !(answer instanceof Answer.Masked) || !purpose.isCheck());
+            : other.isRemoved() && other.itemName().equals(at.itemName()))
+        .findFirst();
   }
 
   private static List<Step> uncounted(Place key) {
@@ -96,8 +103,10 @@ public final class Results {
 
   /** A completed change with this request, whose statement an edit has removed. */
   public Optional<Entry.Intent> removed(Request request) {
-    return ledger.history().completed().filter(change -> change.key().isRemoved() && request.isLike(change))
-        .findFirst();
+    var history = ledger.history();
+    return history.isRevised()
+        ? history.completed().filter(change -> change.key().isRemoved() && request.isLike(change)).findFirst()
+        : Optional.empty();
   }
 
   /** Records that a completed change is at another place in the edited sources. */
@@ -138,8 +147,37 @@ public final class Results {
         : stored;
   }
 
+  /** The form of a value that is recorded for each node. A long list of nodes in it is recorded only once. */
+  public Answer storedOften(Value value) {
+    return stored(new Answer.OfValue(value.mapped(part -> {
+      if (!(part instanceof Value.Items list) || list.values().size() < LONG_LIST
+          || !list.values().stream().allMatch(Value.NodeRef.class::isInstance)) {
+        return part;
+      }
+      var name = "~" + digest(
+          list.nodes().stream().map(node -> node.name() + node.variables().keySet()).collect(Collectors.joining(" ")));
+      shared.computeIfAbsent(Place.parse(name), place -> {
+        ledger.write(now -> new Entry.Look(now, place, new Answer.OfValue(list), Optional.empty(), Optional.empty(),
+            Optional.empty()));
+        return list;
+      });
+      return new Value.Fields(SHARED, Map.of("name", Value.text(name)));
+    })));
+  }
+
   /** Empty if it can't be decrypted. */
   public Optional<Value> value(Answer stored) {
-    return opened(stored) instanceof Answer.OfValue(var value) ? Optional.of(value) : Optional.empty();
+    return opened(stored) instanceof Answer.OfValue(var value)
+        ? Optional.of(value.mapped(this::whole))
+        : Optional.empty();
+  }
+
+  private Value whole(Value part) {
+    if (!(part instanceof Value.Fields fields && fields.type().equals(SHARED))) {
+      return part;
+    }
+    var place = Place.parse(fields.values().values().iterator().next().show());
+    return Optional.ofNullable(shared.get(place)).or(() -> ledger.history().answer(place).flatMap(this::value))
+        .orElseThrow();
   }
 }

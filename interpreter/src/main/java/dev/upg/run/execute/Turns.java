@@ -1,0 +1,261 @@
+package dev.upg.run.execute;
+
+import dev.upg.language.diagnostic.Note;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.value.Value;
+import dev.upg.machines.clock.Clock;
+import dev.upg.machines.clock.WorkLatch;
+import dev.upg.run.effect.Failure;
+import dev.upg.run.effect.Hosts;
+import dev.upg.run.effect.RunServices;
+import dev.upg.run.effect.Stopped;
+import dev.upg.run.effect.Stopping;
+import dev.upg.run.eval.Frame;
+import dev.upg.run.event.Reporter;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.execute.LoopList.Item;
+import dev.upg.run.execute.NodeFailures.NodeFailure;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import dev.upg.run.state.Ledger;
+import dev.upg.run.state.Rerun;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Runs one batch of a loop's items, and turns their failures into one. */
+final class Turns {
+  private final Hosts hosts;
+  private final Clock clock;
+  private final Reporter reporter;
+  private final Ledger ledger;
+  private final Stopping stopping;
+  private final NodeFailures nodeFailures;
+  private final Pause pause;
+
+  Turns(RunServices run, NodeFailures nodeFailures, Pause pause) {
+    this.hosts = run.hosts();
+    this.clock = run.clock();
+    this.reporter = run.reporter();
+    this.ledger = run.ledger();
+    this.stopping = run.stopping();
+    this.nodeFailures = nodeFailures;
+    this.pause = pause;
+  }
+
+  /**
+   * A loop at work.
+   *
+   * @param limit with how many failed nodes nothing new starts
+   * @param isWanted is asked at an item's turn
+   * @param total how many items it goes through
+   */
+  record Work(Foreach loop, List<Item> all, long limit, Frame frame, Predicate<Item> isWanted, int total) {
+    Work(Foreach loop, List<Item> all, long limit, Frame frame, Predicate<Item> isWanted) {
+      this(loop, all, limit, frame, isWanted, 0);
+    }
+
+    Work of(int count) {
+      return new Work(loop, all, limit, frame, isWanted, count);
+    }
+  }
+
+  /** Returns the value of a {@code return}, which ends the loop. {@code index} is that of the batch's first item. */
+  Optional<Value> run(Work work, List<Item> batch, int index) {
+    var returned = batch.size() == 1 ? alone(work, batch.getFirst(), index) : together(work, batch, index);
+    if (returned.isPresent()) {
+      done(work.frame.place(), work.frame);
+    }
+    return returned;
+  }
+
+  private Optional<Value> alone(Work work, Item item, int index) {
+    try {
+      return one(work, item, index, work.frame, () -> {});
+    } catch (Failure failure) {
+      throw ended(List.of(item.value()), List.of(failure));
+    }
+  }
+
+  /** @param onFailure is told of one that ends the loop, before the node counts as ended */
+  private Optional<Value> one(Work work, Item item, int index, Frame frame, Runnable onFailure) {
+    stopping.checkpoint(frame);
+    if (!work.isWanted.test(item)) {
+      item.value().nodes().forEach(node -> ledger.progress().passedOver(node.name()));
+      return Optional.empty();
+    }
+    var inside = frame.forItem(work.loop, item.value()).at(frame.position().at(item.place()));
+    Optional<Value> returned;
+    try {
+      if (item.value() instanceof Value.NodeRef node) {
+        // Probing a node is no work on it, and doesn't make it done.
+        returned = frame.looks() && work.limit == 1
+            ? inside.onNode(node.name()).run(work.loop.body())
+            : onNode(work, node, index, inside, onFailure);
+      } else {
+        returned = inside.run(work.loop.body());
+      }
+    } catch (Failure failure) {
+      // The operator has just given it up.
+      var gone = failure.goneNode()
+          .filter(name -> item.value().nodes().stream().anyMatch(node -> node.name().equals(name)))
+          .orElseThrow(() -> failure);
+      ledger.progress().leftOut(item.place(), gone);
+      ledger.progress().passedOver(gone);
+      return Optional.empty();
+    }
+    // Last, as nobody comes here again after that.
+    if (returned.isEmpty()) {
+      done(item.place(), frame);
+    }
+    return returned;
+  }
+
+  private Optional<Value> onNode(Work work, Value.NodeRef node, int index, Frame frame, Runnable onFailure) {
+    pause.await(node.name(), frame);
+    var start = clock.now();
+    reporter.report(now -> new RunEvent.NodeStarted(now, node.name(), index + 1, work.total));
+    boolean succeeded = false;
+    boolean goesOn = false;
+    boolean stopped = false;
+    try {
+      ledger.write(now -> new Entry.Node(now, node.name(), Entry.Node.State.STARTED));
+      var onNode = frame.onNode(node.name());
+      var returned = (work.limit > 1 ? onNode.unattended() : onNode).run(work.loop.body());
+      succeeded = true;
+      ledger.unfinished(frame.place(), false);
+      nodeFailures.recovered(node.name());
+      ledger.jobs().forgetOn(hosts.address(node));
+      return returned;
+    } catch (Stopped | Rerun stop) {
+      stopped = true;
+      throw stop;
+    } catch (Failure failure) {
+      boolean isGone = failure.goneNode().equals(Optional.of(node.name()));
+      goesOn = isGone || isTolerated(failure, node.name(), work.limit);
+      if (isGone || !goesOn) {
+        throw failure;
+      }
+      ledger.progress().tolerated(node.name());
+      ledger.unfinished(frame.place(), true);
+      reporter.report(now -> new RunEvent.Failed(now, Optional.of(node.name()), failure.diagnostic()));
+      return Optional.empty();
+    } finally {
+      boolean ended = succeeded;
+      boolean unfinished = stopped;
+      if (!ended && !goesOn) {
+        onFailure.run();
+      }
+      ledger.write(now -> new Entry.Node(now, node.name(), ended ? Entry.Node.State.DONE : Entry.Node.State.FAILED));
+      ledger.progress().ended(node.name(), ended);
+      reporter.report(now -> new RunEvent.NodeEnded(now, node.name(), ended, unfinished, Duration.between(start, now)));
+    }
+  }
+
+  private void done(Place place, Frame frame) {
+    if (!frame.looks()) {
+      ledger.done(frame.position().at(place));
+    }
+  }
+
+  /** A broken guard, and a setting that wasn't put back, are more than a matter of one node. */
+  private boolean isTolerated(Failure failure, String node, long limit) {
+    return !failure.isGuard() && ledger.progress().notPutBack().isEmpty()
+        && nodeFailures.tolerate(new NodeFailure(node, failure), limit);
+  }
+
+  /** A batch: when one fails and the loop isn't to go on, the others finish their statement and stop. */
+  private Optional<Value> together(Work work, List<Item> batch, int first) {
+    var cancelled = new AtomicBoolean();
+    // By place in the batch: which failure comes first in the report doesn't depend on chance.
+    var outcomes = new ConcurrentSkipListMap<Integer, RuntimeException>();
+    var results = new ConcurrentHashMap<Integer, Value>();
+    var running = new WorkLatch(clock, batch.size());
+    for (int i = 0; i < batch.size(); i++) {
+      int at = i;
+      var thread = Thread.ofVirtual().name("upg-" + batch.get(i).value().show()).unstarted(() -> {
+        try {
+
+          one(work, batch.get(at), first + at, work.frame.cancelledBy(cancelled), () -> cancelled.set(true))
+              .ifPresent(value -> results.put(at, value));
+        } catch (RuntimeException e) {
+          cancelled.set(true);
+          outcomes.put(at, e);
+        } catch (Error bug) {
+          cancelled.set(true);
+          outcomes.put(at, new IllegalStateException(bug));
+        } finally {
+          running.countDown();
+          stopping.left(Thread.currentThread());
+        }
+      });
+      // Before this thread begins to wait: somebody is always at work.
+      stopping.entered(thread, work.frame.shielded());
+      thread.start();
+    }
+    // After an interrupt, the threads of the batch still have to leave their scopes.
+    boolean interrupted = running.awaitUninterruptibly(() -> cancelled.set(true));
+    var returned = settle(outcomes, results, batch.stream().map(Item::value).toList());
+    if (interrupted) {
+      throw new Stopped();
+    }
+    return returned;
+  }
+
+  private Optional<Value> settle(Map<Integer, RuntimeException> outcomes, Map<Integer, Value> results,
+      List<Value> batch) {
+    var items = new ArrayList<Value>();
+    var failures = new ArrayList<Failure>();
+    var again = new LinkedHashSet<Place>();
+    Optional<RuntimeException> other = Optional.empty();
+    for (var outcome : outcomes.entrySet()) {
+      if (outcome.getValue() instanceof Failure failure) {
+        items.add(batch.get(outcome.getKey()));
+        failures.add(failure);
+      } else if (outcome.getValue() instanceof Rerun rerun) {
+        again.addAll(rerun.places());
+      } else if (!(outcome.getValue() instanceof Stopped) || other.isEmpty()) {
+        other = Optional.of(outcome.getValue());
+      }
+    }
+    if (!failures.isEmpty()) {
+      throw ended(items, failures);
+    }
+    if (!again.isEmpty() && other.filter(bug -> !(bug instanceof Stopped)).isEmpty()) {
+      throw new Rerun(List.copyOf(again));
+    }
+    if (other.isPresent()) {
+      throw other.get();
+    }
+    for (int i = 0; i < batch.size(); i++) {
+      if (results.containsKey(i)) {
+        return Optional.of(results.get(i));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** What ends the loop: one failure, or several told together; a broken guard before all others. */
+  private Failure ended(List<Value> items, List<Failure> failures) {
+    var guard = failures.stream().filter(Failure::isGuard).findFirst();
+    if (guard.isEmpty() && items.stream().allMatch(Value.NodeRef.class::isInstance)) {
+      var all = nodeFailures.and(IntStream.range(0, items.size())
+          .mapToObj(i -> new NodeFailure(items.get(i).show(), failures.get(i))).toList());
+      return all.size() == 1 ? failures.getFirst() : Failure.of(NodeFailures.together(all));
+    }
+    var first = guard.orElse(failures.getFirst());
+    var told = first.bare();
+    for (var more : failures) {
+      told = more.isGuard() || more == first ? told : told.with(new Note("also", more.bare().title()));
+    }
+    return first.with(told);
+  }
+}
