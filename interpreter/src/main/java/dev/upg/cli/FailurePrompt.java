@@ -94,8 +94,10 @@ final class FailurePrompt implements FailurePolicy {
     }
     matter.node().map(Value.NodeRef::name).ifPresent(node -> tell.accept("  shell  open a shell on " + node
         + ", then return here"));
-    matter.node().filter(node -> matter.canGiveUp()).ifPresent(node -> tell
-        .accept("  give-up  " + node.name() + " is dead for good: continue without it (asks for a reason)"));
+    matter.node().filter(node -> matter.canGiveUp()).ifPresent(node -> {
+      tell.accept("  give-up");
+      tell.accept("         continue without " + node.name() + ", which is dead for good (asks for a reason)");
+    });
     tell.accept("  stop   restore settings and stop; continue later with `upg resume`");
   }
 

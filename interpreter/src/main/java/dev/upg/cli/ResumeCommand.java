@@ -21,7 +21,7 @@ final class ResumeCommand extends ContinueCommand {
     rerun, skip
   }
 
-  @Option(names = "--edited", paramLabel = "rerun|skip", description = "Whether completed commands that have changed run again, on finished nodes too.")
+  @Option(names = "--edited", paramLabel = "rerun|skip", description = "Whether completed commands that have changed run again. With rerun, the finished nodes that ran them start over.")
   private Optional<Edited> edited = Optional.empty();
 
   ResumeCommand(Environment environment, Parts parts) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -196,5 +197,32 @@ final class RecordedFactsTest extends ServersInFolders {
         Files.readAllLines(journal()).stream().filter(line -> line.contains("\"node\":\"spare-7\"")).count());
     assertEquals(Exit.FINE, run("abort").code());
     assertEquals("22 22", log("a"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ensure has(one, \"empty\") { DRAIN }",
+      "DRAIN\n wait until has(one, \"empty\") every 20ms timeout 40ms"})
+  void soIsOneInAFinishedLoopIfItHasUndoneItself(String drain) throws IOException {
+    failing("""
+        with quiet(db[0]) {
+          foreach one in db { %s }
+          require not has(db[0], "broken-2")
+          foreach node in db { remote node in node.home "./db stop" }
+        }
+        """.formatted(drain.replace("DRAIN", "remote one in one.home on resume rerun \"./db drain; touch empty\"")));
+    Files.delete(folder.resolve("b/empty"));
+    resumes();
+    assertEquals("drain drain stop", log("b"));
+    assertEquals(1, Collections.frequency(List.of(log("a").split(" ", -1)), "drain"));
+  }
+
+  @Test
+  void aFinishedNodeStartsOverForAnEditedCommand() throws IOException {
+    Files.move(folder.resolve("a/broken-2"), folder.resolve("b/broken-2"));
+    failing("foreach node in db { remote node in node.home \"./db stop\"\n INSTALL\n require has(node, \"up\") }");
+    write("a.upg", read("a.upg").replace("install 2", "install 3"));
+    resumes("--accept-changes", "--edited", "rerun");
+    assertEquals("stop install 2 start stop install 3 start", log("a"));
+    assertEquals("stop install 2 start install 3 start", log("b"));
   }
 }

@@ -10,6 +10,7 @@ import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.host.Upload;
 import dev.upg.run.journal.Answer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,7 +89,8 @@ public final class CommandEffect extends Effect<Failure> {
 
   @Override
   List<String> parts() {
-    var parts = new ArrayList<>(List.of(request.text(), request.user().orElse(""), request.directory().orElse(""),
+    var parts = new ArrayList<>(List.of(request.upload().map(Upload::to).orElse(request.text()),
+        request.user().orElse(""), request.directory().orElse(""),
         request.stdin().orElse(""), uploaded));
     new TreeMap<>(request.environment()).forEach((name, value) -> parts.add(name + "=" + value));
     return parts;

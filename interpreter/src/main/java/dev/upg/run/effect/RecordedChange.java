@@ -28,7 +28,7 @@ record RecordedChange(Ledger ledger, Place key, Request request, Span at) {
     var change = intent.orElseThrow();
     var edit = Optional.ofNullable(history.edited().get(key))
         .filter(kept -> kept.now().equals(request.what()) && request.isOn(change));
-    boolean isAccepted = edit.isPresent() || (history.isEarlier(key) && request.isLike(change));
+    boolean isAccepted = edit.isPresent() || (history.isEarlier(key) ? request.isLike(change) : request.mayBe(change));
     if (!request.is(change) && !isAccepted) {
       var choice = ledger.instructions().edited();
       if (choice == Entry.Edited.Choice.DEFAULT && !(history.isEarlier(key) && request.isOn(change))) {

@@ -93,7 +93,7 @@ public final class Environment {
   }
 
   /** Whether an expression depends on the item of a loop, also through variables and arguments. */
-  boolean dependsOnItem(Expression expression) {
+  public boolean dependsOnItem(Expression expression) {
     return Children.any(expression, node -> node instanceof Expression.NameUse use && (isItem(use.name())
         || origin(use.name()).filter(origin -> origin.names().dependsOnItem(origin.value())).isPresent()));
   }

@@ -36,7 +36,10 @@ final class Drift {
     wanted.stream()
         .filter(node -> history.planned(loop).isPresent() && !before.contains(node)
             && !history.isStarted(loop.then(new Step.Item(node, 0))))
-        .forEach(node -> told.add(node + (history.all(Entry.Opened.class).anyMatch(opened -> opened.identity().containsKey("node " + node)) ? " is now included in the loop" : " was added since the run started")));
+        .forEach(node -> told.add(
+            node + (history.all(Entry.Opened.class).anyMatch(opened -> opened.identity().containsKey("node " + node))
+                ? " is now included in the loop"
+                : " was added since the run started")));
     return told;
   }
 }

@@ -118,7 +118,7 @@ final class EditReview {
       choice = questions
           .answer("A command that completed on " + nodes + " has changed (" + first.where() + "):\n  was: " + was
               + "\n  now: " + now + (was.equals(now) ? " (with other input or environment)" : "")
-              + "\nRun the new command there, and repeat the commands after it?")
+              + "\nRun the new command there? Finished nodes then start over, and others repeat the commands after it.")
           .map(yes -> yes ? Choice.RERUN : Choice.SKIP).orElse(Choice.DEFAULT);
     }
     if (choice == Choice.DEFAULT && isReplaced) {
@@ -139,18 +139,21 @@ final class EditReview {
       if (choice == Choice.RERUN) {
         // The last one first, so that a server is never stopped again and not started.
         withLater(change).reversed().forEach(place -> entries.add(new Entry.Dropped(at, place, "edited")));
+        if (history.isDone(work(change.key()))) {
+          entries.add(new Entry.Dropped(at, work(change.key()), Entry.Dropped.ROLLED_BACK));
+        }
       }
     }
     ledger.settle(entries);
   }
 
-  /** The change, and those after it in the same work; outside of loops, on the same node. */
+  /** The change and those after it in the same work; outside of loops, on the same node. A finished node needs its stop again too, so all of its work. */
   private List<Place> withLater(Entry.Intent change) {
     var work = work(change.key());
     Predicate<Entry.Intent> follows = later -> work(later.key()).equals(work)
         && (work.isItem() || later.node().equals(change.node())) && !later.key().isOfScope()
-        && !later.onResume().equals("skip");
-    return made.all().stream().dropWhile(other -> !other.intent().key().equals(change.key()))
+        && (history.isDone(work) || (!later.key().isBefore(change.key()) && !later.onResume().equals("skip")));
+    return made.all().stream().dropWhile(other -> !history.isDone(work) && !other.intent().key().equals(change.key()))
         .filter(other -> other.intent().key().equals(change.key()) || follows.test(other.intent()))
         .map(Unconfirmed.Change::again).distinct().toList();
   }

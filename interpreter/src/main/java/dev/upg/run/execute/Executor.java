@@ -72,7 +72,7 @@ final class Executor implements Interpreter {
     this.repeatPolicy = new RepeatPolicy(run, questions);
     this.waits = new Waits(run, gates, repeatPolicy);
     this.guards = new Guards(run, gates);
-    this.scopes = new Scopes(run, gates);
+    this.scopes = new Scopes(run);
   }
 
   /** For conditions that are evaluated beside the run: nothing is changed there, and nobody is asked. */
@@ -185,9 +185,7 @@ final class Executor implements Interpreter {
   private Optional<Value> run(Statement statement, Frame frame) {
     return switch (statement) {
       case Statement.Let let -> {
-        frame.environment().set(let.name().text(), Evaluator.evaluate(let.value(), frame));
-        frame.environment().madeOf(let.name().text(), new Environment.Origin(frame.position(), let.value(), frame
-            .environment(), frame.module()));
+        let(let, frame);
         yield Optional.empty();
       }
       case Statement.Env env -> Optional.empty();
@@ -221,6 +219,12 @@ final class Executor implements Interpreter {
       }
       case Statement.Return back -> Optional.of(Evaluator.result(back, frame));
     };
+  }
+
+  static void let(Statement.Let let, Frame frame) {
+    frame.environment().set(let.name().text(), Evaluator.evaluate(let.value(), frame));
+    frame.environment().madeOf(let.name().text(),
+        new Environment.Origin(frame.position(), let.value(), frame.environment(), frame.module()));
   }
 
   private Optional<Value> branch(Statement.If branch, Frame frame) {

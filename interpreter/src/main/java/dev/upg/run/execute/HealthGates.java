@@ -11,10 +11,7 @@ import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Elements;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
-import dev.upg.run.journal.Place;
-import dev.upg.run.journal.Step;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,8 +34,6 @@ final class HealthGates {
   /** By node, the last one that held there. */
   private final Map<String, Gate> held = new LinkedHashMap<>();
 
-  private final Map<Place, Gate> inScopes = new HashMap<>();
-
   /** @param frame where it was asked */
   record Gate(Expression condition, Frame frame, Scale scale, boolean held, Instant at) {}
 
@@ -47,11 +42,6 @@ final class HealthGates {
   HealthGates(RunServices run) {
     this.clock = run.clock();
     this.stopping = run.stopping();
-  }
-
-  /** A check inside a scope that this process has passed. */
-  synchronized Optional<Gate> at(Place place) {
-    return Optional.ofNullable(inScopes.get(place));
   }
 
   synchronized Optional<Gate> last() {
@@ -66,9 +56,7 @@ final class HealthGates {
     var scale = scale(condition, frame);
     var asked = new Gate(condition, frame, scale, holds, clock.now());
     synchronized (this) {
-      if (frame.position().recorded() && frame.place().isIn(Step.Part.BODY)) {
-        inScopes.put(frame.place(), asked);
-      }
+
       if (holds && saysHowTheNodeIs(asked)) {
         // Whoever is told of it is told the node, too.
         held.put(frame.node().orElseThrow(), new Gate(condition, frame, Scale.NONE, true, asked.at()));

@@ -19,6 +19,7 @@ import dev.upg.run.journal.Step;
 import dev.upg.run.revision.Wording;
 import dev.upg.run.state.Results;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -77,8 +78,11 @@ final class LoopList {
         && (probes || !recorded.isEmpty() || !values.stream().allMatch(Value.NodeRef.class::isInstance))) {
       var map = new LinkedHashMap<Value, Value>();
       items.forEach(item -> map.put(Value.text(item.place().steps().getLast().toString()), item.value()));
+      var nodes = new LinkedHashMap<String, String>();
+      map.forEach((step, value) -> Optional.of(value.nodes().stream().distinct().toList())
+          .filter(held -> held.size() == 1).ifPresent(held -> nodes.put(step.show(), held.getFirst().name())));
       var stored = results.stored(new Answer.OfValue(new Value.Entries(map)));
-      frame.context().run().ledger().write(now -> new Entry.Listed(now, frame.place(), source, stored));
+      frame.context().run().ledger().write(now -> new Entry.Listed(now, frame.place(), source, stored, nodes));
     }
     return items;
   }
@@ -167,18 +171,18 @@ final class LoopList {
     var taken = recorded.stream().map(Item::place).collect(Collectors.toCollection(HashSet::new));
     var items = new ArrayList<Item>();
     for (int i = 0; i < values.size(); i++) {
-      items.add(found.containsKey(i) ? found.get(i) : new Item(values.get(i), newPlace(values.get(i), i, taken)));
+      items.add(found.containsKey(i) ? found.get(i) : new Item(values.get(i), newPlace(values, i, taken)));
     }
     return items;
   }
 
-  private Place newPlace(Value value, int index, Set<Place> taken) {
+  private Place newPlace(List<Value> values, int index, Set<Place> taken) {
+    var value = values.get(index);
     var first = value instanceof Value.NodeRef node ? new Step.Item(node.name(), 0) : new Step.Item("", index + 1);
-    var older = first.name().isEmpty()
-        ? OlderFormats.item(history, frame.place(), value).stream()
-        : Stream.<Step.Item>empty();
-    var place = Stream.concat(older, Stream.iterate(first, step -> new Step.Item(step.name(), step.number() + 1)))
-        .map(frame.place()::then).filter(free -> !taken.contains(free)).findFirst().orElseThrow();
+    var place = OlderFormats
+        .item(history, frame.place(), value, () -> Collections.frequency(values.subList(0, index), value))
+        .orElseGet(() -> Stream.iterate(first, step -> new Step.Item(step.name(), step.number() + 1))
+            .map(frame.place()::then).filter(free -> !taken.contains(free)).findFirst().orElseThrow());
     taken.add(place);
     return place;
   }

@@ -41,9 +41,14 @@ final class Purposes {
       purpose = new Purpose(block.place(), holdsNode ? Use.NODE : Use.VARIABLE);
     } else {
       purpose = new Purpose(
-          statement instanceof Statement.If && mayReturn(statement) ? block.place() : position.place(), Use.ARGUMENT);
+          isDecisive(statement, block) ? block.place() : position.place(), Use.ARGUMENT);
     }
     return block.at(position.serving(purpose));
+  }
+
+  /** Whether later changes depend on a branch even if it isn't taken. In the work on a node, it is a preparation that may be due by now. */
+  private static boolean isDecisive(Statement statement, Frame block) {
+    return statement instanceof Statement.If && (mayReturn(statement) || block.place().items().isEmpty());
   }
 
   private static boolean isCheck(Statement statement, List<Statement> later, CheckedModule module) {
@@ -92,6 +97,16 @@ final class Purposes {
                 && endsInFailure(declared.body(), function.module()))
             .isPresent();
       default -> false;
+    };
+  }
+
+  /** The condition of a check. */
+  static Optional<Expression> condition(Statement statement) {
+    return switch (statement) {
+      case WaitUntil wait -> Optional.of(wait.condition());
+      case Statement.Require require -> Optional.of(require.condition());
+      case Statement.Ensure ensure -> Optional.of(ensure.condition());
+      default -> Optional.empty();
     };
   }
 }

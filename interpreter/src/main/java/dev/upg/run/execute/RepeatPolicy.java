@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -72,7 +73,7 @@ final class RepeatPolicy {
       }
 
       rerun(withLater(causesOf(statement, frame), frame));
-      var seen = seen(frame, asked(statement));
+      var seen = seen(frame, Purposes.condition(statement));
       boolean isOthers = isAboutOthers(frame, seen);
       if (isGate(statement, frame)) {
         if (!isOthers) {
@@ -108,16 +109,6 @@ final class RepeatPolicy {
     return gate.node().isPresent() && !ledger.instructions().rerun()
         && seen.filter(watch -> watch.isAboutOthers(gate.node()
             .get())).isPresent();
-  }
-
-  /** The condition of a check. */
-  private static Optional<Expression> asked(Statement statement) {
-    return switch (statement) {
-      case WaitUntil wait -> Optional.of(wait.condition());
-      case Statement.Require require -> Optional.of(require.condition());
-      case Statement.Ensure ensure -> Optional.of(ensure.condition());
-      case Statement other -> Optional.empty();
-    };
   }
 
   /** With all that was made after them on the same machine: a server isn't stopped again and not started. */
@@ -178,14 +169,16 @@ final class RepeatPolicy {
     var doubtful = inDoubt(gate, named(seen));
     if (ledger.instructions().rerun()
         || doubtful.stream().anyMatch(change -> !gate.place().isBefore(change.intent().key()))) {
-      rerun(decide(doubtful, "This check still fails: " + condition));
+      rerun(decide(doubtful, "This check still fails: " + condition, change -> false));
     }
   }
 
   /** An {@code always} is no rollback, but it may have restored what the body of its {@code try} had set. Only the operator knows. */
   void afterAlways(Statement.Try attempt, Frame frame) {
     var doubtful = ledger.verdicts().cleanedUp(frame.position());
-    var again = decide(doubtful, "An `always` block has run since, and may have undone it.");
+    // A confirmed restart isn't repeated unasked: another server may be down by now.
+    var again = decide(doubtful, "An `always` block has run since, and may have undone it.",
+        change -> ledger.verdicts().made().isConfirmedInPlace(change));
     var unanswered = doubtful.stream().filter(ledger.verdicts().kept(frame.position())::contains).toList();
     if (!unanswered.isEmpty()) {
       var told = Diagnostic.failed(Code.UNSETTLED,
@@ -199,7 +192,8 @@ final class RepeatPolicy {
   }
 
   /** @return those that are to run again */
-  private List<Unconfirmed.Change> decide(List<Unconfirmed.Change> doubtful, String why) {
+  private List<Unconfirmed.Change> decide(List<Unconfirmed.Change> doubtful, String why,
+      Predicate<Place> needsOperator) {
     var verdicts = ledger.verdicts();
     var again = new ArrayList<Unconfirmed.Change>();
     var left = new HashSet<String>();
@@ -209,7 +203,10 @@ final class RepeatPolicy {
       boolean isCutOff = node.isEmpty() ? !left.isEmpty() : left.contains(node) || left.contains("");
       if (isCutOff) {
         verdicts.settled(change);
-      } else if (decideRepeat(change, why)) {
+        if (!verdicts.kept(Position.START.at(change.intent().key())).isEmpty()) {
+          verdicts.kept(change);
+        }
+      } else if (decideRepeat(change, why, needsOperator.test(change.intent().key()))) {
         again.addFirst(change);
       } else if (!change.intent().onResume().equals("skip")) {
         left.add(node);
@@ -244,8 +241,8 @@ final class RepeatPolicy {
     throw new Rerun(changes.stream().map(Unconfirmed.Change::again).distinct().toList());
   }
 
-  private boolean decideRepeat(Unconfirmed.Change change, String why) {
-    if (ledger.instructions().rerun() || change.intent().onResume().equals("rerun")) {
+  private boolean decideRepeat(Unconfirmed.Change change, String why, boolean needsOperator) {
+    if (ledger.instructions().rerun() || change.intent().onResume().equals("rerun") && !needsOperator) {
       return true;
     }
     boolean again = false;
@@ -344,6 +341,6 @@ final class RepeatPolicy {
   }
 
   private static String condition(Statement statement) {
-    return Lines.oneLine(asked(statement).map(Expression::span).orElse(statement.span()).text());
+    return Lines.oneLine(Purposes.condition(statement).map(Expression::span).orElse(statement.span()).text());
   }
 }

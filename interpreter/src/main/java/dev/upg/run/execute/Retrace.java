@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
 
 /**
  * Goes through what earlier processes did, with recorded answers alone: it changes nothing, checks nothing and skips what it can't know.
- * That gives the requests of the completed changes as the sources have them now, and the blocks that an abort has no record of.
+ * That gives the requests of the completed changes as the sources have them now, the conditions of earlier checks, and the blocks that an abort has no record of.
  */
 final class Retrace implements Interpreter, Effects {
   private final Context live;
@@ -48,22 +48,39 @@ final class Retrace implements Interpreter, Effects {
   private final Map<Place, ActiveScope> scopes = new HashMap<>();
   private final Map<Place, Always> always = new LinkedHashMap<>();
 
+  private final Map<Place, Check> checks = new HashMap<>();
+  private final Set<Place> followed = new HashSet<>();
+
   /** The {@code always} of a {@code try} that was interrupted. */
   record Always(Block block, Frame frame) {}
 
+  record Check(Expression condition, Frame frame) {}
+
+  /** Of the whole playbook, as earlier processes left it. */
   Retrace(Frame top) {
-    live = top.context();
-    history = live.run().ledger().history().withAllAnswers();
+    this(top.context().program().bound().program().unit().statements(), top, top.context().run().ledger().history());
+  }
+
+  Retrace(List<Statement> block, Frame frame, History recorded) {
+    live = frame.context();
+    history = recorded.withAllAnswers();
     run = live.run().retracing(history);
     Renumbering.places(history.all(Entry.class).toList())
         .forEach(place -> IntStream.rangeClosed(0, place.depth()).mapToObj(place::first).forEach(reached::add));
-    var bound = live.program().bound();
     try {
-      top.in(new Context(live.program().oneAtATime(), run, this, this)).inner()
-          .run(bound.program().unit().statements());
+      frame.in(new Context(live.program().oneAtATime(), run, this, this)).shield().inner().run(block);
     } catch (NotKnown unknown) {
       // What was found up to here counts.
     }
+  }
+
+  Optional<Check> check(Place place) {
+    return Optional.ofNullable(checks.get(place));
+  }
+
+  /** Whether a statement that can change something comes after this one, or after one around it. */
+  boolean isFollowed(Place statement) {
+    return followed.stream().anyMatch(statement::isUnder);
   }
 
   Map<Place, Request> changes() {
@@ -83,9 +100,16 @@ final class Retrace implements Interpreter, Effects {
     boolean isKnown = true;
     for (int i = 0; i < statements.size(); i++) {
       var statement = statements.get(i);
+      var at = Purposes.frame(statements, i, frame);
+      if (at.position().recorded() && !at.looks()) {
+        Purposes.condition(statement).ifPresent(condition -> checks.put(at.place(), new Check(condition, at.in(live))));
+        if (statements.stream().skip(i + 1L).anyMatch(later -> Purposes.changes(later, frame.module()))) {
+          followed.add(at.place());
+        }
+      }
       Optional<Value> returned = Optional.empty();
       try {
-        returned = run(statement, Purposes.frame(statements, i, frame));
+        returned = run(statement, at);
       } catch (NotKnown | Failure unknown) {
         isKnown &= !Purposes.mayReturn(statement);
         if (statement instanceof Statement.Let let) {
@@ -105,7 +129,7 @@ final class Retrace implements Interpreter, Effects {
   private Optional<Value> run(Statement statement, Frame frame) {
     return switch (statement) {
       case Statement.Let let -> {
-        frame.environment().set(let.name().text(), Evaluator.evaluate(let.value(), frame));
+        Executor.let(let, frame);
         yield Optional.empty();
       }
       case Statement.Evaluate evaluate -> {

@@ -5,7 +5,6 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
-import dev.upg.run.effect.Limits;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.eval.Evaluator;
@@ -13,12 +12,9 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Rerun;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** {@code with}: enters scopes, and leaves each one that it began to enter, in reverse order, whatever happens. */
@@ -29,13 +25,11 @@ final class Scopes {
   private final RunServices run;
   private final Reporter reporter;
   private final Ledger ledger;
-  private final HealthGates gates;
-
-  Scopes(RunServices run, HealthGates gates) {
+  Scopes(RunServices run) {
     this.run = run;
     this.reporter = run.reporter();
     this.ledger = run.ledger();
-    this.gates = gates;
+
   }
 
   Optional<Value> run(Statement.With with, Frame frame) {
@@ -44,6 +38,7 @@ final class Scopes {
 
   private Optional<Value> enter(Statement.With with, int index, Frame frame) {
     if (index == with.scopes().size()) {
+      new LapsedChecks(with, frame).afterEntering();
       return frame.then(Step.Part.BODY).run(with.body());
     }
     var call = (Expression.Call) with.scopes().get(index);
@@ -74,7 +69,7 @@ final class Scopes {
         stay(scope, first instanceof Rerun);
         throw first;
       }
-      lapse(frame.place().then(Step.Part.BODY));
+      new LapsedChecks(with, frame).beforeLeaving();
       // The first failure is the one that counts; what couldn't be restored is reported beside it.
       throw scope.leave(false).<RuntimeException>map(second -> switch (first) {
         case Failure failure ->
@@ -114,30 +109,6 @@ final class Scopes {
     if (!isRepeated) {
       reporter.report(now -> new RunEvent.Said(now, scope.inside().node(),
           "left in place because the block failed after a change: " + scope.text()));
-    }
-  }
-
-  /**
-   * What the checks of an unfinished block have confirmed, such as a drain, may undo itself once the scope is left. A check that the block's
-   * own later changes have made false, such as that a server is stopped, has served its purpose and isn't repeated.
-   */
-  private void lapse(Place body) {
-    var end = run.clock().awake().plus(Limits.LAST_LOOK);
-    ledger.now()
-        .ifPresent(history -> history.confirmations(body).stream()
-            .filter(check -> !history.isActedOn(check.place()) || stillHolds(check.place(), end))
-            .forEach(check -> ledger.write(
-                now -> new Entry.Gate(now, check.place(), check.condition(), Entry.Gate.Verdict.LAPSED, List.of()))));
-  }
-
-  private boolean stillHolds(Place check, Instant end) {
-    try {
-      return run.clock().awake().isBefore(end) && gates.at(check)
-          .filter(gate -> run.stopping()
-              .undisturbed(() -> Evaluator.truth(gate.condition(), gate.frame().shield().unrecorded().until(end))))
-          .isPresent();
-    } catch (Failure | Stopped unknown) {
-      return false;
     }
   }
 

@@ -111,9 +111,10 @@ final class Undo {
     if (givenUp.isEmpty() && !questions.answer("`" + scope.shown() + "`" + where
         + " was set earlier in this run and can't be restored automatically.\nWas it restored manually, or is it no longer needed?")
         .orElse(false)) {
-      ledger.progress().notPutBack(scope.place(), scope.shown() + where
-          + ": set earlier in this run and can't be restored automatically; restore it manually, then run `upg abort"
-          + selector + "` in a terminal to confirm");
+      ledger.progress().notPutBack(scope.place(),
+          scope.shown() + where + ": set earlier in this run and can't be restored automatically" + why(scope)
+              + "; restore it manually, then run `upg abort"
+              + selector + "` in a terminal to confirm");
       return;
     }
     ledger.progress().left(scope.place(), Optional.empty());
@@ -123,4 +124,11 @@ final class Undo {
     }
   }
 
+  private String why(Entry.ScopeEntered scope) {
+    if (scope.saved().filter(saved -> ledger.results().value(saved).isEmpty()).isPresent()) {
+      return " (its saved values can't be decrypted: pass the original secrets with `--accept-changes`)";
+    }
+    return scope.node().filter(node -> !run.hosts().addresses().containsKey(node))
+        .map(node -> " (if " + node + " is dead for good, add `--give-up " + node + " --reason TEXT`)").orElse("");
+  }
 }

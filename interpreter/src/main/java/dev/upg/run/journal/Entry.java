@@ -127,8 +127,9 @@ public sealed interface Entry {
    *
    * @param source the fingerprint of the expression that gave it
    * @param items a map from each item's {@link Step.Item step} to its value
+   * @param nodes by the same steps, the node of each item that holds exactly one
    */
-  record Listed(Instant at, Place place, String source, Answer items) implements Entry {}
+  record Listed(Instant at, Place place, String source, Answer items, Map<String, String> nodes) implements Entry {}
 
   /** The run depends on this content of a file on the control machine. */
   record FileRead(Instant at, String file, String sha256) implements Entry {}
@@ -206,7 +207,9 @@ public sealed interface Entry {
     public enum Verdict {
       HELD, FAILED,
       /** It held, but a scope around it is left before the end of its block. */
-      LAPSED
+      LAPSED,
+      /** The same in a finished item, which is reopened only if the check is false when the scope is entered again. */
+      UNSURE
     }
   }
 

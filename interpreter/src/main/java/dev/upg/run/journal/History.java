@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,6 +37,7 @@ public final class History {
   /** Items with a change after their last end. */
   final Set<Place> unfinished = new LinkedHashSet<>();
   final Map<Place, Judged> gates = new HashMap<>();
+  final Map<Place, Entry.Gate> unsure = new LinkedHashMap<>();
   /** Checks that held, and are repeated because nothing came after them. */
   final Set<Place> askedAgain = new HashSet<>();
   /** Each failed {@code try} whose {@code always} has run since its last change. */
@@ -144,18 +146,24 @@ public final class History {
     return askedAgain.contains(gate);
   }
 
-  /** The checks in the unfinished part of a block that held on the result of a change. */
+  /** The checks in a block that held on the result of a change, other than those in inner scopes that have completed. */
   public synchronized List<Entry.Gate> confirmations(Place block) {
+    var changes = intents.keySet().stream().filter(key -> key.isUnder(block))
+        .collect(Collectors.groupingBy(Place::branch));
     return gates.values().stream().filter(Judged::held).sorted(Comparator.comparing(Judged::at)).map(Judged::gate)
         .filter(gate -> {
           var check = gate.place();
-          var work = check.branch().isUnder(block) ? check.branch() : block;
           return check.isUnder(block) && !check.after(block.depth()).isOfScope()
-              && check.around(step -> step instanceof Step.Item || step == Part.BODY).stream()
-                  .noneMatch(inner -> inner.isUnder(block) && isDone(inner.isItem() ? inner : inner.parent()))
-              && (intents.keySet().stream().anyMatch(key -> key.isUnder(check))
-                  || completed().anyMatch(change -> change.key().isUnder(work) && change.key().isBefore(check)));
+              && check.around(Part.BODY::equals).stream()
+                  .noneMatch(inner -> inner.isUnder(block) && isDone(inner.parent()))
+              && changes.entrySet().stream().filter(item -> item.getKey().isUnder(check.branch()))
+                  .flatMap(item -> item.getValue().stream())
+                  .anyMatch(key -> key.isUnder(check) || key.isBefore(check) && answers.containsKey(key));
         }).toList();
+  }
+
+  public synchronized List<Entry.Gate> unsure(Place block) {
+    return unsure.values().stream().filter(gate -> gate.place().isUnder(block)).toList();
   }
 
   /** Whether a change after a check has completed, other than one that a later check makes in order to pass. */
@@ -341,6 +349,7 @@ public final class History {
     replace(place, scopes, later.scopes);
     replace(place, started, later.started);
     replace(place, gates, later.gates);
+    replace(place, unsure, later.unsure);
     replace(place, done, later.done);
     replace(place, earlier, later.earlier);
     replace(place, unfinished, later.unfinished);

@@ -36,6 +36,8 @@ final class HistoryReader {
   private final Set<Place> incomplete = new HashSet<>();
   /** Changes that are to run again. */
   private final Set<Place> repeated = new HashSet<>();
+  /** Values from after such a change: only work that has begun with them keeps them. */
+  private final Set<Place> outdated = new HashSet<>();
   /** Scopes that are being left, and whether their blocks completed. */
   private final Map<Place, Boolean> leaving = new LinkedHashMap<>();
   /** Changes with an unknown result that were rolled back: whatever became of them, they run again. */
@@ -64,22 +66,31 @@ final class HistoryReader {
   private boolean isKept(Entry.Look look, int index) {
     var owner = look.owner().orElse(look.key());
     var branch = owner.branch();
-    if (changes.stream().anyMatch(change -> change.getValue() > index && change.getKey().isUnder(branch))) {
+    if (!outdated.contains(look.key())
+        && changes.stream().anyMatch(change -> change.getValue() > index && change.getKey().isUnder(branch))) {
       return true;
+    }
+    // A check that failed without probing has rejected a variable.
+    if (outdated.contains(look.key()) && look.is(Entry.Look.Use.VARIABLE)
+        && history.gates.values().stream().map(History.Judged::gate)
+            .anyMatch(gate -> gate.verdict() == Entry.Gate.Verdict.FAILED && gate.probes().isEmpty()
+                && gate.place().isUnder(owner))) {
+      return false;
     }
     var users = begun.keySet().stream().filter(key -> !look.is(Entry.Look.Use.CHECK) && begun.get(key) > index
         && key.isUnder(owner) && (history.open.containsKey(key) || !isProbedAgain(look, owner, key))).toList();
-    history.keepingValues.addAll(users);
+    users.stream().filter(incomplete::contains).forEach(history.keepingValues::add);
     return !users.isEmpty();
   }
 
   /** A change that is safe to repeat, or that the operator wants repeated, gets fresh values in its own function: a process ID, say. */
   private boolean isProbedAgain(Entry.Look look, Place owner, Place change) {
     var calls = change.around(Step.Call.class::isInstance);
+    boolean hasFailed = incomplete.contains(change) && !repeated.contains(change);
     boolean isRepeat = repeated.contains(change)
-        || history.intent(change).filter(intent -> intent.onResume().equals("rerun")).isPresent();
+        || hasFailed && history.intent(change).filter(intent -> intent.onResume().equals("rerun")).isPresent();
     return !look.is(Entry.Look.Use.NODE) && isRepeat && !calls.isEmpty() && owner.isUnder(calls.getLast())
-        || probesAgain && !repeated.contains(change);
+        || probesAgain && hasFailed;
   }
 
   private void take(Entry entry) {
@@ -99,6 +110,7 @@ final class HistoryReader {
         history.answers.put(look.key(), look.answer());
         history.probes.put(look.key(), look);
         history.intents.remove(look.key());
+        outdated.remove(look.key());
         if (!look.key().endsWith(Step.Global.class::isInstance)) {
           looks.put(look.key(), at);
         }
@@ -125,7 +137,9 @@ final class HistoryReader {
       }
       case Entry.ScopeLeaving scope -> leaving.put(scope.place(), scope.completed());
       case Entry.ScopeLeft scope when scope.succeeded() -> left(scope);
+      case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.UNSURE -> history.unsure.put(gate.place(), gate);
       case Entry.Gate gate -> {
+        history.unsure.remove(gate.place());
         history.gates.put(gate.place(), new History.Judged(gate, at));
         history.askedAgain.remove(gate.place());
         if (gate.verdict() == Entry.Gate.Verdict.LAPSED) {
@@ -167,6 +181,7 @@ final class HistoryReader {
     key.items().stream().filter(item -> !item.isOfScope() && !key.after(item.depth()).isIn(Part.LEAVE)
         && intent.within().filter(item::isUnder).isEmpty()).forEach(history.unfinished::add);
     history.cleanedUp.removeIf(key::isUnder);
+    history.unsure.keySet().removeIf(gate -> !key.isOfScope() && key.isUnder(gate.around(Part.BODY::equals).getLast()));
     // A scope that is entered again has to be left again.
     key.around(Part.ENTER::equals).stream().reduce((outer, inner) -> inner)
         .ifPresent(enter -> history.drop(enter.parent().then(Part.LEAVE)));
@@ -278,7 +293,7 @@ final class HistoryReader {
     reopen(item);
   }
 
-  /** The changes under a place run again, so what was probed and checked after them doesn't count. */
+  /** The changes under a place run again, and so do the checks after them, unless a change that stays has followed. */
   private void undo(Entry.Dropped dropped) {
     var place = dropped.place();
     var first = firstChange(place);
@@ -290,14 +305,21 @@ final class HistoryReader {
     if (first.isEmpty()) {
       return;
     }
-    var probedSince = looks.keySet().stream()
-        .filter(key -> looks.get(key) > first.get() && dependsOn(history.probes.get(key).owner().orElse(key), place))
-        .toList();
-    probedSince.forEach(looks::remove);
-    probedSince.forEach(history.answers::remove);
+    for (var key : List.copyOf(looks.keySet())) {
+      var look = history.probes.get(key);
+      var owner = look.owner().orElse(key);
+      if (looks.get(key) > first.get() && dependsOn(owner, place)) {
+        if (!look.is(Entry.Look.Use.CHECK)) {
+          outdated.add(key);
+        } else if (!history.isActedOn(owner)) {
+          looks.remove(key);
+          history.answers.remove(key);
+        }
+      }
+    }
     for (var judged : List.copyOf(history.gates.values())) {
       var gate = judged.gate().place();
-      if (judged.at() > first.get() && dependsOn(gate, place)) {
+      if (judged.at() > first.get() && dependsOn(gate, place) && !(judged.held() && history.isActedOn(gate))) {
         history.done.remove(gate);
         if (judged.held() && history.gates.remove(gate, judged) && !gate.isIn(Part.LEAVE)) {
           reopen(gate);
@@ -305,6 +327,9 @@ final class HistoryReader {
       }
     }
     reopen(place);
+    if (place.endsWith(Step.Scope.class::isInstance)) {
+      lapse(place.parent().then(Part.BODY), place);
+    }
   }
 
   /** Whether a later entry belongs to the work on the same node, or to a block around the place. */
@@ -321,7 +346,7 @@ final class HistoryReader {
     history.done.removeIf(place::isUnder);
   }
 
-  /** The run has to reach a place again, with the scopes around it in force. */
+  /** The run has to reach a place again, with the scopes around it in force, and with what was checked in them. */
   private void reopen(Place place) {
     comeBackTo(place);
     for (var body : place.parent().around(Part.BODY::equals)) {
@@ -332,6 +357,28 @@ final class HistoryReader {
         Stream.of(history.answers.keySet(), history.done, history.rescues.keySet())
             .forEach(keys -> keys.removeIf(isOfScopes));
       }
+      if (leaving.keySet().stream().anyMatch(isOfScopes) || history.scopes.keySet().stream().noneMatch(isOfScopes)) {
+        lapse(body, place);
+      }
     }
+  }
+
+  /** A finished scope is entered again: its last checks are repeated, and those before the place that make their own changes, such as a drain. */
+  private void lapse(Place body, Place place) {
+    history.gates.replaceAll((gate, judged) -> {
+      boolean isConcerned = judged.held() && gate.isUnder(body) && place.isUnder(gate.branch()) && !place.isUnder(gate)
+          && !gate.after(body.depth()).isOfScope();
+      return isConcerned && (!history.isActedOn(gate)
+          || !place.isBefore(gate) && history.intents.keySet().stream().anyMatch(key -> key.isUnder(gate)))
+              ? lapsed(judged)
+              : judged;
+    });
+  }
+
+  private History.Judged lapsed(History.Judged judged) {
+    var gate = judged.gate();
+    checkAgain(gate.place());
+    return new History.Judged(
+        new Entry.Gate(gate.at(), gate.place(), gate.condition(), Entry.Gate.Verdict.LAPSED, List.of()), judged.at());
   }
 }

@@ -3,13 +3,14 @@ package dev.upg.run.journal;
 import dev.upg.language.value.Value;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * What journals of formats 1 and 2 lack. A resume appends entries of the current format to them.
  *
  * <ul>
  * <li>Format 1 has no verdicts of checks, so none of its changes is in doubt.
- * <li>Requests have no fingerprint. A change is compared by its node and text, a probe not at all.
+ * <li>Requests have no fingerprint. A change is compared by its node, and after an edit by its text; a probe not at all.
  * <li>Output that held a secret is stored masked, and can't be used. Such a probe isn't stored at all.
  * <li>Loops have no list, and an item is named by its printed form.
  * <li>Scopes have no record for {@code leave}. It is rebuilt from the recorded answers.
@@ -35,10 +36,16 @@ public final class OlderFormats {
     return format(entries) > 1;
   }
 
-  /** The step under which an older upg has recorded work on an item, if it has. */
-  public static Optional<Step.Item> item(History history, Place loop, Value value) {
-    return Optional.of(new Step.Item(value.show(), 0)).filter(step -> history.isOlder())
-        .filter(step -> history.isKnown(loop.then(step)) || history.isStarted(loop.then(step)));
+  /**
+   * The place under which an older upg has recorded work on an item, if it has. Equal items shared one.
+   *
+   * @param equal how many equal items come before it
+   */
+  public static Optional<Place> item(History history, Place loop, Value value, LongSupplier equal) {
+    return Optional.of(history).filter(History::isOlder).map(older -> loop.then(new Step.Item(value.show(), 0)))
+        .filter(place -> history.isKnown(place) || history.isStarted(place))
+        .filter(place -> equal.getAsLong() < Math.max(1,
+            history.all(Entry.Done.class).filter(done -> done.place().equals(place)).count()));
   }
 
   static int format(List<Entry> entries) {

@@ -29,7 +29,7 @@ public record RefusedWork(List<String> probes, List<Place> checks) {
             isRefused = false;
           }
         }
-        case Entry.Gate gate when gate.place().isUnder(item) && gate.verdict() != Entry.Gate.Verdict.LAPSED && !gate.place().isIn(Step.Part.LEAVE) -> {
+        case Entry.Gate gate when gate.place().isUnder(item) && (gate.verdict() == Entry.Gate.Verdict.HELD || gate.verdict() == Entry.Gate.Verdict.FAILED) && !gate.place().isIn(Step.Part.LEAVE) -> {
           probes = gate.probes();
           isRefused = isConfirmed && gate.verdict() == Entry.Gate.Verdict.FAILED ;
           isConfirmed |= gate.verdict() == Entry.Gate.Verdict.HELD;

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,22 +69,30 @@ public record Renumbering(Map<Place, Place> places, Collection<Place> again, Col
 
   private List<Entry> apply(List<Entry> entries, Instant at) {
     var current = new ArrayList<Entry>();
-    var reopened = new HashSet<Place>();
-    var dropped = new ArrayList<Place>();
+    var finished = new HashSet<Place>();
+    var dropped = new LinkedHashSet<Place>();
+    entries.stream().filter(Entry.Done.class::isInstance).map(done -> ((Entry.Done) done).place()).filter(Place::isItem)
+        .forEach(finished::add);
     for (var entry : entries) {
       switch (entry) {
         case Entry.Look look when isAgain(look.key()) -> {
         }
         case Entry.Skipped skipped when skipped.what().isPresent() && isAgain(skipped.key()) -> {
         }
-        case Entry.Done done when !done.place().isItem() && isAgain(done.place()) -> reopened.add(done.place());
-        case Entry.Rescued rescued when isAgain(rescued.place()) -> dropped.add(rescued.place());
+        case Entry.Done done when !done.place().isItem() && isAgain(done.place()) -> {
+        }
+        case Entry.Rescued rescued when isAgain(rescued.place())
+            && rescued.place().items().stream().noneMatch(finished::contains) ->
+          dropped.add(rescued.place());
         default -> current.add(moved(entry, this::place));
       }
     }
     // What is new in a finished `with` runs with its scopes in force.
-    entries.stream().filter(Entry.ScopeEntered.class::isInstance).map(entry -> ((Entry.ScopeEntered) entry).place())
-        .filter(scope -> reopened.contains(scope.parent())).distinct().forEach(dropped::add);
+    entries.stream()
+        .filter(
+            entry -> entry instanceof Entry.ScopeLeaving scope && scope.completed() && isAgain(scope.place().parent()))
+        .forEach(scope -> dropped.add(((Entry.ScopeLeaving) scope).place()));
+    dropped.removeIf(place -> place.items().stream().anyMatch(finished::contains));
     dropped.forEach(place -> current.add(new Entry.Dropped(at, place(place), "the sources changed")));
     return current;
   }
@@ -131,7 +140,7 @@ public record Renumbering(Map<Place, Place> places, Collection<Place> again, Col
       case Entry.Skipped e -> new Entry.Skipped(e.at(), to.apply(e.key()), e.what(), e.why());
       case Entry.Look e ->
         new Entry.Look(e.at(), to.apply(e.key()), e.answer(), e.request(), e.owner().map(to), e.use());
-      case Entry.Listed e -> new Entry.Listed(e.at(), to.apply(e.place()), e.source(), e.items());
+      case Entry.Listed e -> new Entry.Listed(e.at(), to.apply(e.place()), e.source(), e.items(), e.nodes());
       case Entry.Edited e ->
         new Entry.Edited(e.at(), to.apply(e.key()), e.node(), e.where(), e.was(), e.now(), e.choice());
       case Entry.Done e -> new Entry.Done(e.at(), to.apply(e.place()));

@@ -30,6 +30,8 @@ public final class Unconfirmed {
   /** Changes that were unconfirmed when a gate failed. The gates with which a scope checks its own setting don't confirm them. */
   private final Set<Place> doubted = new HashSet<>();
   private final Set<Place> nodeLoops = new HashSet<>();
+  /** The items that aren't nodes, but hold one. */
+  private final Map<Place, String> holders = new HashMap<>();
   private final Set<Place> rescued = new HashSet<>();
 
   /**
@@ -64,10 +66,12 @@ public final class Unconfirmed {
         }
         case Entry.ScopeLeft scope when scope.succeeded() -> changes.left(scope);
         case Entry.Rescued rescue -> changes.rescued.add(rescue.place().parent());
+        case Entry.Listed list ->
+          list.nodes().forEach((step, node) -> changes.holders.put(list.place().then(Place.parse(step)), node));
         case Entry.Planned loop -> changes.nodeLoops.add(loop.place());
         case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD -> changes.held(gate.place());
         case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.LAPSED -> changes.lapsed(gate.place());
-        case Entry.Gate gate -> changes.failed(gate.place());
+        case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.FAILED -> changes.failed(gate.place());
         default -> {
         }
       }
@@ -122,7 +126,8 @@ public final class Unconfirmed {
 
   /** The node that a loop is at work on; empty outside of loops over nodes. */
   public String node(Place place) {
-    return work(place).itemName().orElse("");
+    var work = work(place);
+    return holders.getOrDefault(work, work.itemName().orElse(""));
   }
 
   /** One that was left before its end is entered anew. */
@@ -136,6 +141,12 @@ public final class Unconfirmed {
   /** Whether a change was begun under a place, whatever became of it, and no gate has held since. */
   public boolean isAnyBegun(Place place) {
     return begun.stream().anyMatch(key -> key.isUnder(place));
+  }
+
+  /** Whether a check in the same item, or like it outside of loops, has confirmed a change. */
+  public boolean isConfirmedInPlace(Place change) {
+    return confirmed.containsKey(change) && confirmed.get(change).branch().equals(change.branch())
+        && !confirmed.get(change).isOfScope();
   }
 
   /** The completed changes, in their order. */
@@ -228,10 +239,10 @@ public final class Unconfirmed {
                 && places.stream().noneMatch(place -> later.isUnder(place)));
   }
 
-  /** The item of the innermost loop over nodes; the root outside of those. */
+  /** The item of the innermost loop over nodes, or else the outermost that holds one; the root outside of those. */
   public Place work(Place gate) {
     return gate.items().reversed().stream().filter(item -> nodeLoops.contains(item.parent())).findFirst()
-        .orElse(Place.ROOT);
+        .or(() -> gate.items().stream().filter(holders::containsKey).findFirst()).orElse(Place.ROOT);
   }
 
   /** Whether a change isn't a scope's own, or the gate stands in the same part of that scope. */

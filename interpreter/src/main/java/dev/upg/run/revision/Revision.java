@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** A program before and after somebody changed its sources. */
 public final class Revision {
@@ -105,7 +106,10 @@ public final class Revision {
     Renumbering.patterns(looks).stream().filter(pattern -> find.apply(pattern).isAskedAgain).forEach(again::add);
     var ends = entries.stream().filter(entry -> entry instanceof Entry.Done || entry instanceof Entry.Rescued
         || entry instanceof Entry.Skipped).toList();
-    Renumbering.patterns(ends).stream().filter(pattern -> find.apply(pattern).isReopened).forEach(again::add);
+    var withs = entries.stream().filter(Entry.ScopeLeaving.class::isInstance)
+        .map(scope -> ((Entry.ScopeLeaving) scope).place().parent().pattern());
+    Stream.concat(Renumbering.patterns(ends).stream(), withs).filter(pattern -> find.apply(pattern).isReopened)
+        .forEach(again::add);
     return renumbering;
   }
 

@@ -7,12 +7,22 @@ import java.util.Optional;
  * The identity of an effect.
  *
  * @param what for people, in one line and with secrets masked
- * @param fingerprint a hash of the node and the masked request. If that holds a secret, a dot and a keyed hash of the whole follow
+ * @param fingerprint a hash of the node and the masked request. If that holds a secret, the name of the run's key and a keyed hash of the whole follow, each after a dot
  */
 public record Request(String node, String what, String fingerprint) {
   /** Whether a recorded change is this one. */
   public boolean is(Entry.Intent change) {
     return isOn(change) && change.request().map(fingerprint::equals).orElseGet(() -> what.equals(change.what()));
+  }
+
+  /** Whether nothing shows a difference: formats 1 and 2 have no fingerprint, and hashes of two keys can't be compared. */
+  public boolean mayBe(Entry.Intent change) {
+    return isOn(change)
+        && change.request().map(other -> isLike(other) && !key(other).equals(key(fingerprint))).orElse(true);
+  }
+
+  private static String key(String fingerprint) {
+    return fingerprint.substring(0, fingerprint.lastIndexOf('.') + 1);
   }
 
   /** The same, even if a secret was rotated. */

@@ -51,7 +51,8 @@ public final class Results {
     var whole = joined(parts.stream());
     var masked = joined(parts.stream().map(reporter::hideSecrets));
     return new Request(node, what, digest(node + " " + masked)
-        + key.filter(any -> !masked.equals(whole)).map(secret -> "." + secret.hash(whole)).orElse(""));
+        + key.filter(any -> !masked.equals(whole)).map(secret -> "." + secret.hash("") + "." + secret.hash(whole))
+            .orElse(""));
   }
 
   private static String joined(Stream<String> parts) {

@@ -108,12 +108,22 @@ final class UnconfirmedTest {
     held("1");
     entries.add(new Entry.Done(AT, Place.parse("0")));
     entries.add(new Entry.Done(AT, Place.parse("1")));
-    changed("2#0");
+    changed("2/scope0/enter/0#0");
     entries.add(new Entry.Dropped(AT, Place.parse("0/0#0"), "in doubt"));
     var history = History.of(entries);
     assertEquals(List.of(false, false, Optional.empty(), true),
         List.of(history.isDone(Place.parse("0")), history.isDone(Place.parse("1")), history
-            .verdict(Place.parse("1")), history.answer(Place.parse("2#0")).isPresent()));
+            .verdict(Place.parse("1")), history.answer(Place.parse("2/scope0/enter/0#0")).isPresent()));
+  }
+
+  /** The change after it may have made it false, and isn't repeated. */
+  @Test
+  void aCheckThatALaterChangeHasActedOnIsNotRepeated() {
+    changed("0#0");
+    held("1");
+    changed("2#0");
+    entries.add(new Entry.Dropped(AT, Place.parse("0#0"), "in doubt"));
+    assertEquals(Optional.of(Entry.Gate.Verdict.HELD), History.of(entries).verdict(Place.parse("1")));
   }
 
   /** Nobody knows its end, and it may be at work still: that is found out first. */

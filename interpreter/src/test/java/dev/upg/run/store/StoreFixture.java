@@ -7,6 +7,7 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.RunStore;
+import dev.upg.run.journal.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -60,7 +61,7 @@ abstract class StoreFixture {
   }
 
   static Entry done(String place) {
-    return new Entry.Done(Instant.EPOCH, Place.parse(place));
+    return new Entry.Done(Instant.EPOCH, Place.ROOT.then(new Step.Item(place, 0)));
   }
 
   final List<Entry> stored() throws Exception {

@@ -235,13 +235,13 @@ final class Expectations {
     }
     boolean conditionDecides = it.kind() == Kind.ENSURE || (verb.equals("start") && it.has(Option.ENSURE_STARTED));
     boolean isMarked = it.has(Option.RERUN) && !verb.equals("insert");
-    boolean rerunsEdits = cluster.log.first(Topic.COMMAND, "--edited rerun").isPresent();
-    var counted = rerunsEdits ? applied.stream().filter(request -> !request.edited()).toList() : applied;
-    if (!isMarked && !conditionDecides && repeats.unexcused(counted) > at.times) {
+
+    if (!isMarked && !conditionDecides && repeats.unexcused(applied) > at.times) {
       throw new Violation("once: a change ran again", applied.getLast().text());
     }
     boolean mayBeSkipped = it.has(Option.SKIP) && (!cluster.login.equals("alice")
         || cluster.log.first(Topic.DISASTER, Story.Disaster.Kind.SHUTDOWN).isPresent()
+        || cluster.log.first(Topic.DISASTER, Story.Disaster.Kind.REBOOT_AFTER_EFFECT).isPresent()
         || sent.stream().anyMatch(request -> request.outcome() == Event.Outcome.INTERRUPTED));
     if (applied.size() >= at.times || verb.equals("insert") || mayBeSkipped || mayBeDead(it, at)) {
       return gap;

@@ -97,7 +97,7 @@ final class Oracle {
       case "work" -> value.equals(hasSecret ? Cluster.PASSWORD : "");
       // Work that starts over reads the file that it has cleared.
       case "write" -> value.equals(Node.originalFile(request.node(), hasSecret)) || (value.equals(Node.CLEARED)
-          && (!log.notes(Topic.YES).isEmpty() || requests.stream().anyMatch(Request::isRollback)));
+          && (!Repeats.of(log).answers().isEmpty() || requests.stream().anyMatch(Request::isRollback)));
       case "upload" -> log.first(Topic.COMMAND, "--accept-changes").isPresent() || requests.stream()
           .noneMatch(other -> other.verb().equals("upload") && other.isApplied() && !other.value().equals(value));
       default -> true;

@@ -2,11 +2,16 @@ package dev.upg.tests.resume;
 
 import dev.upg.tests.resume.Event.Request;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Knows when upg may send a change again, or decide something again. */
 record Repeats(List<Request> rollbacks, List<Event.Note> answers) {
   static Repeats of(Log log) {
-    return new Repeats(log.requests().stream().filter(Request::isRollback).toList(), log.notes(Event.Topic.YES));
+    return new Repeats(log.requests().stream().filter(Request::isRollback).toList(),
+        Stream
+            .concat(log.notes(Event.Topic.YES).stream(),
+                log.notes(Event.Topic.COMMAND).stream().filter(line -> line.text().endsWith("--edited rerun")))
+            .toList());
   }
 
   /** How often the change ran at most without a rollback or a yes in between. */

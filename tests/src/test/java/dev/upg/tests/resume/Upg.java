@@ -226,6 +226,10 @@ final class Upg {
         if (!question.endsWith("again?")) {
           throw new Confirmation.CannotAsk("no answer");
         }
+        // No generated `always` undoes anything.
+        if (question.contains("`always`")) {
+          return false;
+        }
         log.note(Event.Topic.YES, question.replace('\n', ' '));
         return true;
       }, Optional.empty());

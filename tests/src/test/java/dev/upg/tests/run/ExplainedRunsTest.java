@@ -9,10 +9,6 @@ import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.run.bind.Binder;
 import dev.upg.tests.check.Programs;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +21,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The pages of {@code upg explain} about inventories, parameters and runs. Each has two samples in {@code explain/}: the wrong one ends with
@@ -37,7 +36,8 @@ final class ExplainedRunsTest {
       Code.CLUSTER_HELD, "takes two runs; LockTest has it", Code.CLUSTER_LOST, "takes two runs; LockTest has it",
       Code.JOURNAL, "a full disk is no program", Code.UNSETTLED, "a run that was cut is no program; CrashTest has it",
       Code.STORE, "needs a database; StoredRunsTest has it", Code.PROJECT_SETTINGS, "StoreOptionsTest has it",
-      Code.NODES_FAILED, "sums up failures that have codes of their own",
+      Code.DIVERGED, "takes a run and a resume; RecordedFactsTest has it", Code.NODES_FAILED,
+      "sums up failures that have codes of their own",
       Code.PRACTICE,
       "is about this machine; the practice tests raise it");
 
