@@ -4,7 +4,6 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
-
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -29,11 +28,14 @@ public final class Batches {
   private final List<Item> all;
   private int count;
 
-  /** @param begun which items an earlier process has begun */
-  public Batches(Foreach loop, List<Value> items, Predicate<Value> begun, Frame frame) {
+  /**
+   * @param begun which items an earlier process has begun
+   * @param total what a percentage refers to: these items, and those that the loop is through with
+   */
+  public Batches(Foreach loop, List<Value> items, Predicate<Value> begun, int total, Frame frame) {
     this.loop = loop;
     this.frame = frame;
-    this.total = items.size();
+    this.total = total;
     items.forEach(item -> waiting.add(new Item(item, key(item), begun.test(item))));
     all = List.copyOf(waiting);
   }

@@ -119,7 +119,9 @@ final class Loops {
   private Optional<Value> run(Work whole, List<Item> items, List<Item> begun, int first) {
     var work = whole.of(Math.max(whole.total(), first + items.size()));
     var all = values(work.all());
-    var batches = new Batches(work.loop(), values(items), values(begun)::contains, work.frame());
+    int past = (int) work.all().stream()
+        .filter(item -> ledger.history().isDone(item.place()) || ledger.progress().isLeftOut(item.place())).count();
+    var batches = new Batches(work.loop(), values(items), values(begun)::contains, work.total() + past, work.frame());
     var waiting = new ArrayList<>(items);
     while (!batches.isEmpty()) {
       int index = first + items.size() - waiting.size();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a journal tells a person about its run.
@@ -128,7 +129,9 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
 
   /** What was entered and not put back: each with its node and its old values, as far as they are known. */
   public List<String> openScopes() {
-    return scopes.stream().map(OpenScope::text).toList();
+    return Stream
+        .concat(scopes.stream().map(OpenScope::text), givenUp.stream().flatMap(node -> node.notRestored().stream()))
+        .toList();
   }
 
   private static void tell(Place key, NodeRecord.Fate fate, Instant at, String why, Map<String, NodeRecord> nodes) {

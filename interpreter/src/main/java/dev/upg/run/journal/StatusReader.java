@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Follows the entries of a journal, as they are written or read later, and knows how the cluster is: which node has which version, what may be
@@ -20,6 +21,8 @@ import java.util.stream.Collectors;
 public final class StatusReader {
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final Map<Place, OpenScope> scopes = new LinkedHashMap<>();
+  /** Settings that only a given-up node could have restored. */
+  private final Set<String> abandoned = new LinkedHashSet<>();
   private final LoopsLeft loops = new LoopsLeft();
   private Optional<Health> health = Optional.empty();
 
@@ -74,7 +77,10 @@ public final class StatusReader {
           node.changes.clear();
         }
       }
-      case Entry.GivenUp dead -> node(dead.node()).isGivenUp = true;
+      case Entry.GivenUp dead -> {
+        node(dead.node()).isGivenUp = true;
+        abandoned.addAll(dead.notRestored());
+      }
       case Entry.Intent intent -> changed(intent);
       case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD && !gate.place().isOfScope() ->
         worker(gate.place()).ifPresent(node -> node.isChecked = true);
@@ -177,6 +183,6 @@ public final class StatusReader {
     settings.putAll(notRestored);
     return new ClusterStatus(nodes.entrySet().stream().map(entry -> new ClusterStatus.Node(entry.getKey(), state(
         entry.getKey(), isRunning), entry.getValue().version, entry.getValue().changedSince)).toList(),
-        List.copyOf(settings.values()), health, List.of());
+        Stream.concat(settings.values().stream(), abandoned.stream()).toList(), health, List.of());
   }
 }

@@ -41,14 +41,14 @@ final class PlannedLoops {
       facts.put("skipped", String.join(", ", chosen.skipped()));
     }
     facts.put("at once",
-        new Batches(loop, chosen.items(), item -> false, frame).most() + " of "
+        new Batches(loop, chosen.items(), item -> false, chosen.items().size(), frame).most() + " of "
             + chosen.all());
     return foresight.block(Block.Kind.LOOP, "foreach " + loop.variable().text() + " in " + Lines.oneLine(loop.items()
         .span().text()), facts, header.since(), () -> foresight.with(header.since(), body));
   }
 
   private Optional<Value> foreseeItems(Foreach loop, List<Value> items, Frame frame) {
-    var batches = new Batches(loop, items, item -> false, frame);
+    var batches = new Batches(loop, items, item -> false, items.size(), frame);
     var ordered = new ArrayList<Value>();
     while (!batches.isEmpty()) {
       ordered.addAll(batches.next(List.of()));

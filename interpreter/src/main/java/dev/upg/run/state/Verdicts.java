@@ -72,7 +72,8 @@ public final class Verdicts {
 
   /** The same of a {@code require} that holds, which a run that goes on asks again on its way. */
   public void met(Position gate, String condition) {
-    boolean isKnown = ledger.history().verdict(gate.place()).equals(Optional.of(Entry.Gate.Verdict.HELD));
+    boolean isKnown = ledger.history().verdict(gate.place()).equals(Optional.of(Entry.Gate.Verdict.HELD))
+        && ledger.history().isActedOn(gate.place());
     if (!isKnown && (ledger.history().hasGates() || ledger.mayHaveChangedBeside(gate))) {
       gate(gate, condition, Entry.Gate.Verdict.HELD);
     }
