@@ -171,9 +171,9 @@ final class Retrace implements Interpreter, Effects {
 
   private Optional<Value> attempt(Statement.Try attempt, Frame frame) {
     var place = frame.place();
-    if (frame.position().recorded() && history.mayHaveChanged(place) && !history.isCleanedUp(place)
-        && !history.isFinished(place)) {
-      attempt.always().ifPresent(block -> always.put(place, new Always(block, frame.then(Step.Part.ALWAYS))));
+    if (attempt.always().isPresent() && frame.position().recorded() && !history.isFinished(place)
+        && !history.isCleanedUp(place) && history.mayHaveChanged(place)) {
+      always.put(place, new Always(attempt.always().get(), frame.then(Step.Part.ALWAYS)));
     }
     var error = Tries.rescued(frame);
     var rescuing = frame.then(Step.Part.RESCUE).inner();

@@ -124,10 +124,6 @@ public final class Progress {
     }).toList();
   }
 
-  public synchronized boolean isNotPutBack(Place place) {
-    return notPutBack.containsKey(place);
-  }
-
   public synchronized Map<Place, String> notPutBackByPlace() {
     return new LinkedHashMap<>(notPutBack);
   }

@@ -243,11 +243,20 @@ final class Expectations {
         || cluster.log.first(Topic.DISASTER, Story.Disaster.Kind.SHUTDOWN).isPresent()
         || cluster.log.first(Topic.DISASTER, Story.Disaster.Kind.REBOOT_AFTER_EFFECT).isPresent()
         || sent.stream().anyMatch(request -> request.outcome() == Event.Outcome.INTERRUPTED));
-    if (applied.size() >= at.times || verb.equals("insert") || mayBeSkipped || mayBeDead(it, at)) {
+    if (applied.size() >= at.times || verb.equals("insert") || mayBeSkipped || mayBeDead(it, at)
+        || (conditionDecides && isStartedSince(at.key(it)))) {
       return gap;
     }
     postponed.addAll(applied.isEmpty() ? List.of() : List.of(verb + " " + at.key(it) + " for the equal item"));
     return applied.isEmpty() ? gap.or(() -> Optional.of(verb + " " + at.key(it))) : gap;
+  }
+
+  /** A later statement has started the server that this one stopped, so its {@code ensure} has nothing to do. */
+  private boolean isStartedSince(String key) {
+    var applied = requests.stream().filter(Request::isApplied).toList();
+    return applied.stream().filter(stop -> stop.verb().equals("stop") && stop.key().equals(key))
+        .anyMatch(stop -> applied.stream().anyMatch(
+            start -> start.verb().equals("start") && start.node().equals(stop.node()) && start.time() > stop.time()));
   }
 
   private boolean mayBeDead(Statement it, Context at) {
