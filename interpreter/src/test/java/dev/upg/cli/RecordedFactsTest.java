@@ -225,4 +225,18 @@ final class RecordedFactsTest extends ServersInFolders {
     assertEquals("stop install 2 start stop install 3 start", log("a"));
     assertEquals("stop install 2 start install 3 start", log("b"));
   }
+
+  @Test
+  void nothingNewRunsInABlockWhoseScopeIsBeingRestored() throws IOException {
+    failing("""
+        scope held(node: node { home: path }) {
+          enter { remote node in node.home "./db hold" }
+          leave { remote node in node.home "./db release; test ! -e broken-2" }
+        }
+        with held(db[0]) { foreach node in db where has(node, "due") { remote node in node.home "./db compact" } }
+        """);
+    write("a/due", "");
+    resumes();
+    assertEquals("hold release release", log("a"));
+  }
 }

@@ -135,15 +135,16 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     return new OpenScope(shown, inside.node(), before()).text();
   }
 
-  /**
-   * Returns why it isn't restored, if it isn't.
-   *
-   * @param completed whether the block has completed, so that a resumed run needn't enter again
-   */
-  Optional<Failure> leave(boolean completed) {
+  /** After a block that didn't complete. Returns why the scope isn't restored, if it isn't. */
+  Optional<Failure> leave() {
+    return leave(false, false);
+  }
+
+  /** The parameters are those of {@link Entry.ScopeLeaving}. */
+  Optional<Failure> leave(boolean completed, boolean over) {
     var run = inside.context().run();
     var ledger = ledger();
-    ledger.keep(now -> new Entry.ScopeLeaving(now, place(), completed));
+    ledger.keep(now -> new Entry.ScopeLeaving(now, place(), completed, over));
     var why = Optional.of("this is a bug in upg");
     try {
       run.stopping().undisturbed(() -> inside.then(Step.Part.LEAVE).shield().run(declaration().leave()));

@@ -242,9 +242,9 @@ final class Executor implements Interpreter {
     ledger.requireScopes(frame.position());
     try {
       return run(taken.get().statements(), inside);
-    } catch (Failure failure) {
+    } catch (Failure | Rerun ended) {
       ledger.rollbacks().ended(frame.position(), place.position());
-      throw failure;
+      throw ended;
     }
   }
 

@@ -38,6 +38,9 @@ final class Scopes {
 
   private Optional<Value> enter(Statement.With with, int index, Frame frame) {
     if (index == with.scopes().size()) {
+      if (ledger.isDone(frame.position().then(Step.Part.BODY))) {
+        return Optional.empty();
+      }
       new LapsedChecks(with, frame).afterEntering();
       return frame.then(Step.Part.BODY).run(with.body());
     }
@@ -71,7 +74,7 @@ final class Scopes {
       }
       new LapsedChecks(with, frame).beforeLeaving();
       // The first failure is the one that counts; what couldn't be restored is reported beside it.
-      throw scope.leave(false).<RuntimeException>map(second -> switch (first) {
+      throw scope.leave().<RuntimeException>map(second -> switch (first) {
         case Failure failure ->
           failure.with(failure.bare().with(new Note(NOT_PUT_BACK, scope.shown() + ": " + second.getMessage())));
         case Stopped stopped -> second;
@@ -82,11 +85,12 @@ final class Scopes {
       if (stays(scope, frame)) {
         stay(scope, false);
       } else {
-        scope.leave(false);
+        scope.leave();
       }
       throw bug;
     }
-    var failed = scope.leave(ledger.isComplete(frame.position()));
+    boolean completed = ledger.isComplete(frame.position());
+    var failed = scope.leave(completed, completed && returned.isEmpty());
     if (failed.isPresent()) {
       throw failed.get();
     }

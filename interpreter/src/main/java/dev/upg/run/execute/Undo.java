@@ -81,7 +81,7 @@ final class Undo {
   private Optional<Failure> leave(Entry.ScopeEntered entered) {
     var scope = ActiveScope.recorded(entered, top).or(() -> retrace().scope(entered.place()));
     ledger.reach(entered.place());
-    var failed = scope.flatMap(active -> active.leave(false));
+    var failed = scope.flatMap(active -> active.leave());
     if (scope.isEmpty() || failed.flatMap(Failure::goneNode).isPresent()) {
       askOperator(entered);
       return Optional.empty();

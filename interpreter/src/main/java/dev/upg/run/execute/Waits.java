@@ -49,9 +49,9 @@ final class Waits {
     var otherwise = frame.then(Step.Part.ELSE).with(frame.environment().handler());
     try {
       return otherwise.run(wait.otherwise().get());
-    } catch (Failure failure) {
+    } catch (Failure | Rerun ended) {
       ledger.rollbacks().ended(frame.position(), otherwise.position());
-      throw failure;
+      throw ended;
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.upg.run.journal;
 
+import dev.upg.run.json.JsonField;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -165,8 +166,12 @@ public sealed interface Entry {
     }
   }
 
-  /** @param completed false when the block failed or was stopped, so that a resumed run has to enter again */
-  record ScopeLeaving(Instant at, Place place, boolean completed) implements Entry {}
+  /**
+   * @param completed false when the block failed or was stopped, so that a resumed run has to enter again
+   * @param over whether it completed without a {@code return}, so that a resumed run needn't go through it
+   */
+  record ScopeLeaving(Instant at, Place place, boolean completed,
+      @JsonField(written = JsonField.Written.IF_SET) boolean over) implements Entry {}
 
   /** @param succeeded false when something could not be put back */
   record ScopeLeft(Instant at, Place place, String shown, boolean completed, boolean succeeded) implements Entry {}

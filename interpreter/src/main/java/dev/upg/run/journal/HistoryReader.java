@@ -38,6 +38,8 @@ final class HistoryReader {
   private final Set<Place> repeated = new HashSet<>();
   /** Values from after such a change: only work that has begun with them keeps them. */
   private final Set<Place> outdated = new HashSet<>();
+  /** Values in a block that has completed: its scope may be restored, so it must decide nothing anew. */
+  private final Set<Place> closed = new HashSet<>();
   /** Scopes that are being left, and whether their blocks completed. */
   private final Map<Place, Boolean> leaving = new LinkedHashMap<>();
   /** Changes with an unknown result that were rolled back: whatever became of them, they run again. */
@@ -66,8 +68,8 @@ final class HistoryReader {
   private boolean isKept(Entry.Look look, int index) {
     var owner = look.owner().orElse(look.key());
     var branch = owner.branch();
-    if (!outdated.contains(look.key())
-        && changes.stream().anyMatch(change -> change.getValue() > index && change.getKey().isUnder(branch))) {
+    if (!outdated.contains(look.key()) && (closed.contains(look.key())
+        || changes.stream().anyMatch(change -> change.getValue() > index && change.getKey().isUnder(branch)))) {
       return true;
     }
     // A check that failed without probing has rejected a variable.
@@ -111,6 +113,7 @@ final class HistoryReader {
         history.probes.put(look.key(), look);
         history.intents.remove(look.key());
         outdated.remove(look.key());
+        closed.remove(look.key());
         if (!look.key().endsWith(Step.Global.class::isInstance)) {
           looks.put(look.key(), at);
         }
@@ -135,7 +138,17 @@ final class HistoryReader {
         leaving.remove(scope.place());
         comeBackTo(scope.place());
       }
-      case Entry.ScopeLeaving scope -> leaving.put(scope.place(), scope.completed());
+      case Entry.ScopeLeaving scope -> {
+        leaving.put(scope.place(), scope.completed());
+        if (scope.completed()) {
+          var body = scope.place().parent().then(Part.BODY);
+          looks.keySet().stream().filter(key -> key.isUnder(body) && !history.probes.get(key).is(Entry.Look.Use.CHECK))
+              .forEach(closed::add);
+        }
+        if (scope.over()) {
+          history.done.add(scope.place().parent().then(Part.BODY));
+        }
+      }
       case Entry.ScopeLeft scope when scope.succeeded() -> left(scope);
       case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.UNSURE -> history.unsure.put(gate.place(), gate);
       case Entry.Gate gate -> {
@@ -234,6 +247,9 @@ final class HistoryReader {
       return;
     }
     history.drop(place);
+    if (place.endsWith(Step.Scope.class::isInstance)) {
+      history.done.remove(place.parent().then(Part.BODY));
+    }
     switch (dropped.why()) {
       case Entry.Dropped.ASKED_AGAIN -> {
         if (history.gates.containsKey(place) && history.isLeftAfter(place)) {

@@ -80,7 +80,7 @@ final class HistoryTest {
   void aScopeThatWasLeftWhileItsEnteringWasCutIsEnteredAndLeftAgain() {
     var cut = History.of(List.of(look("2/scope0/0#0"),
         new Entry.ScopeEntered(AT, Place.parse("2/scope0"), Optional.empty(), "meta_level", Map.of(), Optional.empty()),
-        intent("2/scope0/enter/0#0"), new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false),
+        intent("2/scope0/enter/0#0"), new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false, false),
         intent("2/scope0/leave/0#0"), result("2/scope0/leave/0#0"),
         new Entry.ScopeLeft(AT, Place.parse("2/scope0"), "meta_level", false, true)));
     var settled = cut.with(result("2/scope0/enter/0#0"));
@@ -94,7 +94,7 @@ final class HistoryTest {
   void aScopeThatWasLeftEarlyIsLeftAgainAlthoughTheCutChangeOfItsLeavingWasMade() {
     var cut = History.of(List.of(intent("2/scope0/enter/0#0"), result("2/scope0/enter/0#0"),
         new Entry.ScopeEntered(AT, Place.parse("2/scope0"), Optional.empty(), "meta_level", Map.of(), Optional.empty()),
-        new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false), intent("2/scope0/leave/0#0")));
+        new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false, false), intent("2/scope0/leave/0#0")));
     assertTrue(cut.with(result("2/scope0/leave/0#0")).answer(Place.parse("2/scope0/leave/0#0")).isEmpty());
   }
 
@@ -110,7 +110,7 @@ final class HistoryTest {
     var history = History.of(List.of(look("2/scope0/0#0"), intent("2/scope0/enter/0#0"), result("2/scope0/enter/0#0"),
         new Entry.ScopeEntered(AT, Place.parse("2/scope0"), Optional.empty(), "meta_level", Map.of(), Optional.empty()),
         intent("2/body/0[a]/0#0"), result("2/body/0[a]/0#0"), new Entry.Done(AT, Place.parse("2/body/0[a]")),
-        new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false), intent("2/scope0/leave/0#0"),
+        new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false, false), intent("2/scope0/leave/0#0"),
         result("2/scope0/leave/0#0"),
         new Entry.ScopeLeft(AT, Place.parse("2/scope0"), "meta_level", false, true)));
     assertTrue(history.answer(Place.parse("2/scope0/0#0")).isEmpty());
@@ -124,7 +124,7 @@ final class HistoryTest {
   void aScopeWhoseLeavingWasCutKeepsWhatItReadBefore() {
     var history = History.of(List.of(look("2/scope0/0#0"), intent("2/scope0/enter/0#0"), result("2/scope0/enter/0#0"),
         new Entry.ScopeEntered(AT, Place.parse("2/scope0"), Optional.empty(), "meta_level", Map.of(), Optional.empty()),
-        new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false), intent("2/scope0/leave/0#0"),
+        new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false, false), intent("2/scope0/leave/0#0"),
         result("2/scope0/leave/0#0")));
     assertTrue(history.answer(Place.parse("2/scope0/0#0")).isPresent());
     assertTrue(history.answer(Place.parse("2/scope0/enter/0#0")).isEmpty());
@@ -137,7 +137,7 @@ final class HistoryTest {
   void aScopeThatCouldNotBePutBackKeepsWhatItReadBefore() {
     var history = History.of(List.of(look("2/scope0/0#0"), intent("2/scope0/enter/0#0"), result("2/scope0/enter/0#0"),
         new Entry.ScopeEntered(AT, Place.parse("2/scope0"), Optional.empty(), "meta_level", Map.of(), Optional.empty()),
-        new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false),
+        new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false, false),
         new Entry.ScopeLeft(AT, Place.parse("2/scope0"), "meta_level", false, false)));
     assertTrue(history.answer(Place.parse("2/scope0/0#0")).isPresent());
     assertTrue(history.answer(Place.parse("2/scope0/enter/0#0")).isEmpty());
@@ -147,7 +147,7 @@ final class HistoryTest {
   void aScopeWhoseBlockCameToItsEndIsNotEnteredAgain() {
     var history = History.of(List.of(intent("2/scope0/enter/0#0"), result("2/scope0/enter/0#0"),
         new Entry.ScopeEntered(AT, Place.parse("2/scope0"), Optional.empty(), "meta_level", Map.of(), Optional.empty()),
-        new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), true), intent("2/scope0/leave/0#0")));
+        new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), true, false), intent("2/scope0/leave/0#0")));
     assertTrue(history.answer(Place.parse("2/scope0/enter/0#0")).isPresent());
     assertFalse(history.open().isEmpty());
   }

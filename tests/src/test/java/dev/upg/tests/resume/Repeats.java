@@ -29,11 +29,12 @@ record Repeats(List<Request> rollbacks, List<Event.Note> answers) {
     return most;
   }
 
-  /** Whether a rollback between the two may have made the work start over. One in another node's turn doesn't. */
+  /** Whether a rollback or {@code --edited rerun} between the two may have made the work start over. One in another node's turn doesn't. */
   boolean startedOver(Request one, Request other) {
-    return rollbacks.stream().anyMatch(rollback -> isBetween(rollback, one, other) && (rollback.items().isEmpty()
-        || one.items().isEmpty() || rollback.node().equals(one.node())
-        || rollback.items().stream().anyMatch(one.items()::contains)));
+    return answers.stream().anyMatch(yes -> yes.topic() == Event.Topic.COMMAND && isBetween(yes, one, other))
+        || rollbacks.stream().anyMatch(rollback -> isBetween(rollback, one, other) && (rollback.items().isEmpty()
+            || one.items().isEmpty() || rollback.node().equals(one.node())
+            || rollback.items().stream().anyMatch(one.items()::contains)));
   }
 
   private static boolean isBetween(Event event, Request one, Request other) {
