@@ -72,7 +72,7 @@ final class RepeatPolicy {
         throw failure;
       }
 
-      rerun(withLater(causesOf(statement, frame), frame));
+      rerun(inReach(withLater(causesOf(statement, frame), frame), frame));
       var seen = seen(frame, Purposes.condition(statement));
       boolean isOthers = isAboutOthers(frame, seen);
       if (isGate(statement, frame)) {
@@ -223,11 +223,21 @@ final class RepeatPolicy {
   private List<Unconfirmed.Change> inDoubt(Frame gate, Set<String> named) {
     var verdicts = ledger.verdicts();
     boolean isKnown = ledger.history().hasGates() || ledger.instructions().rerun();
-    return isKnown && verdicts.hasFailed(gate.position())
-        ? ledger.instructions().rerun()
-            ? verdicts.repeatable(gate.position(), named)
-            : verdicts.unconfirmed(gate.position())
-        : List.of();
+    if (!isKnown || !verdicts.hasFailed(gate.position())) {
+      return List.of();
+    }
+    return inReach(ledger.instructions().rerun()
+        ? verdicts.repeatable(gate.position(), named)
+        : verdicts.unconfirmed(gate.position()), gate);
+  }
+
+  /** An abort only restores: it repeats nothing outside the {@code leave} or {@code always} block that it is running. */
+  private List<Unconfirmed.Change> inReach(List<Unconfirmed.Change> changes, Frame frame) {
+    if (changes.isEmpty() || !ledger.instructions().aborting()) {
+      return changes;
+    }
+    var blocks = frame.place().around(step -> step == Step.Part.LEAVE || step == Step.Part.ALWAYS);
+    return changes.stream().filter(change -> !blocks.isEmpty() && change.again().isUnder(blocks.getLast())).toList();
   }
 
   private void rerun(List<Unconfirmed.Change> changes) {
