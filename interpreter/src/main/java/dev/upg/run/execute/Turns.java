@@ -85,7 +85,7 @@ final class Turns {
     }
   }
 
-  /** @param onFailure is told of one that ends the loop, before the node counts as ended */
+  /** @param onFailure runs when a failure ends the loop, before the node counts as ended */
   private Optional<Value> one(Work work, Item item, int index, Frame frame, Runnable onFailure) {
     stopping.checkpoint(frame);
     if (!work.isWanted.test(item)) {
@@ -166,7 +166,7 @@ final class Turns {
     }
   }
 
-  /** A broken guard, and a setting that wasn't put back, are more than a matter of one node. */
+  /** A broken guard or an unrestored setting affects the whole cluster, so neither is tolerated. */
   private boolean isTolerated(Failure failure, String node, long limit) {
     return !failure.isGuard() && ledger.progress().notPutBack().isEmpty()
         && nodeFailures.tolerate(new NodeFailure(node, failure), limit);

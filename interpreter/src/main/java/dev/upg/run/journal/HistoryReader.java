@@ -38,7 +38,7 @@ final class HistoryReader {
   private final Set<Place> repeated = new HashSet<>();
   /** Values from after such a change: only work that has begun with them keeps them. */
   private final Set<Place> outdated = new HashSet<>();
-  /** Values in a block that has completed: its scope may be restored, so it must decide nothing anew. */
+  /** Values in a completed block. Its scope may already be restored, so they are not probed again. */
   private final Set<Place> closed = new HashSet<>();
   /** Scopes that are being left, and whether their blocks completed. */
   private final Map<Place, Boolean> leaving = new LinkedHashMap<>();

@@ -99,7 +99,7 @@ final class ClusterHold implements Permission {
   /**
    * @param record what the run has come to: while that is half done, others are told and kept out
    * @param changed the nodes that any of its processes changed
-   * @param warn is told of locks that stay behind
+   * @param warn reports the locks that were not released
    */
   void end(RunRecord record, Set<String> changed, Consumer<String> warn) {
     boolean isStored = fencing.map(StoreFencing::finish).orElse(true);
