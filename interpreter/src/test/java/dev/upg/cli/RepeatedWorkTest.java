@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.io.IOException;
-import java.nio.file.Files;
 
 /** Which commands a resumed run repeats, in which order, and which it never does. */
 final class RepeatedWorkTest extends ServersInFolders {
@@ -275,5 +274,32 @@ final class RepeatedWorkTest extends ServersInFolders {
     var resumed = run("resume");
     assertEquals(Exit.FINE, resumed.code(), resumed.toString());
     assertTrue(resumed.out().indexOf("▸ a") < resumed.out().indexOf("▸ b"), resumed.out());
+  }
+
+  /** An abort doesn't run the playbook, and the resumed playbook no longer has the {@code with}. */
+  @ParameterizedTest
+  @CsvSource({"abort, false, prepare mute work unmute unmute", "resume, true, prepare mute work unmute"})
+  void aCheckInARestoreOutsideThePlaybookRepeatsNothingBeforeIt(String verb, boolean isRemoved, String log)
+      throws IOException {
+    var scope = """
+        scope muted(node: node { home: path }) {
+          enter { remote node in node.home "./db mute" }
+          leave {
+            remote node in node.home on resume rerun "./db unmute"
+            require has(node, "heard")
+          }
+        }
+        let node = db[0]
+        remote node in node.home on resume rerun "./db prepare"
+        """;
+    failing(scope + "with muted(node) { remote node in node.home on resume rerun \"./db work\" }");
+    if (isRemoved) {
+      write("a.upg", HEAD + scope);
+    }
+    var failed = run(verb, "--accept-changes");
+    assertEquals(Exit.STOPPED, failed.code(), failed.toString());
+    assertEquals(log, log("a"));
+    write("a/heard", "");
+    assertEquals(Exit.FINE, run(verb, "--accept-changes").code());
   }
 }

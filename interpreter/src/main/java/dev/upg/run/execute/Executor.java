@@ -31,6 +31,7 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
+import dev.upg.run.state.Recording;
 import dev.upg.run.state.Rerun;
 import java.io.IOException;
 import java.time.Duration;
@@ -81,6 +82,11 @@ final class Executor implements Interpreter {
     var loops = new Loops(run, new NodeFailures(), new Pause(run));
     return new Context(program, run, LiveEffects.readOnly(run),
         new Executor(program, run, questions, new HealthGates(run), loops, Optional.empty()));
+  }
+
+  /** @see Undo#run */
+  void undo(Frame top, Recording recording) {
+    new Undo(top, questions, repeatPolicy, recording.selector()).run(recording.aborting());
   }
 
   @Override

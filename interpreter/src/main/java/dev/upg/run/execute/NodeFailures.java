@@ -6,17 +6,19 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.run.effect.Failure;
-
+import dev.upg.run.journal.Place;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The nodes that failed while loops went on: {@code stop after N failures} counts them over the whole run. Thread-safe. */
 final class NodeFailures {
-  private final Set<String> up = new HashSet<>();
+  /** The failed nodes that may be down, each with the loop in which it failed last. */
+  private final Map<String, Place> down = new HashMap<>();
 
   record NodeFailure(String node, Failure failure) {}
 
@@ -25,12 +27,12 @@ final class NodeFailures {
   private final List<NodeFailure> counted = new ArrayList<>();
 
   /** Whether the loop goes on: this node is kept as failed, and fewer than {@code limit} are. */
-  synchronized boolean tolerate(NodeFailure failure, long limit) {
+  synchronized boolean tolerate(NodeFailure failure, Place loop, long limit) {
     if (limit == 1) {
       return false;
     }
     counted.add(failure);
-    up.remove(failure.node());
+    down.put(failure.node(), loop);
     if (names(counted).count() >= limit) {
       return false;
     }
@@ -38,14 +40,23 @@ final class NodeFailures {
     return true;
   }
 
-  /** It was worked on again, and is up. */
-  synchronized void recovered(String node) {
-    up.add(node);
+  /**
+   * Call this when a turn begins, and the result if the turn succeeds. Only a later loop recovers a node: the turn of a loop inside or around the
+   * one where it failed belongs to other work.
+   */
+  synchronized Runnable recovery(String node, Place turn) {
+    var failedIn = down.get(node);
+    return failedIn == null || turn.isUnder(failedIn) ? () -> {} : () -> recovered(node, failedIn);
+  }
+
+  private synchronized void recovered(String node, Place failedIn) {
+    down.remove(node, failedIn);
   }
 
   /** Those of these nodes that failed, and that no later loop has found well: they may be down. */
   synchronized List<NodeFailure> down(Set<String> nodes) {
-    return counted.stream().filter(failure -> nodes.contains(failure.node()) && !up.contains(failure.node())).toList();
+    return counted.stream().filter(failure -> nodes.contains(failure.node()) && down.containsKey(failure.node()))
+        .toList();
   }
 
   /** What failed before a loop that stops after so many failures, when that is too much for it to begin. */

@@ -52,10 +52,11 @@ final class RepeatPolicy {
   private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
   private final Ledger ledger;
   private final Questions questions;
+  private volatile Place reach = Place.ROOT;
+
   RepeatPolicy(RunServices run, Questions questions) {
     this.ledger = run.ledger();
     this.questions = questions;
-
   }
 
   /** Runs a statement; where it finds a value or a state wanting, what brought that about may be made again. */
@@ -72,7 +73,7 @@ final class RepeatPolicy {
         throw failure;
       }
 
-      rerun(inReach(withLater(causesOf(statement, frame), frame), frame));
+      rerun(inReach(withLater(causesOf(statement, frame), frame)));
       var seen = seen(frame, Purposes.condition(statement));
       boolean isOthers = isAboutOthers(frame, seen);
       if (isGate(statement, frame)) {
@@ -228,16 +229,21 @@ final class RepeatPolicy {
     }
     return inReach(ledger.instructions().rerun()
         ? verdicts.repeatable(gate.position(), named)
-        : verdicts.unconfirmed(gate.position()), gate);
+        : verdicts.unconfirmed(gate.position()));
   }
 
-  /** An abort only restores: it repeats nothing outside the {@code leave} or {@code always} block that it is running. */
-  private List<Unconfirmed.Change> inReach(List<Unconfirmed.Change> changes, Frame frame) {
-    if (changes.isEmpty() || !ledger.instructions().aborting()) {
-      return changes;
+  /** Runs a block out of its place in the playbook. There is no statement before it to return to, so only its own changes can be repeated. */
+  <T> T confinedTo(Place block, Supplier<T> work) {
+    reach = block;
+    try {
+      return work.get();
+    } finally {
+      reach = Place.ROOT;
     }
-    var blocks = frame.place().around(step -> step == Step.Part.LEAVE || step == Step.Part.ALWAYS);
-    return changes.stream().filter(change -> !blocks.isEmpty() && change.again().isUnder(blocks.getLast())).toList();
+  }
+
+  private List<Unconfirmed.Change> inReach(List<Unconfirmed.Change> changes) {
+    return changes.stream().filter(change -> change.again().isUnder(reach)).toList();
   }
 
   private void rerun(List<Unconfirmed.Change> changes) {

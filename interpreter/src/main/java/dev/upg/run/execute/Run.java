@@ -47,6 +47,7 @@ public final class Run implements Stoppable {
   private final Stopping stopping;
   private final Questions questions;
   private final Pause pause;
+  private final Executor executor;
   private final Context context;
   private final HealthGates gates;
   private final ChangePermit permit;
@@ -71,8 +72,9 @@ public final class Run implements Stoppable {
     this.pause = new Pause(run);
     this.gates = new HealthGates(run);
     this.permit = new ChangePermit(cluster.permission(), gates);
-    this.context = new Context(program, run, new LiveEffects(run, permit::mayChange),
-        new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause), operator.onFailure()));
+    this.executor = new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause),
+        operator.onFailure());
+    this.context = new Context(program, run, new LiveEffects(run, permit::mayChange), executor);
   }
 
   /** Runs to the end; failures are told as events. Never throws for what a playbook or a host does. */
@@ -107,7 +109,7 @@ public final class Run implements Stoppable {
       if (!recording.aborting()) {
         frame.inner().run(program.bound().program().unit().statements());
       }
-      new Undo(frame, questions, recording.selector()).run(recording.aborting());
+      executor.undo(frame, recording);
       // The cluster is released after an abort, so nothing of this run may still be running there.
       interruptedChanges.filter(any -> recording.aborting()).ifPresent(InterruptedChanges::settleUnreached);
       requireComplete();

@@ -123,6 +123,7 @@ final class Turns {
     pause.await(node.name(), frame);
     var start = clock.now();
     reporter.report(now -> new RunEvent.NodeStarted(now, node.name(), index + 1, work.total));
+    var recovery = nodeFailures.recovery(node.name(), frame.place());
     boolean succeeded = false;
     boolean goesOn = false;
     boolean stopped = false;
@@ -132,7 +133,7 @@ final class Turns {
       var returned = (work.limit > 1 ? onNode.unattended() : onNode).run(work.loop.body());
       succeeded = true;
       ledger.unfinished(frame.place(), false);
-      nodeFailures.recovered(node.name());
+      recovery.run();
       ledger.jobs().forgetOn(hosts.address(node));
       return returned;
     } catch (Stopped | Rerun stop) {
@@ -140,7 +141,7 @@ final class Turns {
       throw stop;
     } catch (Failure failure) {
       boolean isGone = failure.goneNode().equals(Optional.of(node.name()));
-      goesOn = isGone || isTolerated(failure, node.name(), work.limit);
+      goesOn = isGone || isTolerated(failure, node.name(), work);
       if (isGone || !goesOn) {
         throw failure;
       }
@@ -167,9 +168,9 @@ final class Turns {
   }
 
   /** A broken guard or an unrestored setting affects the whole cluster, so neither is tolerated. */
-  private boolean isTolerated(Failure failure, String node, long limit) {
+  private boolean isTolerated(Failure failure, String node, Work work) {
     return !failure.isGuard() && ledger.progress().notPutBack().isEmpty()
-        && nodeFailures.tolerate(new NodeFailure(node, failure), limit);
+        && nodeFailures.tolerate(new NodeFailure(node, failure), work.frame.place(), work.limit);
   }
 
   /** A batch: when one fails and the loop isn't to go on, the others finish their statement and stop. */

@@ -22,15 +22,17 @@ final class Undo {
   private final RunServices run;
   private final Ledger ledger;
   private final Questions questions;
+  private final RepeatPolicy repeats;
   private final String selector;
   private @Nullable Retrace retrace;
 
   /** @param selector what follows {@code upg abort} to name the run */
-  Undo(Frame top, Questions questions, String selector) {
+  Undo(Frame top, Questions questions, RepeatPolicy repeats, String selector) {
     this.top = top;
     this.run = top.context().run();
     this.ledger = run.ledger();
     this.questions = questions;
+    this.repeats = repeats;
     this.selector = selector;
   }
 
@@ -53,7 +55,10 @@ final class Undo {
           .findFirst().orElseThrow();
       pending.remove(next);
       var scope = scopes.get(next);
-      (scope == null ? always(Objects.requireNonNull(retrace().always().get(next))) : leave(scope))
+      (scope == null
+          ? repeats.confinedTo(next.then(Step.Part.ALWAYS),
+              () -> always(Objects.requireNonNull(retrace().always().get(next))))
+          : repeats.confinedTo(next.then(Step.Part.LEAVE), () -> leave(scope)))
           .ifPresent(failures::add);
     }
     if (!failures.isEmpty()) {
