@@ -6,55 +6,29 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.upg.machines.clock.Clock;
 import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.Host;
 import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.local.LocalHost;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-final class ClusterLockTest {
-  private static final Holder ANN = new Holder("20261121-020000-aaaa", "ann", "control-1", 1, "2026-11-21T02:00:00Z",
-      "Pegasus: high-availability rolling upgrade", "/home/ann/.upg/runs/20261121-020000-aaaa", false, "replica-3");
-  private static final Holder BO = new Holder("20261121-020500-bbbb", "bo", "control-2", 2, "2026-11-21T02:05:00Z",
-      "Pegasus: simplified rolling upgrade", "/home/bo/.upg/runs/20261121-020500-bbbb", false, "");
-
-  private static final Holder CY = new Holder("20261121-020700-cccc", "cy", "control-3", 3, "2026-11-21T02:07:00Z",
-      "Pegasus: settings", "/home/cy/.upg/runs/20261121-020700-cccc", false, "");
-
-  @TempDir
-  private Path folder;
-
-  private final LocalHost machine = new LocalHost();
-  private final HandClock clock = new HandClock();
-  private final CompletableFuture<String> lost = new CompletableFuture<>();
-  private final List<String> waitedFor = new ArrayList<>();
-  private final List<Holder> takenFrom = new ArrayList<>();
-  private boolean works = true;
-
+final class ClusterLockTest extends LocksInFolders {
   @Test
   void theSecondIsToldWhoIsFirst() throws Exception {
     var first = take(ANN);
@@ -390,71 +364,6 @@ final class ClusterLockTest {
     lock.close();
   }
 
-  /** Takes the lock, and releases it while `n3` and `n4` are down. */
-  private Set<String> releaseWithNodesDown(Holder holder) throws Exception {
-    var host = new AtomicReference<Host>(machine);
-    var lock = ClusterLock.take(List.of(node("n1"), node("n2"), switched("n3", host)), () -> holder, claim(), clock,
-        lost::complete);
-    lock.take(switched("n4", host));
-    host.set(JoblessHost.down());
-    return lock.close(List.of());
-  }
-
-  private LockNode switched(String name, AtomicReference<Host> host) throws IOException {
-    return new LockNode(name, name, new SwitchedHost(host), node(name).folder());
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {0, 2})
-  void aLockOnANodeThatWasDownAtTheReleaseBlocksNobody(int fence) throws Exception {
-    assertEquals(Set.of(), releaseWithNodesDown(ANN.fenced(fence, 0)));
-    assertTrue(Files.exists(file("n3")) && Files.exists(file("n4")));
-    try (var next = take(BO)) {
-      assertEquals(Optional.empty(), next.take(node("n4")));
-    }
-    assertEquals(List.of(), takenFrom);
-    assertEquals(List.of(), waitedFor);
-    assertFalse(Files.exists(file("n3")) || Files.exists(file("n4")));
-  }
-
-  @Test
-  void norDoesItEndARunDuringWhichTheNodeComesBack() throws Exception {
-    releaseWithNodesDown(ANN);
-    var host = new AtomicReference<Host>(JoblessHost.down());
-    try (var next = ClusterLock.take(List.of(node("n1"), node("n2"), switched("n3", host)), () -> BO, claim(), clock,
-        lost::complete)) {
-      host.set(machine);
-      assertTrue(next.confirm());
-      clock.passes(Duration.ofMinutes(1));
-      assertEquals(Optional.empty(), next.refusal());
-    }
-  }
-
-  @Test
-  void aReleaseSaysNothingOfALaterProcessOfItsRun() throws Exception {
-    releaseWithNodesDown(ANN);
-    take(new Holder(ANN.run(), "ann", "control-1", 99, BO.since(), ANN.doing(), ANN.folder(), false, "")).leave("n1");
-    assertThrows(LockFailure.Held.class, () -> take(BO));
-  }
-
-  @Test
-  void aReleaseThatTooFewNodesKnowOfIsReported() throws Exception {
-    var host = new AtomicReference<Host>(machine);
-    var lock = ClusterLock.take(List.of(node("n1"), switched("n2", host), switched("n3", host)), () -> ANN, claim(),
-        clock, lost::complete);
-    host.set(JoblessHost.down());
-    assertEquals(Set.of("n2", "n3"), lock.close(List.of()));
-  }
-
-  @Test
-  void oneOfTwoKeepersReleasesTheLockOfOneThatWasGivenUp() throws Exception {
-    var both = List.of(node("n1"), node("n2"));
-    ClusterLock.take(both, () -> ANN, claim(), clock, lost::complete).leave("n2");
-    assertEquals(Set.of(), ClusterLock.take(List.of(node("n1")), () -> ANN, claim(), clock, lost::complete)
-        .close(List.of(down("n2"))));
-    ClusterLock.take(both, () -> BO, claim(), clock, lost::complete).close();
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"size=8k", "nr_inodes=4"})
   void aRunKeepsItsLockOnAFullDisk(String limit) throws Exception {
@@ -490,102 +399,5 @@ final class ClusterLockTest {
         () -> ClusterLock.take(List.of(node("n1")), () -> ANN, claim(), clock, lost::complete));
     assertTrue(failure.reasons().get("n1").startsWith("can't write the lock file: mkdir: "), failure.reasons()
         .toString());
-  }
-
-  private ClusterLock take(Holder holder, String... takeOver) throws Exception {
-    return ClusterLock.take(nodes(), () -> holder, claim(takeOver), clock, lost::complete);
-  }
-
-  private Claim claim(String... from) {
-    return new Claim(Set.of(from), Set.of(), held -> false,
-        held -> works && !held.isStale() && !held.holder().stopped(),
-        held -> takenFrom.add(held.holder()), living -> waitedFor.add(living.run()));
-  }
-
-  /** @param seconds since it was renewed */
-  private void lockOf(String node, Holder holder, long seconds) throws IOException {
-    Files.createDirectories(file(node).getParent());
-    Files.writeString(file(node), holder.text() + "renewed=" + (Instant.now().getEpochSecond() - seconds) + "\n");
-  }
-
-  private Path file(String node) {
-    return folder.resolve(node).resolve("upg-lock").resolve(node);
-  }
-
-  private List<LockNode> nodes() throws IOException {
-    var nodes = new ArrayList<LockNode>();
-    for (var name : List.of("n1", "n2", "n3")) {
-      nodes.add(node(name));
-    }
-    return nodes;
-  }
-
-  /** This machine, with a folder for temporary files of its own. */
-  private LockNode node(String name) throws IOException {
-    if (!Files.exists(folder.resolve(name))) {
-      Files.createDirectory(folder.resolve(name));
-    }
-    return new LockNode(name, name, machine, Optional.of(folder.resolve(name).toString()));
-  }
-
-  private static LockNode down(String name) {
-    return new LockNode(name, name, JoblessHost.down(), Optional.empty());
-  }
-
-  /** Another host whenever the test says so. */
-  private record SwitchedHost(AtomicReference<Host> host) implements Host {
-    @Override
-    public CommandResult execute(Command command, OutputListener output) throws HostFailure, InterruptedException {
-      return host.get().execute(command, output);
-    }
-
-    @Override
-    public JobAnswer attach(String job, Duration timeout, OutputListener output)
-        throws HostFailure, InterruptedException {
-      return host.get().attach(job, timeout, output);
-    }
-
-    @Override
-    public boolean forget(List<String> jobs) throws InterruptedException {
-      return host.get().forget(jobs);
-    }
-
-    @Override
-    public void close() {}
-  }
-
-  /** Time passes when the test says so; the renewal of a lock sleeps until it is woken. */
-  private static final class HandClock implements Clock {
-    private final Semaphore renewals = new Semaphore(0);
-    private Instant now = Instant.EPOCH;
-    private Duration slept = Duration.ZERO;
-
-    @Override
-    public synchronized Instant now() {
-      return now;
-    }
-
-    synchronized void passes(Duration time) {
-      now = now.plus(time);
-    }
-
-    synchronized Duration slept() {
-      return slept;
-    }
-
-    void wake() {
-      renewals.release();
-    }
-
-    @Override
-    public void sleep(Duration duration) throws InterruptedException {
-      if (Thread.currentThread().isVirtual()) {
-        renewals.acquire();
-        return;
-      }
-      synchronized (this) {
-        slept = slept.plus(duration);
-      }
-    }
   }
 }
