@@ -124,7 +124,7 @@ final class Expectations {
       }
       case TRY -> handled(it, at, gap);
       case BRANCH -> branch(it, at, gap);
-      case CHECK, GUARD, CALL, STEP -> block(it.body(), at, gap);
+      case CHECK, GUARD, CALL, STEP, LOCAL -> block(it.body(), at, gap);
     };
   }
 

@@ -94,7 +94,9 @@ final class Oracle {
     }
     boolean isRight = switch (request.verb()) {
       case "restore" -> value.equals(Node.originalSetting(request.node()));
-      case "work" -> value.equals(hasSecret ? Cluster.PASSWORD : "");
+      case "work" -> value.equals(statements.get(request.statement()).has(Option.CLAUSES)
+          ? "kv /srv " + request.key()
+          : hasSecret ? Cluster.PASSWORD : "");
       // Work that starts over reads the file that it has cleared.
       case "write" -> value.equals(Node.originalFile(request.node(), hasSecret)) || (value.equals(Node.CLEARED)
           && (!Repeats.of(log).answers().isEmpty() || requests.stream().anyMatch(Request::isRollback)));

@@ -23,7 +23,7 @@ final class Playbooks {
       Map.entry(Kind.UPLOAD, 1), Map.entry(Kind.RESTART, 6), Map.entry(Kind.SAVE, 2), Map.entry(Kind.CHECK, 2),
       Map.entry(Kind.ENSURE, 1), Map.entry(Kind.NODES, 2), Map.entry(Kind.TASKS, 1), Map.entry(Kind.PICK, 1),
       Map.entry(Kind.SCOPE, 4), Map.entry(Kind.TRY, 2), Map.entry(Kind.GUARD, 1), Map.entry(Kind.BRANCH, 2),
-      Map.entry(Kind.CALL, 1), Map.entry(Kind.STEP, 1))).entrySet().stream()
+      Map.entry(Kind.CALL, 2), Map.entry(Kind.STEP, 1), Map.entry(Kind.LOCAL, 1))).entrySet().stream()
       .flatMap(weight -> Collections.nCopies(weight.getValue(), weight.getKey()).stream()).toList();
 
   private enum Rule {
@@ -100,7 +100,7 @@ final class Playbooks {
 
   private static boolean isAllowed(Kind kind, Position at) {
     return switch (kind) {
-      case WORK, UPLOAD, CHECK, GUARD, CALL, STEP -> true;
+      case WORK, UPLOAD, CHECK, GUARD, CALL, STEP, LOCAL -> true;
       case RESTART -> !at.rules.contains(Rule.NO_RESTART)
           && !(at.nodes.isEmpty() && at.rules.contains(Rule.NO_DECISIONS));
       case NODES, TASKS -> at.loops.size() < 2 && !at.rules.contains(Rule.NO_DECISIONS);
@@ -122,7 +122,7 @@ final class Playbooks {
     var body = switch (kind) {
       case WORK -> {
         maybe(options, 35, Option.RERUN, Option.SKIP);
-        maybe(options, secrets ? 50 : 0, Option.SECRET);
+        maybe(options, secrets ? 50 : 10, secrets ? Option.SECRET : Option.CLAUSES);
         yield List.<Statement>of();
       }
       case UPLOAD -> List.<Statement>of();
@@ -163,7 +163,15 @@ final class Playbooks {
         maybe(options, 60, Option.LEADER);
         yield block(at.inside(), 1, 2);
       }
-      case PICK, GUARD, CALL, STEP -> block(at.inside(), 1, 3);
+      case CALL -> {
+        maybe(options, 75, Option.RETURNS_VALUE, Option.RETURNS_FROM_LOOP, Option.RETURNS_FROM_BLOCK);
+        yield block(at.inside(), 1, 3);
+      }
+      case LOCAL -> {
+        maybe(options, 70, Option.CONFIRM, Option.PAUSE);
+        yield List.<Statement>of();
+      }
+      case PICK, GUARD, STEP -> block(at.inside(), 1, 3);
     };
     return new Statement(id, kind, target, options, body, kind == Kind.BRANCH ? block(at.inside(), 0, 2) : List.of());
   }

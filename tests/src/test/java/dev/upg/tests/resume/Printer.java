@@ -19,6 +19,10 @@ final class Printer {
   static final int WAIT_SECONDS = 20;
   private static final String TIMEOUT = " every 5s timeout " + WAIT_SECONDS + "s";
 
+  /** These run their first block at most once, so a {@code return} at its end skips nothing. */
+  private static final Set<Statement.Kind> RUN_ONCE = Set.of(Statement.Kind.SCOPE, Statement.Kind.TRY,
+      Statement.Kind.GUARD, Statement.Kind.BRANCH, Statement.Kind.STEP);
+
   /** Declared if the playbook calls them. */
   private static final List<Map.Entry<String, String>> HELPERS = List.of(
       Map.entry("require_turn(", """
@@ -108,6 +112,8 @@ final class Printer {
         yield it.otherwise().isEmpty() ? branch : continued(branch, "else", block(it.otherwise(), scope));
       }
       case CALL -> call(it, scope);
+      case LOCAL ->
+        List.of(it.has(Option.PAUSE) ? "pause 30s" : (it.has(Option.CONFIRM) ? "confirm" : "say") + " \"" + key + "\"");
       case STEP -> braces("step \"step " + it.id() + "\"", block(it.body(), scope));
     };
   }
@@ -119,12 +125,14 @@ final class Printer {
   }
 
   private List<String> work(Statement it, String node, String key) {
-    var command = "remote " + node + (it.has(Option.SECRET) ? " env { PASSWORD: password }" : "") + onResume(it) + " \""
+    var command = "remote " + node + (it.has(Option.SECRET) ? " env { PASSWORD: password }" : "")
+        + (it.has(Option.CLAUSES) ? " as \"kv\" in \"/srv\"" : "") + onResume(it) + " \""
         + (isEdited(it, Change.Kind.COMMAND_PREFIXED) ? "nice " : "") + "kv work " + key
         + (edits.stream().anyMatch(edit -> edit.kind() == Change.Kind.COMMANDS_REPLACED) ? " --new" : "") + "\"";
-    return isEdited(it, Change.Kind.COMMAND_INSERTED)
-        ? List.of(remote(node, "insert", key), command)
+    var lines = it.has(Option.CLAUSES)
+        ? braces("step \"with clauses\"", List.of("env { KEY: \"" + key + "\" }", command))
         : List.of(command);
+    return isEdited(it, Change.Kind.COMMAND_INSERTED) ? join(List.of(remote(node, "insert", key)), lines) : lines;
   }
 
   private boolean isEdited(Statement it, Change.Kind kind) {
@@ -231,10 +239,31 @@ final class Printer {
 
   private List<String> call(Statement it, List<Variable> scope) {
     var name = "part" + it.id();
+    boolean hasValue = it.has(Option.RETURNS_VALUE);
     declarations.add(String.join("\n", braces("action " + name + scope.stream()
-        .map(variable -> variable.name + ": " + variable.type).collect(Collectors.joining(", ", "(", ")")),
-        block(it.body(), scope))));
-    return List.of(name + scope.stream().map(Variable::name).collect(Collectors.joining(", ", "(", ")")));
+        .map(variable -> variable.name + ": " + variable.type).collect(Collectors.joining(", ", "(", ")"))
+        + (hasValue ? " -> int" : ""),
+        returning(it, scope))));
+    var call = name + scope.stream().map(Variable::name).collect(Collectors.joining(", ", "(", ")"));
+    return hasValue
+        ? List.of("let result" + it.id() + " = " + call, "require result" + it.id() + " == " + it.id())
+        : List.of(call);
+  }
+
+  private List<String> returning(Statement call, List<Variable> scope) {
+    var body = block(call.body(), scope);
+    if (call.has(Option.RETURNS_VALUE)) {
+      return join(body, List.of("return " + call.id()));
+    }
+    if (call.has(Option.RETURNS_FROM_LOOP)) {
+      return braces("foreach attempt" + call.id() + " in [1, 2]", join(body, List.of("return")));
+    }
+    if (call.has(Option.RETURNS_FROM_BLOCK) && !body.isEmpty() && RUN_ONCE.contains(call.body().getLast().kind())) {
+      var last = lines(call.body().getLast(), scope);
+      int end = (int) last.stream().takeWhile(line -> !line.startsWith("}")).count();
+      body.add(body.size() - last.size() + end, "  return");
+    }
+    return body;
   }
 
   private static String remote(String node, String verb, String arguments) {

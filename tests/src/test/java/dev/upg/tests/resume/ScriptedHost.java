@@ -17,6 +17,8 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The connection of one process to one node. Commands take no time. */
 record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clock) implements Host {
@@ -50,8 +52,13 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
     var all = ShellWords.of(command.text());
     var words = all.stream().filter(word -> !word.equals("nice") && !word.equals("--new")).toList();
     return new Words(words.get(1), words.size() > 2 ? words.get(2) : "",
-        command.stdin().orElse(words.size() > 3 ? words.get(3) : command.environment().getOrDefault("PASSWORD", "")),
+        command.stdin().orElse(words.size() > 3 ? words.get(3) : clauses(command)),
         words.size() < all.size());
+  }
+
+  private static String clauses(Command command) {
+    return Stream.of(command.user().stream(), command.directory().stream(), command.environment().values().stream())
+        .flatMap(parts -> parts).collect(Collectors.joining(" "));
   }
 
   private Job.Exited probe(Words words, Command command) throws HostFailure {

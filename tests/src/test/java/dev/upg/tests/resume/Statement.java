@@ -26,12 +26,16 @@ record Statement(int id, Kind kind, int target, Set<Option> options, List<Statem
     /** Names a node for its body. */
     PICK, SCOPE, TRY, GUARD, BRANCH,
     /** Moves its body into an action. */
-    CALL, STEP
+    CALL, STEP,
+    /** A statement that needs no node; the default is {@code say}. */
+    LOCAL
   }
 
   enum Option {
     // Commands
     RERUN, SKIP, SECRET, FROM_REMOTE, AS_ARGUMENT,
+    /** With {@code as}, {@code in} and the variables of an {@code env} statement. */
+    CLAUSES,
     // Checks; the default is `require`
     WAIT, WAIT_THRICE, WAIT_IN_LAMBDA, WAIT_ROLLS_BACK, IF_ROLLS_BACK, ENSURE_STARTED,
     // Lists; the default is the group
@@ -47,7 +51,11 @@ record Statement(int id, Kind kind, int target, Set<Option> options, List<Statem
     /** The body begins with a drain, which undoes itself when the setting is restored. */
     DRAINS,
     // Handlers
-    RESCUE, RESCUE_FAILS, ALWAYS
+    RESCUE, RESCUE_FAILS, ALWAYS,
+    // Calls; none of these changes what the body does
+    RETURNS_VALUE, RETURNS_FROM_LOOP, RETURNS_FROM_BLOCK,
+    // Local statements
+    CONFIRM, PAUSE
   }
 
   Statement {
