@@ -59,7 +59,7 @@ final class LoopList {
       }
       return List.of();
     });
-    // After accepted changes the list may have new nodes, and those can be told from the old ones.
+    // After accepted changes the list may have new nodes, which their names distinguish from the old ones.
     if (isFixed && listed.orElseThrow().source().equals(source)
         && !(history.isEarlier(frame.place()) && recorded.stream().noneMatch(item -> item.value().nodes().isEmpty()))) {
       return recorded;

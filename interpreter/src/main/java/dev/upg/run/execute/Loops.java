@@ -160,7 +160,7 @@ final class Loops {
     var clauses = Stream.concat(loop.batch().map(batch -> "`" + Lines.oneLine(batch.span().text()) + "`").stream(),
         loop.spreadBy().map(key -> "`spread by " + Lines.oneLine(key.span().text()) + "`").stream()).toList();
     var failed = nodeFailures.down(down);
-    var told = failed.isEmpty()
+    var diagnostic = failed.isEmpty()
         ? Diagnostic
             .failed(Code.NODES_FAILED,
                 Names.of(List.copyOf(down)) + (down.size() == 1 ? " was" : " were") + " given up", loop.items().span(),
@@ -168,7 +168,7 @@ final class Loops {
             .help(
                 "If the cluster can do without it, remove it from the inventory and run `upg resume --accept-changes`. Otherwise, run `upg abort`.")
         : NodeFailures.together(failed);
-    return Failure.of(told.with(new Note("batch",
+    return Failure.of(diagnostic.with(new Note("batch",
         String.join(" and ", clauses) + (clauses.size() == 1 ? " leaves" : " leave")
             + " no room for another node while "
             + (down.size() == 1 ? "this one" : "these") + " may be down")));
@@ -209,12 +209,12 @@ final class Loops {
             : List.<NodeFailure>of();
     if (!before.isEmpty()) {
       var names = NodeFailures.names(before).toList();
-      var told = Diagnostic.failed(Code.NODES_FAILED, names.size() + (names.size() == 1 ? " node" : " nodes")
+      var diagnostic = Diagnostic.failed(Code.NODES_FAILED, names.size() + (names.size() == 1 ? " node" : " nodes")
           + " failed before this loop: " + Names.of(names),
           loop.stopAfter().map(Expression::span).orElse(
               loop.items().span()),
           "this loop was not started");
-      throw Failure.of(before.stream().map(NodeFailures::note).reduce(told, Diagnostic::with, (a, b) -> b));
+      throw Failure.of(before.stream().map(NodeFailures::note).reduce(diagnostic, Diagnostic::with, (a, b) -> b));
     }
   }
 

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Tells the probes that only check something from those whose value a change can depend on. */
+/** Distinguishes the probes that only check something from those whose value a change can depend on. */
 final class Purposes {
   private Purposes() {}
 

@@ -182,11 +182,11 @@ final class RepeatPolicy {
         change -> ledger.verdicts().made().isConfirmedInPlace(change));
     var unanswered = doubtful.stream().filter(ledger.verdicts().kept(frame.position())::contains).toList();
     if (!unanswered.isEmpty()) {
-      var told = Diagnostic.failed(Code.UNSETTLED,
+      var diagnostic = Diagnostic.failed(Code.UNSETTLED,
           "Can't tell whether an `always` block has undone a completed command", attempt.always().orElseThrow().span(),
           "this ran after the failure");
       throw Failure.of(unanswered.stream().map(change -> new Note("completed", shown(change)))
-          .reduce(told, Diagnostic::with, (a, b) -> b)
+          .reduce(diagnostic, Diagnostic::with, (a, b) -> b)
           .help("Run `upg resume --rerun` to repeat it, or `upg resume` in a terminal to choose.")).decided();
     }
     rerun(again);

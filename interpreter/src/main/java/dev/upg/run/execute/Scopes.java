@@ -130,7 +130,7 @@ final class Scopes {
       }
       var entered = scope.entered(run.clock().now());
       ledger.keep(now -> entered);
-      // An interrupted change there needs no decision: it is made again anyway.
+      // An interrupted change there needs no decision: it is repeated anyway.
       (reentry.isPresent() ? entering.at(entering.position().settling()) : entering).run(scope.declaration().enter());
     } catch (Failure failure) {
       throw failure.calledAt(scope.at());

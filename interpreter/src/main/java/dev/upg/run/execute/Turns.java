@@ -112,7 +112,7 @@ final class Turns {
       ledger.progress().passedOver(gone);
       return Optional.empty();
     }
-    // Last, as nobody comes here again after that.
+    // Last, because a resume skips an item that is done.
     if (returned.isEmpty()) {
       done(item.place(), frame);
     }
@@ -125,7 +125,7 @@ final class Turns {
     reporter.report(now -> new RunEvent.NodeStarted(now, node.name(), index + 1, work.total));
     var recovery = nodeFailures.recovery(node.name(), frame.place());
     boolean succeeded = false;
-    boolean goesOn = false;
+    boolean continues = false;
     boolean stopped = false;
     try {
       ledger.write(now -> new Entry.Node(now, node.name(), Entry.Node.State.STARTED));
@@ -141,8 +141,8 @@ final class Turns {
       throw stop;
     } catch (Failure failure) {
       boolean isGone = failure.goneNode().equals(Optional.of(node.name()));
-      goesOn = isGone || isTolerated(failure, node.name(), work);
-      if (isGone || !goesOn) {
+      continues = isGone || isTolerated(failure, node.name(), work);
+      if (isGone || !continues) {
         throw failure;
       }
       ledger.progress().tolerated(node.name());
@@ -152,7 +152,7 @@ final class Turns {
     } finally {
       boolean ended = succeeded;
       boolean unfinished = stopped;
-      if (!ended && !goesOn) {
+      if (!ended && !continues) {
         onFailure.run();
       }
       ledger.write(now -> new Entry.Node(now, node.name(), ended ? Entry.Node.State.DONE : Entry.Node.State.FAILED));
@@ -173,10 +173,10 @@ final class Turns {
         && nodeFailures.tolerate(new NodeFailure(node, failure), work.frame.place(), work.limit);
   }
 
-  /** A batch: when one fails and the loop isn't to go on, the others finish their statement and stop. */
+  /** When a failure in a batch ends the loop, the other items finish their statement and stop. */
   private Optional<Value> together(Work work, List<Item> batch, int first) {
     var cancelled = new AtomicBoolean();
-    // By place in the batch: which failure comes first in the report doesn't depend on chance.
+    // By position in the batch, so that the order of the reported failures is stable.
     var outcomes = new ConcurrentSkipListMap<Integer, RuntimeException>();
     var results = new ConcurrentHashMap<Integer, Value>();
     var running = new WorkLatch(clock, batch.size());
@@ -198,7 +198,7 @@ final class Turns {
           stopping.left(Thread.currentThread());
         }
       });
-      // Before this thread begins to wait: somebody is always at work.
+      // Before this thread waits, so that the run always has a registered thread.
       stopping.entered(thread, work.frame.shielded());
       thread.start();
     }
@@ -244,7 +244,7 @@ final class Turns {
     return Optional.empty();
   }
 
-  /** What ends the loop: one failure, or several told together; a broken guard before all others. */
+  /** What ends the loop: one failure, or several reported together; a broken guard before all others. */
   private Failure ended(List<Value> items, List<Failure> failures) {
     var guard = failures.stream().filter(Failure::isGuard).findFirst();
     if (guard.isEmpty() && items.stream().allMatch(Value.NodeRef.class::isInstance)) {
@@ -253,10 +253,12 @@ final class Turns {
       return all.size() == 1 ? failures.getFirst() : Failure.of(NodeFailures.together(all));
     }
     var first = guard.orElse(failures.getFirst());
-    var told = first.bare();
+    var diagnostic = first.bare();
     for (var more : failures) {
-      told = more.isGuard() || more == first ? told : told.with(new Note("also", more.bare().title()));
+      diagnostic = more.isGuard() || more == first
+          ? diagnostic
+          : diagnostic.with(new Note("also", more.bare().title()));
     }
-    return first.with(told);
+    return first.with(diagnostic);
   }
 }

@@ -29,7 +29,7 @@ final class HistoryReader {
   private final boolean probesAgain;
   /** The index of the current entry; the maps below have such indexes too. */
   private int at = -1;
-  private final Map<Place, Integer> looks = new HashMap<>();
+  private final Map<Place, Integer> probedAt = new HashMap<>();
   private final Map<Place, Integer> begun = new HashMap<>();
   private final List<Map.Entry<Place, Integer>> changes = new ArrayList<>();
   /** Changes whose last attempt has no result. */
@@ -58,7 +58,7 @@ final class HistoryReader {
         history.drop(scope.then(Part.LEAVE));
       }
     });
-    looks.forEach((key, index) -> {
+    probedAt.forEach((key, index) -> {
       if (!isKept(history.probes.get(key), index)) {
         history.answers.remove(key);
       }
@@ -115,7 +115,7 @@ final class HistoryReader {
         outdated.remove(look.key());
         closed.remove(look.key());
         if (!look.key().endsWith(Step.Global.class::isInstance)) {
-          looks.put(look.key(), at);
+          probedAt.put(look.key(), at);
         }
       }
       case Entry.Listed list -> {
@@ -133,7 +133,7 @@ final class HistoryReader {
       case Entry.Dropped dropped -> dropped(dropped);
       case Entry.ScopeEntered scope -> {
         // From here on the cluster may hold the scope's own value.
-        looks.keySet().removeIf(key -> key.isUnder(scope.place()));
+        probedAt.keySet().removeIf(key -> key.isUnder(scope.place()));
         history.scopes.put(scope.place(), scope);
         leaving.remove(scope.place());
         comeBackTo(scope.place());
@@ -142,7 +142,8 @@ final class HistoryReader {
         leaving.put(scope.place(), scope.completed());
         if (scope.completed()) {
           var body = scope.place().parent().then(Part.BODY);
-          looks.keySet().stream().filter(key -> key.isUnder(body) && !history.probes.get(key).is(Entry.Look.Use.CHECK))
+          probedAt.keySet().stream()
+              .filter(key -> key.isUnder(body) && !history.probes.get(key).is(Entry.Look.Use.CHECK))
               .forEach(closed::add);
         }
         if (scope.over()) {
@@ -180,7 +181,7 @@ final class HistoryReader {
   private void began(Intent intent) {
     var key = intent.key();
     Stream.of(undone, repeated, history.earlier, history.answers.keySet(), history.edited.keySet(),
-        history.intents.keySet(), looks.keySet()).forEach(keys -> keys.remove(key));
+        history.intents.keySet(), probedAt.keySet()).forEach(keys -> keys.remove(key));
     history.open.put(key, intent);
     history.intents.put(key, intent);
     incomplete.add(key);
@@ -236,7 +237,7 @@ final class HistoryReader {
 
   private void checkAgain(Place gate) {
     comeBackTo(gate);
-    looks.keySet().stream().filter(key -> key.isUnder(gate) && history.probes.get(key).is(Entry.Look.Use.CHECK)
+    probedAt.keySet().stream().filter(key -> key.isUnder(gate) && history.probes.get(key).is(Entry.Look.Use.CHECK)
         && history.probes.get(key).owner().equals(Optional.of(gate))).forEach(history.answers::remove);
   }
 
@@ -296,14 +297,14 @@ final class HistoryReader {
     int first = firstChange(item).orElse(at);
     history.answers.keySet()
         .removeIf(key -> key.isUnder(item)
-            && !(looks.getOrDefault(key, at) < first && history.gates.keySet().stream().noneMatch(key::isUnder))
+            && !(probedAt.getOrDefault(key, at) < first && history.gates.keySet().stream().noneMatch(key::isUnder))
             && history.scopes.keySet().stream().noneMatch(key::isUnder));
     // Inner items that the rollback touched were reopened by the entries before this one.
     var finished = changes.stream().flatMap(change -> change.getKey().items().stream())
         .filter(inner -> !inner.equals(item)).collect(Collectors.toSet());
     history.done.removeIf(place -> place.isUnder(item) && !finished.contains(place));
     history.rescues.keySet().removeIf(place -> place.isUnder(item));
-    looks.keySet().removeIf(key -> key.isUnder(item) && !history.answers.containsKey(key));
+    probedAt.keySet().removeIf(key -> key.isUnder(item) && !history.answers.containsKey(key));
     history.gates.keySet().removeIf(gate -> gate.isUnder(item));
     history.open.keySet().stream().filter(key -> key.isUnder(item)).forEach(undone::add);
     reopen(item);
@@ -321,14 +322,14 @@ final class HistoryReader {
     if (first.isEmpty()) {
       return;
     }
-    for (var key : List.copyOf(looks.keySet())) {
+    for (var key : List.copyOf(probedAt.keySet())) {
       var look = history.probes.get(key);
       var owner = look.owner().orElse(key);
-      if (looks.get(key) > first.get() && dependsOn(owner, place)) {
+      if (probedAt.get(key) > first.get() && dependsOn(owner, place)) {
         if (!look.is(Entry.Look.Use.CHECK)) {
           outdated.add(key);
         } else if (!history.isActedOn(owner)) {
-          looks.remove(key);
+          probedAt.remove(key);
           history.answers.remove(key);
         }
       }

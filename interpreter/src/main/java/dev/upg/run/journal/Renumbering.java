@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  *
  * @param places new ones by old ones; the longest that leads to a place decides
  * @param again what was probed here, and that a statement here completed, no longer counts
- * @param unsure below these, nobody knows which statement is which: a change counts only for an equal request
+ * @param unsure below these, the statements can't be matched: a change counts only for an equal request
  */
 public record Renumbering(Map<Place, Place> places, Collection<Place> again, Collection<Place> unsure) {
   /** The entries as if all had been written under the latest sources. */

@@ -16,7 +16,7 @@ public sealed interface Step {
    * An item of a loop.
    *
    * @param name of its node; empty for other values, which formats 1 and 2 named by their printed form
-   * @param number tells items of the same name apart
+   * @param number distinguishes items of the same name
    */
   record Item(String name, int number) implements Step {
     /** Stands for every item in a {@link Place#pattern}. */

@@ -21,7 +21,7 @@ final class ResumeInvariantsTest {
   private static final int FIRST = Integer.getInteger("resume.first", 0);
   /** One playbook in so many has secrets. */
   private static final int SECRETS = 5;
-  /** If positive, the test goes on after a failure, and shows up to this many examples for each rule. */
+  /** If positive, the test continues after a failure, and shows up to this many examples for each rule. */
   private static final int EXAMPLES = Integer.getInteger("resume.examples", 0);
   private static final Pattern RULE = Pattern.compile(System.getProperty("resume.rule", ""));
   /** The features that a scenario must have, or with a leading minus must not have. Others count, but aren't played. */

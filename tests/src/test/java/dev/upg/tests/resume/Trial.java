@@ -92,7 +92,7 @@ final class Trial {
       }
       round.changes().forEach(this::apply);
       verb = round.aborts() ? Verb.ABORT : verb;
-      exit = goOn(verb, round.disasters());
+      exit = resumeOrAbort(verb, round.disasters());
     }
     finish(verb, exit);
   }
@@ -108,8 +108,8 @@ final class Trial {
       if (attempt > 0 && !edits.isEmpty()) {
         edited = Optional.of(story.rerunsEdits() ? "rerun" : "skip");
       }
-      // Without the dead node, the playbook may be unable to go on.
-      exit = goOn(attempt > 1 && !givenUp.isEmpty() ? Verb.ABORT : verb, List.of());
+      // Without the dead node, the playbook may be unable to continue.
+      exit = resumeOrAbort(attempt > 1 && !givenUp.isEmpty() ? Verb.ABORT : verb, List.of());
     }
     if (!exit.endsRun()) {
       throw new Violation(givenUp.isEmpty() ? "no dead end: the cause is fixed" : "no dead end: the node is given up",
@@ -135,7 +135,7 @@ final class Trial {
   }
 
   /** Accepts changes only after upg has refused them. */
-  private Exit goOn(Verb verb, List<Disaster> disasters) {
+  private Exit resumeOrAbort(Verb verb, List<Disaster> disasters) {
     var exit = invoke(verb, false, disasters);
     return exit.status() == Status.REFUSED ? invoke(verb, true, disasters) : exit;
   }
