@@ -6,10 +6,13 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.value.Value;
 import dev.upg.run.state.Position;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Names and their values. A name gets its value once; inner blocks have an environment of their own. */
 public final class Environment {
@@ -94,8 +97,14 @@ public final class Environment {
 
   /** Whether an expression depends on the item of a loop, also through variables and arguments. */
   public boolean dependsOnItem(Expression expression) {
+    return dependsOnItem(expression, Collections.newSetFromMap(new IdentityHashMap<>()));
+  }
+
+  /** @param seen ends the cycle in {@code let part = part(node)}, where the function's name also finds the variable */
+  private boolean dependsOnItem(Expression expression, Set<Origin> seen) {
     return Children.any(expression, node -> node instanceof Expression.NameUse use && (isItem(use.name())
-        || origin(use.name()).filter(origin -> origin.names().dependsOnItem(origin.value())).isPresent()));
+        || origin(use.name()).filter(origin -> seen.add(origin) && origin.names().dependsOnItem(origin.value(), seen))
+            .isPresent()));
   }
 
   private boolean isItem(String name) {
