@@ -91,6 +91,9 @@ final class Undo {
       askOperator(entered);
       return Optional.empty();
     }
+    if (failed.isEmpty()) {
+      ledger.leftOutOfPlace(entered.place());
+    }
     return failed;
   }
 

@@ -10,6 +10,7 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Rerun;
+import java.util.List;
 import java.util.Optional;
 
 /** {@code wait until}: a gate for the changes before it, with an {@code else} that may roll them back. */
@@ -28,6 +29,7 @@ final class Waits {
   Optional<Value> run(WaitUntil wait, Frame frame) {
 
     finishWayBack(frame);
+    leaveInterrupted(frame);
     ledger.forget(frame.position());
     var first = new Polling(wait, frame);
     repeatPolicy.reconsider(frame, wait.condition(), first::begin);
@@ -52,6 +54,24 @@ final class Waits {
     } catch (Failure | Rerun ended) {
       ledger.rollbacks().ended(frame.position(), otherwise.position());
       throw ended;
+    }
+  }
+
+  /** A wait starts over and may never reach the scopes that an earlier process left set in it, so they are left first. */
+  private void leaveInterrupted(Frame frame) {
+    if (ledger.unreached().stream().noneMatch(frame.position()::contains)) {
+      return;
+    }
+    for (var entered : List.copyOf(ledger.history().enteredScopes().values()).reversed()) {
+      if (frame.position().contains(entered.place()) && ledger.unreached().contains(entered.place())) {
+        ActiveScope.recorded(entered, frame).filter(scope -> !scope.declaration().staysOnFailure()).ifPresent(scope -> {
+          ledger.reach(scope.place());
+          scope.leave().ifPresent(failure -> {
+            throw failure;
+          });
+          ledger.leftOutOfPlace(scope.place());
+        });
+      }
     }
   }
 

@@ -333,7 +333,14 @@ public final class Ledger {
     }
   }
 
-  /** The same for later processes too. */
+  /** A scope of an earlier process was left away from its {@code with}. If this process comes there, it enters it anew. */
+  public void leftOutOfPlace(Place scope) {
+    synchronized (revision) {
+      history.replace(scope, History.none());
+    }
+  }
+
+  /** The same as {@link #forget}, for later processes too. */
   public void repeat(Place place) {
     if (history.isKnown(place)) {
       settle(now -> new Entry.Dropped(now, place, "its scope is entered again"));

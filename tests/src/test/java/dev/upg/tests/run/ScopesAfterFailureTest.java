@@ -100,6 +100,60 @@ final class ScopesAfterFailureTest {
     assertEquals("on", values.get("web-2 alerts"));
   }
 
+  @Test
+  void aScopeInAWaitIsLeftWhenTheWaitStartsOver() throws IOException {
+    killed("""
+        wait until value(web[0], "up") == "new" every 1s timeout 10s
+          repeating { with silenced(web[0]) { remote web[0] "set up new"; remote web[0] "work" } }
+        remote web[0] "after"
+        """, "web-1: work");
+    assertEquals(Outcome.SUCCEEDED, resume());
+    assertEquals(List.of("web-1: set alerts on", "web-1: get up", "web-1: after"), about("web-1"));
+  }
+
+  @Test
+  void aScopeInALaterRoundOfAWaitIsLeftAndEnteredAnew() throws IOException {
+    killed(
+        """
+            scope marked(node: node, mark: string) {
+              enter { remote node "set alerts ${mark}" }
+              leave { wait until value(node, "alerts") == "on" every 1s timeout 5s repeating { remote node "set alerts on" } }
+            }
+            wait until value(web[0], "up") == "new" every 1s timeout 10s
+              repeating {
+                with marked(web[0], value(web[0], "weight")) {
+                  if value(web[0], "weight") == "1" { remote web[0] "work"; remote web[0] "set up new" }
+                  remote web[0] "set weight 1"
+                }
+              }
+            """,
+        "web-1: work");
+    values.put("web-1 weight", "2");
+    assertEquals(Outcome.SUCCEEDED, resume());
+    assertEquals(List.of("on", "2", "on", "1", "on"),
+        about("web-1").stream().filter(line -> line.contains("set alerts"))
+            .map(line -> line.replace("web-1: set alerts ", "")).toList());
+  }
+
+  @Test
+  void anAbortEntersAScopeOfAnInterruptedLeaveAgain() throws IOException {
+    killed("""
+        scope outer(node: node) {
+          enter { remote node "set weight 0" }
+          leave { with plain(node) { remote node on resume rerun "work" } }
+        }
+        with outer(web[0]) { say "inside" }
+        scope plain(node: node) {
+          enter { remote node "set alerts off" }
+          leave { remote node "set alerts on" }
+        }
+        """, "web-1: work");
+    sent.clear();
+    assertEquals(Outcome.ABORTED, process(true));
+    assertEquals(List.of("web-1: set alerts on", "web-1: set alerts off", "web-1: work", "web-1: set alerts on"),
+        about("web-1"));
+  }
+
   /** What it finds the second time is its own value. */
   @Test
   void whatWasLookedUpBeforeStaysAsItWasFound() throws IOException {
