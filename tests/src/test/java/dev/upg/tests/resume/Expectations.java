@@ -108,7 +108,10 @@ final class Expectations {
         yield change(it, "work", at, gap);
       }
       case UPLOAD -> change(it, "upload", at, gap);
-      case ENSURE -> change(it, "fix", at, gap);
+      case ENSURE -> {
+        List.of("set", "restore").forEach(verb -> take(it, verb, at));
+        yield change(it, "fix", it.has(Option.FIX_IN_SCOPE) ? at.inside(it) : at, gap);
+      }
       case RESTART -> restart(it, at, gap);
       case SAVE -> change(it, "write", at,
           block(it.body(), at, change(it, it.has(Option.FROM_REMOTE) ? "take" : "clear", at, gap)));
@@ -283,7 +286,7 @@ final class Expectations {
   private void checkScopes(Request request, Context at) {
     for (var scope : at.around) {
       var it = scope.statement;
-      if (it.kind() != Kind.SCOPE) {
+      if (it.kind() != Kind.SCOPE && !it.has(Option.FIX_IN_SCOPE)) {
         continue;
       }
       var node = repeats.rollbacks().isEmpty() ? at.node(it).orElse("") : "";

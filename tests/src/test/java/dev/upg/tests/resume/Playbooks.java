@@ -128,6 +128,7 @@ final class Playbooks {
       case UPLOAD -> List.<Statement>of();
       case CHECK, ENSURE -> {
         maybe(options, 50, Option.WAIT);
+        maybe(options, kind == Kind.ENSURE ? 40 : 0, Option.FIX_IN_SCOPE);
         yield List.<Statement>of();
       }
       case RESTART -> {

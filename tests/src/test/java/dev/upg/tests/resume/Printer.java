@@ -86,9 +86,14 @@ final class Printer {
       case CHECK -> List.of(it.has(Option.WAIT)
           ? "wait until " + yes(node, "healthy") + TIMEOUT
           : "require " + yes(node, "healthy"));
-      case ENSURE -> List.of((it.has(Option.WAIT)
-          ? "wait until " + yes(node, "fixed", key) + TIMEOUT + " repeating"
-          : "ensure " + yes(node, "fixed", key)) + " { " + remote(node, "fix", key) + " }");
+      case ENSURE -> {
+        var fix = List.of(remote(node, "fix", key));
+        yield braces(
+            it.has(Option.WAIT)
+                ? "wait until " + yes(node, "fixed", key) + TIMEOUT + " repeating"
+                : "ensure " + yes(node, "fixed", key),
+            it.has(Option.FIX_IN_SCOPE) ? scope(it, node, key, fix) : fix);
+      }
       case NODES -> nodes(it, scope);
       case TASKS -> {
         var task = new Variable(it.id(), "task" + it.id(), "string", "", true);

@@ -38,6 +38,8 @@ record Statement(int id, Kind kind, int target, Set<Option> options, List<Statem
     CLAUSES,
     // Checks; the default is `require`
     WAIT, WAIT_THRICE, WAIT_IN_LAMBDA, WAIT_ROLLS_BACK, IF_ROLLS_BACK, ENSURE_STARTED,
+    /** The block that makes the condition true has a scope. */
+    FIX_IN_SCOPE,
     // Lists; the default is the group
     FILTERED, RECORDS, RECORDS_WITH_PID, DUPLICATES, PROBED,
     // Loops
