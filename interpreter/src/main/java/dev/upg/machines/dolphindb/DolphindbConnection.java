@@ -6,6 +6,7 @@ import dev.upg.machines.host.Way;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -63,7 +64,10 @@ public final class DolphindbConnection implements AutoCloseable {
           throw ServerFailure.notNow(NOT_INITIALIZED);
         }
         sent.set(true);
-        var value = connection.run(script);
+        // With enableClientAuth=true, a guest may call some functions but can't run a script.
+        var value = login.user().isEmpty() && script.matches("\\w+\\(\\)")
+            ? connection.run(script.replace("()", ""), List.<Entity>of())
+            : connection.run(script);
         connection.close();
         return value == null ? null : Plain.of(value);
       });

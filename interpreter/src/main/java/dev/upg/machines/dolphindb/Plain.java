@@ -2,6 +2,7 @@ package dev.upg.machines.dolphindb;
 
 import com.xxdb.data.BasicBoolean;
 import com.xxdb.data.BasicDictionary;
+import com.xxdb.data.BasicSet;
 import com.xxdb.data.BasicTable;
 import com.xxdb.data.Entity;
 import com.xxdb.data.Entity.DATA_TYPE;
@@ -28,6 +29,7 @@ final class Plain {
       case BasicTable table -> table(table);
       case BasicDictionary dictionary -> dictionary(dictionary);
       case Matrix matrix -> matrix(matrix);
+      case BasicSet set -> vector(set.keys());
       case Vector vector -> vector(vector);
       case Scalar scalar -> scalar(scalar);
       default -> entity.getString();

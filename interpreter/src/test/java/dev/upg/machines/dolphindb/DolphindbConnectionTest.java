@@ -6,6 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.xxdb.data.BasicAnyVector;
+import com.xxdb.data.BasicInt;
+import com.xxdb.data.BasicSet;
+import com.xxdb.data.BasicString;
+import com.xxdb.data.Entity;
+import com.xxdb.io.LittleEndianDataOutputStream;
 import dev.upg.Golden;
 import dev.upg.machines.dolphindb.ServerFailure.Kind;
 import dev.upg.machines.host.HostFailure;
@@ -16,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.ByteArrayOutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +30,10 @@ import java.security.KeyStore;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import javax.net.ServerSocketFactory;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -68,6 +78,32 @@ class DolphindbConnectionTest {
       }
     }
     Golden.compare(RECORDED.resolveSibling("wire_objects.out"), told.toString());
+  }
+
+  /** The API's own text for a set ends after ten items. */
+  @Test
+  void aSetBecomesAListOfAllItsItems() throws Exception {
+    var numbers = new BasicSet(Entity.DATA_TYPE.DT_INT);
+    IntStream.range(0, 40).forEach(number -> numbers.add(new BasicInt(number)));
+    var names = new BasicSet(Entity.DATA_TYPE.DT_STRING);
+    names.add(new BasicString("a,b"));
+    var nested = new BasicAnyVector(1);
+    nested.setEntity(0, names);
+    try (var connection = connect(Map.of("numbers", bytes(numbers), "nested", bytes(nested), "empty",
+        bytes(new BasicSet(Entity.DATA_TYPE.DT_INT))))) {
+      assertEquals(LongStream.range(0, 40).boxed().toList(),
+          ((List<?>) connection.run("numbers", LIMIT)).stream().sorted().toList());
+      assertEquals(List.of(List.of("a,b")), connection.run("nested", LIMIT));
+      assertEquals(List.of(), connection.run("empty", LIMIT));
+    }
+  }
+
+  private static byte[] bytes(Entity entity) throws Exception {
+    var bytes = new ByteArrayOutputStream();
+    var out = new LittleEndianDataOutputStream(bytes);
+    entity.write(out);
+    out.flush();
+    return bytes.toByteArray();
   }
 
   private ServerFailure failure(String script) throws Exception {

@@ -17,7 +17,7 @@ import java.util.Set;
 /** Every function of module {@code dolphindb} has a case. */
 class DolphindbCoverageTest {
   /** Several steps at once, or scripts of a host: the runs end to end are their tests. */
-  private static final Set<String> RUN_END_TO_END = Set.of("cluster", "await_writes");
+  private static final Set<String> RUN_END_TO_END = Set.of("cluster", "await_writes", "restarts_off");
 
   private enum Any { CASE }
 

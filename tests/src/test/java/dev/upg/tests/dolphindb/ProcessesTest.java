@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Which process is which node, and the order in which they are stopped: real processes of this machine with a node's command line. */
 class ProcessesTest {
@@ -101,6 +102,23 @@ class ProcessesTest {
     } finally {
       agent.destroyForcibly();
     }
+  }
+
+  /** A copy of a system library stands in for the plugin's. */
+  @Test
+  void onlyAPluginThatANodeHasMappedIsLoaded() throws IOException {
+    var library = Files.readAllLines(Path.of("/proc/self/maps")).stream().filter(line -> line.contains("/libm."))
+        .map(line -> Path.of(line.substring(line.indexOf('/')))).findFirst().orElseThrow();
+    var folder = Files.createDirectory(home.resolve("my plugins"));
+    Files.writeString(folder.resolve("PluginZip.txt"), "zip,libPluginZip.so\r\nunzip,unzip,system,1,3,0\r\n");
+    Files.writeString(folder.resolve("PluginODBC.txt"), "odbc,libPluginODBC.so,2.00.9\n");
+    Files.copy(library, folder.resolve("libPluginZip.so"));
+    var node = new ProcessBuilder("./dolphindb", "-mode", "single", "-localSite", "127.0.0.1:1:local")
+        .directory(home.toFile());
+    node.environment().putAll(Map.of("LD_LIBRARY_PATH", folder.toString(), "LD_PRELOAD", "libPluginZip.so"));
+    nodes.add(node.start());
+    assertEquals('u', nodes.getLast().getInputStream().read());
+    assertEquals(List.of("[zip]"), said("say \"${server.mapped_plugins(host[0])}\""));
   }
 
   @Test

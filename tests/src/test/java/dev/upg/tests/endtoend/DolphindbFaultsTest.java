@@ -52,7 +52,11 @@ class DolphindbFaultsTest {
     threads = Executors.newFixedThreadPool(2);
     oldLicense = threads.submit(() -> run("old-license", Map.of()));
     undocumentedStep = threads.submit(() -> run("election", Map.of("compatibility", "documented")));
-    oldPlugins = threads.submit(() -> run("old-plugins", Map.of()));
+    oldPlugins = threads.submit(() -> {
+      try (var upgrade = DolphindbUpgrade.recent(3, "old-plugins")) {
+        return new End(upgrade.run("gray-scale.upg", Map.of()), upgrade.now());
+      }
+    });
     noPlugins = threads.submit(() -> run("election", Map.of("plugin_archive", "")));
     neverStarts = threads.submit(() -> run("never-starts=node43", Map.of("start_timeout", "2m")));
     rolledBack = threads.submit(() -> run("never-starts=node43", Map.of("start_timeout", "2m", "roll_back", "yes")));
@@ -83,7 +87,7 @@ class DolphindbFaultsTest {
 
   @Test
   void plugInsOfTheOldVersionAreSeenBeforeAnythingIsStopped() throws Exception {
-    assertRefused(oldPlugins.get(), "plugins.zip has no 2.00.8.12 version of these loaded plugins: [mysql]");
+    assertRefused(oldPlugins.get(), "plugins.zip has no 3.00.5 version of these loaded plugins: [mysql]");
   }
 
   @Test
@@ -161,7 +165,7 @@ class DolphindbFaultsTest {
   void aPersonWhoStopsGetsRecoveryResumed() throws Exception {
     var end = stop.get();
     assertEquals(Outcome.STOPPED, end.run().outcome());
-    assertEquals(List.of("cluster.restarts_off()", "cluster.recovery_suspended()"), end.run().putBack());
+    assertEquals(List.of("cluster.recovery_suspended()"), end.run().putBack());
     assertSafe(end);
   }
 

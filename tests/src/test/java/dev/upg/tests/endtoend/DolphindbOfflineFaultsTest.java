@@ -25,12 +25,15 @@ class DolphindbOfflineFaultsTest {
   @CsvSource(delimiter = '|', value = {
       "2 | offline | corrupt-package | DolphinDB_Linux64_V2.00.8.12.zip is damaged",
       "2 | offline | old-license | the license of controller1 allows versions up to 2.00.7, not 2.00.8.12",
-      "2 | offline | old-plugins | plugins.zip has no 2.00.8.12 version of these loaded plugins: [mysql]",
-      "1 | single-node | old-plugins | plugins.zip has no 2.00.8.12 version of these loaded plugins: [mysql]",
+      "2 | offline | old-plugins | plugins.zip has no 3.00.5 version of these loaded plugins: [mysql]",
+      "1 | single-node | old-plugins | plugins.zip has no 3.00.5 version of these loaded plugins: [mysql]",
       "1 | single-node | corrupt-package | DolphinDB_Linux64_V2.00.8.12.zip is damaged",
       "1 | single-node | old-license | the license of local8848 allows versions up to 2.00.7, not 2.00.8.12"})
   void isSeenBeforeAnythingIsStopped(int hosts, String playbook, String fault, String title) throws IOException {
-    try (var upgrade = new DolphindbUpgrade(hosts, fault)) {
+    // Plugins have no version before 2.00.9.
+    try (var upgrade = fault.equals("old-plugins")
+        ? DolphindbUpgrade.recent(hosts, fault)
+        : new DolphindbUpgrade(hosts, fault)) {
       assertFails(upgrade, playbook, title);
       assertTrue(upgrade.now().nodes().stream().allMatch(node -> node.serves() && node.starts() == 1));
     }
@@ -57,6 +60,15 @@ class DolphindbOfflineFaultsTest {
       var run = upgrade.run("offline.upg", Map.of("start_timeout", "1h"));
       assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
       assertEquals(List.of(), upgrade.remarks());
+    }
+  }
+
+  @Test
+  void aSingleNodeThatStillReplaysItsLogIsNotDone() throws IOException {
+    try (var upgrade = new DolphindbUpgrade(1, "slow-data-node")) {
+      var run = upgrade.run("single-node.upg", Map.of());
+      assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
+      assertTrue(upgrade.now().node("local8848").serves());
     }
   }
 

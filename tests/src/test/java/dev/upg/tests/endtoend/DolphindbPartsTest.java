@@ -86,7 +86,7 @@ class DolphindbPartsTest {
     assertEquals(List.of(), after.missing());
     for (var host : List.of("host-1", "host-2")) {
       var descriptor = upgrade.home(host).resolve("dolphindb/server/plugins/mysql/PluginMySQL.txt");
-      assertEquals("mysql,libPluginMySQL.so,2.00.8", Files.readString(descriptor).strip());
+      assertEquals(List.of("mysql,libPluginMySQL.so", "2.00.8.12 2023.01.10"), Files.readAllLines(descriptor));
     }
     for (var node : after.nodes()) {
       assertEquals("2.00.8.12", node.version(), node::toString);

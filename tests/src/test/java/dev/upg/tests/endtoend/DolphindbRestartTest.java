@@ -32,4 +32,13 @@ class DolphindbRestartTest {
       assertEquals(Map.of("HActl43", 102, "HActl44", 102, "HActl45", 102), upgrade.now().restartIntervals());
     }
   }
+
+  @Test
+  void norInAnOfflineUpgrade() throws IOException {
+    try (var upgrade = DolphindbUpgrade.recent(2, "restarts-data-nodes")) {
+      var run = upgrade.run("offline.upg", Map.of("stop_timeout", "2m"));
+      assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
+      assertEquals(2, upgrade.now().node("node1").starts());
+    }
+  }
 }

@@ -1,6 +1,10 @@
 package dev.upg.tests.endtoend;
 
 import dev.upg.machines.clock.Clock;
+import dev.upg.machines.dolphindb.DolphindbConnection;
+import dev.upg.machines.dolphindb.Login;
+import dev.upg.machines.local.LocalHost;
+import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
 import dev.upg.practice.dolphindb.DolphindbLayout;
@@ -8,14 +12,17 @@ import dev.upg.practice.dolphindb.DolphindbPractice;
 import dev.upg.practice.dolphindb.DolphindbSnapshot;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.state.Recording;
+import dev.upg.tests.run.ListJournal;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** A practice DolphinDB cluster, and runs of playbooks on it as `upg run --practice` does them. */
 final class DolphindbUpgrade implements AutoCloseable {
@@ -30,7 +37,16 @@ final class DolphindbUpgrade implements AutoCloseable {
   }
 
   DolphindbUpgrade(int hosts, String... faults) throws IOException {
-    var shape = new PracticeShape(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(hosts));
+    this(Optional.empty(), hosts, faults);
+  }
+
+  /** From 3.00.4 to 3.00.5, instead of the tutorial's 2.00.7.4 to 2.00.8.12. */
+  static DolphindbUpgrade recent(int hosts, String... faults) throws IOException {
+    return new DolphindbUpgrade(Optional.of("3.00.4"), hosts, faults);
+  }
+
+  DolphindbUpgrade(Optional<String> from, int hosts, String... faults) throws IOException {
+    var shape = new PracticeShape(from, Optional.empty(), Optional.empty(), Optional.of(hosts));
     cluster = new DolphindbPractice(DolphindbLayout.of(shape), new PracticeOptions(clock, List.of(faults)));
   }
 
@@ -60,6 +76,30 @@ final class DolphindbUpgrade implements AutoCloseable {
   /** @param recording what earlier processes left, and where this one writes */
   Upgrade.Result run(Path playbook, Recording recording, Predicate<RunEvent> seen) throws IOException {
     return Upgrade.run(cluster, clock, playbook, Map.of(), seen, question -> false, recording);
+  }
+
+  /** Starts a recorded run, or resumes the one in the journal. {@code seen} gets each event, and returns true to stop the run. */
+  Upgrade.Result run(String playbook, Map<String, Object> settings, ListJournal journal, Predicate<RunEvent> seen,
+      String... limit) throws IOException {
+    var recording = new Recording(journal, journal.history(), "process-" + journal.entries().size(), false);
+    return Upgrade.run(cluster, clock, PLAYBOOKS.resolve(playbook), settings, seen, question -> false, recording,
+        limit);
+  }
+
+  /** Runs a script on a node, as an operator would. */
+  void script(String alias, String script) throws Exception {
+    var nodes = Files.readString(home("host-1").resolve("dolphindb/server/clusterDemo/config/cluster.nodes"));
+    var port = Pattern.compile(":(\\d+):" + alias + ",").matcher(nodes).results().findFirst().orElseThrow().group(1);
+    DolphindbConnection.evaluate(new LocalHost().way("127.0.0.1", Integer.parseInt(port)),
+        new Login("admin", cluster.parameters().get("password"), false), script, Duration.ofSeconds(30));
+  }
+
+  ClusterControl control() throws IOException {
+    return cluster.control();
+  }
+
+  Clock clock() {
+    return clock;
   }
 
   /** The package of the new version. */

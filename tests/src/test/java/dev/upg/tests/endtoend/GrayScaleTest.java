@@ -95,8 +95,7 @@ class GrayScaleTest {
   @Test
   void whatWasHeldBackForAHostIsPutBackAfterIt() {
     assertEquals(List.of(), afterWhole.suspended());
-    var ofOneHost = List.of("cluster.restarts_off()", "cluster.recovery_suspended()");
-    assertEquals(Collections.nCopies(3, ofOneHost).stream().flatMap(List::stream).toList(), whole.putBack());
+    assertEquals(Collections.nCopies(3, "cluster.recovery_suspended()"), whole.putBack());
   }
 
   @Test

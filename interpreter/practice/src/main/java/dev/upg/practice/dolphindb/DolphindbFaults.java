@@ -6,6 +6,7 @@ import dev.upg.practice.dolphindb.model.Chunk;
 import dev.upg.practice.dolphindb.model.DolphindbModel;
 import dev.upg.practice.dolphindb.model.Member;
 import dev.upg.practice.dolphindb.model.Mode;
+import dev.upg.practice.dolphindb.script.Versions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,8 @@ public final class DolphindbFaults {
   /** What the file of each controller has besides. Before 2.00.9.4 the interval is 100 seconds more than what is meant. */
   String controllerSettings() {
     return faults.has(Fault.RESTARTS_DATA_NODES)
-        ? "datanodeRestartInterval=102\ndatanodeRestartLevel=OFFLINE\n"
+        ? "datanodeRestartInterval=" + (Versions.atLeast(old.number(), "2.00.9.4") ? 2 : 102)
+            + "\ndatanodeRestartLevel=OFFLINE\n"
         : "";
   }
 
@@ -86,6 +88,10 @@ public final class DolphindbFaults {
     boolean isOut = faults.strikes(Fault.STAYS_OUT, concerns(Fault.STAYS_OUT, member) && !version.equals(old.told()));
     boolean isSlow = faults.strikes(Fault.SLOW_DATA_NODE, concerns(Fault.SLOW_DATA_NODE, member));
     model.delay(member.alias(), isOut ? FOR_EVER : isSlow ? LONG_REPLAY : Duration.ZERO);
+    if (member.starts() > 1) {
+      model.storage().release(member.alias());
+      return;
+    }
     if (member.mode() == Mode.DATANODE && faults.strikes(Fault.STUCK_CHUNK, faults.has(Fault.STUCK_CHUNK))) {
       chunkOf(member, model).ifPresent(model.storage()::holdBack);
     }

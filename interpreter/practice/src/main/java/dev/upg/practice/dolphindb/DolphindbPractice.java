@@ -54,7 +54,7 @@ public final class DolphindbPractice extends HostedCluster {
       processes = keep(new ProcessController(model, options.clock(), faults, spool(),
           new Machines(hosts, options.clock(), faults::licensedVersion)));
       for (var name : layout.hosts()) {
-        Installation.write(Installation.server(hosts.host(name).folder()), layout.from(), "practice\n");
+        Installation.write(Installation.server(hosts.host(name).folder()), layout.from(), Installation.LICENSE);
         identify(name, name);
       }
       start(hosts, members, faults.controllerSettings());

@@ -2,6 +2,7 @@ package dev.upg.practice.dolphindb;
 
 import dev.upg.practice.dolphindb.model.Member;
 import dev.upg.practice.dolphindb.model.Mode;
+import dev.upg.practice.dolphindb.script.Versions;
 import dev.upg.practice.script.ScriptFiles;
 
 import java.io.IOException;
@@ -22,6 +23,8 @@ final class Installation {
 
   /** Below {@code plugins}, where a plug-in says what it is. */
   static final String DESCRIPTOR = "mysql/PluginMySQL.txt";
+
+  static final String LICENSE = "practice\n";
 
   private Installation() {}
 
@@ -50,9 +53,10 @@ final class Installation {
     file(server.resolve("plugins").resolve(DESCRIPTOR), descriptor(release));
   }
 
-  /** What a plug-in says of itself, in its first line. */
+  /** What a plug-in says of itself, in its first line; the version was added in 2.00.9. The second line tells the builds apart. */
   private static String descriptor(Release release) {
-    return "mysql,libPluginMySQL.so," + release.feature();
+    return "mysql,libPluginMySQL.so" + (Versions.atLeast(release.number(), "2.00.9") ? "," + release.feature() : "")
+        + "\n" + release.told();
   }
 
   /** A zip with the plug-in of a release. */
@@ -77,6 +81,7 @@ final class Installation {
         maxConnections=512
         workerNum=4
         newValuePartitionPolicy=add
+        preloadModules=plugins::mysql
         lanCluster=0
         """);
     var controllers = members.stream().filter(member -> member.mode() == Mode.CONTROLLER).toList();
@@ -129,7 +134,8 @@ final class Installation {
 
   /** The same of a single node. */
   static void configureSingle(Path server, Member single) throws IOException {
-    Files.writeString(server.resolve("dolphindb.cfg"), "mode=single\nlocalSite=" + single.site() + "\nmaxMemSize=8\n");
+    Files.writeString(server.resolve("dolphindb.cfg"),
+        "mode=single\nlocalSite=" + single.site() + "\nmaxMemSize=8\npreloadModules=plugins::mysql\n");
     file(server.resolve("local8848/dfsMeta/DFSMetaLog.0"), "single");
     file(server.resolve("local8848/storage/CHUNK_METADATA/editlog.0"), "single");
   }

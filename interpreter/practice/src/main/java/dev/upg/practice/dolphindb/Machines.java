@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** What nodes know from the files of their hosts. */
@@ -23,6 +25,8 @@ final class Machines {
   private final SshHosts hosts;
   private final Clock clock;
   private final Supplier<String> licensedVersion;
+  /** The nodes that have loaded another license file, which allows any version. */
+  private final Set<Member> relicensed = new HashSet<>();
 
   Machines(SshHosts hosts, Clock clock, Supplier<String> licensedVersion) {
     this.hosts = hosts;
@@ -40,7 +44,15 @@ final class Machines {
 
       @Override
       public Map<String, Object> license(Member member) {
-        return Machines.this.license();
+        return Machines.this.license(member);
+      }
+
+      @Override
+      public void updateLicense(Member member) {
+        var file = Installation.server(hosts.host(member.host()).folder()).resolve("dolphindb.lic");
+        if (file.toFile().length() != Installation.LICENSE.length()) {
+          relicensed.add(member);
+        }
       }
 
       @Override
@@ -103,13 +115,13 @@ final class Machines {
     }
   }
 
-  private Map<String, Object> license() {
+  private Map<String, Object> license(Member member) {
     var license = new LinkedHashMap<String, Object>();
     license.put("clientName", "practice");
-    license.put("authorization", "trial");
+    license.put("authorization", "commercial");
     license.put("maxNodes", 128);
     license.put("maxMemoryPerNode", 512);
-    license.put("version", licensedVersion.get());
+    license.put("version", relicensed.contains(member) ? "" : licensedVersion.get());
     license.put("expiration", LocalDate.ofInstant(clock.now(), ZoneOffset.UTC).plusYears(1));
     return license;
   }

@@ -101,7 +101,7 @@ final class ProcessController implements AutoCloseable {
     int interval = model.leader().map(Member::restartInterval).orElse(0);
     for (var node : model.of(Mode.DATANODE)) {
       boolean isMissed = interval > 0 && node.starts() > 0 && !node.isAlive()
-          && !node.since().plusSeconds(interval - 100).isAfter(model.now());
+          && !node.since().plusSeconds(interval % 100).isAfter(model.now());
       if (isMissed && agentOf(node).isPresent() && restarting.add(node.alias())) {
         startDataNode(node);
       }

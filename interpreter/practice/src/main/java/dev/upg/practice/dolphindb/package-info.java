@@ -17,13 +17,15 @@
  * <li>The Raft leader, and 12 s without one; data nodes that are missed after 8 s, or at once when they say so; redo logs that are replayed.
  * <li>The chunks of one database, two replicas each: versions, replicas that fell behind, recovery tasks, two at once, suspended recovery,
  * replicas that are made anew elsewhere after a minute.
+ * <li>Functions by version, and {@code datanodeRestartInterval}. Guesses, chosen to be strict: a function is missing until it is documented, an
+ * agent accepts no login, and a node that is starting already reports its version. A lenient guess: a report or a restart ends a stuck recovery.
  * </ul>
  *
  * <h2>What isn't</h2>
  * <ul>
  * <li>Any script but those of module {@code dolphindb} and of the writer: it is refused as unknown. Views of followers that lag behind.
  * <li>Metadata: the files that are saved and put back are there, and nobody reads them. Plug-ins, compute nodes, several agents a host,
- * {@code datanodeRestartInterval}, license checks at a start.
+ * license checks at a start.
  * <li>Nothing of it was held against a real server: none is to be had without a license.
  * </ul>
  */

@@ -68,7 +68,7 @@ class DolphindbPracticeTest {
 
   @Test
   void tellsVersionsRolesAndTheLeader() throws Exception {
-    assertEquals("2.00.7.4 2022.12.08", run("agent43", "version()"));
+    assertEquals("2.00.7.4 2022.12.08", run("node43", "version()"));
     assertEquals("HActl44", run("HActl45", "getActiveMaster()"));
     assertEquals(2L, run("HActl43", "getNodeType()"));
     assertEquals(true, run("node45", "isDataNodeInitialized()"));
@@ -103,6 +103,20 @@ class DolphindbPracticeTest {
     var unknown = refused("node43", "foo()");
     assertEquals("Syntax Error: [line #1] Cannot recognize the token foo", unknown.getMessage());
     assertEquals(ServerFailure.Kind.REFUSED, unknown.kind());
+  }
+
+  @Test
+  void anAgentReportsItsVersionOnlyWithoutALogin() throws Exception {
+    assertEquals(ServerFailure.Kind.REFUSED, refused("agent43", "version()").kind());
+    var way = new LocalHost().way("127.0.0.1", ports.get("agent43"));
+    assertEquals("2.00.7.4 2022.12.08",
+        DolphindbConnection.evaluate(way, new Login("", "", false), "version()", LIMIT));
+  }
+
+  @Test
+  void aFunctionOfALaterVersionIsRefused() {
+    assertEquals("Syntax Error: [line #1] Cannot recognize the token getLoadedPlugins",
+        refused("node43", "getLoadedPlugins()").getMessage());
   }
 
   @Test

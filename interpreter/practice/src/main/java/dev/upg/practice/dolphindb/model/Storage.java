@@ -154,6 +154,19 @@ public final class Storage {
     givenUp.add(chunk);
   }
 
+  /** The node reports its chunks again, which restarts their stuck or aborted recoveries. A guess: the vendor only recommends it. */
+  public void reported(String node) {
+    release(node);
+    returned(node, now);
+  }
+
+  /** Ends {@link #holdBack} and {@link #giveUp} for the chunks of this node. */
+  public void release(String node) {
+    stuck.removeIf(chunk -> chunk.replicas().containsKey(node));
+    givenUp.removeIf(chunk -> chunk.replicas().containsKey(node));
+    tasks.removeIf(task -> task.isAborted() && task.target().equals(node));
+  }
+
   /** The replicas that the controller knows: those of nodes that are away it has forgotten. */
   public List<String> live(Chunk chunk) {
     return chunk.replicas().keySet().stream().filter(node -> !offline.contains(node)).toList();

@@ -27,14 +27,14 @@ public final class Functions {
     this.views = new Views(model);
   }
 
-  /** Runs a script on a node for a user who has logged in. */
+  /** Runs a script on a node for a user who may run it. */
   public Object run(Member on, String script) throws Refused {
     var statement = script.strip().replaceAll(";+$", "");
     if (on.state() == Member.State.STOPPING) {
       throw new Refused("Cannot accept new task during a graceful shutdown of the server.RefId: S00005");
     }
     if (Queries.isQuery(statement)) {
-      if (Queries.readsChunks(statement)) {
+      if (Queries.readsChunks(statement) && !(on.mode() == Mode.SINGLE && on.isUp())) {
         leader(on);
       }
       return new Queries(views, model).run(statement);
@@ -59,18 +59,30 @@ public final class Functions {
   }
 
   private Object call(Member on, String name, List<Object> arguments) throws Refused {
+    if (!Versions.has(on.version(), name)) {
+      throw unknown(name);
+    }
     return switch (name) {
       case "version" -> on.version();
       case "getNodeAlias" -> on.alias();
       case "getNodeType" -> on.mode().number();
       case "getControllerAlias" -> elected().alias();
       case "getActiveMaster" -> activeMaster(on);
-      case "isControllerInitialized" -> leader(on).isUp();
+      case "isNodeInitialized" -> on.isUp();
       case "isDataNodeInitialized" -> initialized(on);
       case "getClusterPerf" -> performance(on, !arguments.isEmpty() && (Boolean) arguments.getFirst());
-      case "getRecoveryTaskStatus" -> views.recovery(leader(on).version().startsWith("2.00.7"));
+      case "getRecoveryTaskStatus" -> views.recovery(!Versions.atLeast(leader(on).version(), "2.00.10"));
       case "getConfig" -> site.setting(on, arguments.getFirst().toString()).orElse(null);
       case "license" -> site.license(on);
+      case "updateLicense" -> {
+        site.updateLicense(on);
+        yield null;
+      }
+      case "triggerNodeReport" -> {
+        leader(on);
+        model.storage().reported(dataNode(arguments).alias());
+        yield null;
+      }
       case "getLoadedPlugins" -> plugins(on);
       case "suspendRecovery", "resumeRecovery" -> {
         model.suspendRecovery(controller(on), name.equals("suspendRecovery"));
@@ -95,8 +107,12 @@ public final class Functions {
       case "pnodeRun" -> pnodeRun(arguments);
       case "loadTable" -> arguments.equals(List.of("dfs://stock", "stock")) ? "stock" : unknownTable(arguments);
       case "tableInsert" -> insert(on, arguments);
-      default -> throw new Refused("Syntax Error: [line #1] Cannot recognize the token " + name);
+      default -> throw unknown(name);
     };
+  }
+
+  private static Refused unknown(String function) {
+    return new Refused("Syntax Error: [line #1] Cannot recognize the token " + function);
   }
 
   private Table plugins(Member on) {

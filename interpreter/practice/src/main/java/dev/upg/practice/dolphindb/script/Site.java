@@ -14,6 +14,9 @@ public interface Site {
   /** The license file of the node's host. */
   Map<String, Object> license(Member member);
 
+  /** Reads the license file again. */
+  void updateLicense(Member member);
+
   /** The plug-in of the node's host, as its descriptor has it: name, library, version. */
   List<String> plugin(Member member);
 

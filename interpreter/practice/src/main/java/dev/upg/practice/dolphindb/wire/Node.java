@@ -14,9 +14,6 @@ public interface Node {
   /** Whether user and password are right. */
   boolean knows(String user, String password);
 
-  /** {@code isNodeInitialized()}. */
-  boolean isInitialized();
-
   /**
    * Runs a script.
    *

@@ -50,7 +50,14 @@ final class Session {
     try {
       switch (body.substring(0, Math.max(0, newline))) {
         case "connect" -> value(Optional.empty());
-        case "script" -> value(node.run(body.substring(newline + 1), user));
+        case "script" -> {
+          // As with enableClientAuth=true: a guest can only call functions.
+          if (user.isEmpty()) {
+            throw new Refused(
+                "Login is required for script execution with client authentication enabled. RefId: S04009");
+          }
+          value(node.run(body.substring(newline + 1), user));
+        }
         case "function" -> function(body.split("\n"));
         default -> throw new Refused("Not supported by the practice cluster: " + body.lines().findFirst().orElse(""));
       }
@@ -68,7 +75,7 @@ final class Session {
     switch (words[1]) {
       case "getDynamicPublicKey" -> value(Optional.of(key.publicPem()));
       case "login" -> login(arguments);
-      case "isNodeInitialized" -> value(Optional.of(node.isInitialized()));
+      case "isNodeInitialized", "version" -> value(node.run(words[1] + "()", user));
       default -> throw new Refused("Can't recognize function name " + words[1]);
     }
   }
