@@ -87,7 +87,7 @@ public final class NativeCall {
   public Value change(RemoteRequest request, String uploaded) {
     var context = frame.context();
     return context.interpreter()
-        .traced(() -> context.effects().change(new CommandEffect(request, uploaded), frame, at, OnResume.ASK)).value();
+        .traced(() -> context.effects().change(new CommandEffect(request, uploaded), frame, at, onResume)).value();
   }
 
   /** The run depends on a file of this machine, which must not change unnoticed. */
