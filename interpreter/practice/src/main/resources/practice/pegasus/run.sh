@@ -46,6 +46,13 @@ run_shell() {
     esac
     shift
   done
+  # As the real script, this one removes its file only after a shell that has ended well.
+  : >"$tools/config-shell.ini.$$"
+  # The tools of 2.5.0 have the shell in bin/pegasus_shell, but look for it where it was built.
+  if [ -d "$tools/bin/pegasus_shell" ] && [ ! -d "$tools/build/latest/output/bin/pegasus_shell" ]; then
+    echo "./run.sh: line 1687: ./pegasus_shell: No such file or directory" >&2
+    exit 127
+  fi
   # The real shell responds to each line. The model saves processes: it responds at the end of the input, and after each `version`.
   starts=true lines=
   while IFS= read -r line || [ -n "$line" ]; do
@@ -60,8 +67,9 @@ run_shell() {
   if [ "$starts$lines" = false ]; then
     echo "dsn exit with code 0"
   else
-    respond "$metas" $starts true "$lines"
+    sh "$0" respond "$metas" $starts true "$lines" </dev/null || exit
   fi
+  exec rm -f "$tools/config-shell.ini.$$"
 }
 
 # respond METAS STARTS EXITS LINES: a request belongs to its process, so each needs one of its own.

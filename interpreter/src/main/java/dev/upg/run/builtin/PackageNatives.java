@@ -13,7 +13,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Module {@code package}. */
+/** Module {@code package}, and the upload that Pegasus declares again with another {@code on resume}. */
 final class PackageNatives {
   private PackageNatives() {}
 
@@ -21,7 +21,7 @@ final class PackageNatives {
     var sums = new FileSums();
     return Map.of("package.sha256", call -> Value.text(sha256(call, 0, sums)), "package.damage", PackageNatives::damage,
         "package.upload",
-        call -> upload(call, sums));
+        call -> upload(call, sums), "pegasus_server._upload", call -> upload(call, sums));
   }
 
   private static Path localFile(NativeCall call, int argument) throws NativeFailure {

@@ -26,15 +26,17 @@ final class PegasusNatives {
   private PegasusNatives() {}
 
   static Map<String, NativeFunction> all() {
-    return Map.of("pegasus._query", PegasusNatives::query, "pegasus_upgrade._next_node",
-        call -> Value.text(call.nextNode().orElse("")));
+    // Only stored runs call `_query`.
+    return Map.of("pegasus._ask", call -> ask(call, call.text(2), Set.of(0, 127)), "pegasus._query",
+        call -> ask(call, "./run.sh shell --cluster " + ShellQuote.word(call.text(2)), Set.of(0)),
+        "pegasus_upgrade._next_node", call -> Value.text(call.nextNode().orElse("")));
   }
 
-  private static Value query(NativeCall call) {
+  private static Value ask(NativeCall call, String command, Set<Integer> accepted) {
     var script = call.text(3);
     boolean staysOpen = script.lines().allMatch(line -> QUERIES.contains(line.split(" ", 2)[0]));
-    return call.look(new RemoteRequest(call.node(0), "./run.sh shell --cluster " + ShellQuote.word(call.text(2)),
-        Optional.empty(), Optional.of(call.text(1)), Map.of(), Optional.of(script), Optional.empty(), call.duration(4),
-        Set.of(0), staysOpen ? Optional.of(ADMIN_SHELL) : Optional.empty()));
+    return call.look(new RemoteRequest(call.node(0), command, Optional.empty(), Optional.of(call.text(1)), Map.of(),
+        Optional.of(script), Optional.empty(), call.duration(4), accepted,
+        staysOpen ? Optional.of(ADMIN_SHELL) : Optional.empty()));
   }
 }

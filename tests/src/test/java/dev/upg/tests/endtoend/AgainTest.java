@@ -109,7 +109,7 @@ class AgainTest {
     try (var upgrade = new Upgrade("comes-back=replica-1")) {
       var run = upgrade.run(Map.of(), "replica-1");
       assertEquals(
-          "replica-1 was not stopped: it has primaries, or their count is unknown. Run `upg resume` to drain it again",
+          "replica-1 was not stopped: it has replicas, or their count is unknown. Run `upg resume` to drain it again",
           run.failure().title());
       assertEquals(1, upgrade.now().node("replica-1").starts());
       assertEquals(1, upgrade.now().node("replica-1").primaries());
@@ -152,8 +152,7 @@ class AgainTest {
           Map.of());
       var run = upgrade.run(Map.of("name", "replica-2", "stopped", "finish"));
       assertEquals(
-          "started [replica-2], but others are also stopped: [replica-3]. Start them, or run the playbook on "
-              + "the whole cluster",
+          "started [replica-2], but others are also stopped: [replica-3]. Start them, then run `upg resume`",
           run.failure().title());
       assertEquals("2.5.0", upgrade.now().node("replica-2").version());
       assertTrue(upgrade.now().node("replica-2").running());

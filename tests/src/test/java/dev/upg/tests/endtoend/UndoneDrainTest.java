@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
-import dev.upg.practice.ClusterControl;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.state.Recording;
@@ -13,8 +12,6 @@ import dev.upg.tests.run.ListJournal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -36,12 +33,12 @@ final class UndoneDrainTest {
       var journal = new ListJournal();
       var failed = upgrade.run(new Recording(journal, journal.history(), "undone-1", false), event -> {
         if (event instanceof RunEvent.StepEnded step && step.title().equals("drain")) {
-          crash(control, OTHER);
+          upgrade.crash(OTHER);
         }
         return false;
       }, DRAINED);
       assertEquals(DRAINED + " was not stopped: other replica servers are down or not responding: [" + OTHER
-          + "]; start them first", failed.failure().title());
+          + "]. Start them, then run `upg resume`", failed.failure().title());
 
       control.start(List.of(OTHER));
       upgrade.awaitHealthy();
@@ -64,13 +61,5 @@ final class UndoneDrainTest {
 
   private static boolean closesReplicas(RunEvent.CommandStarted command) {
     return (command.text() + command.input().orElse("")).contains("replica.kill_partition");
-  }
-
-  private static void crash(ClusterControl control, String server) {
-    try {
-      control.crash(server);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.upg.tests.endtoend;
 
+import dev.upg.cli.Session;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
@@ -29,11 +30,14 @@ import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
 import dev.upg.run.state.Recording;
+import dev.upg.tests.check.Programs;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,16 +47,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A practice Pegasus cluster and runs of a playbook on it, the high-availability one if no other is named, as `upg run --practice` does them. */
 final class Upgrade implements AutoCloseable {
-  static final Path HIGH_AVAILABILITY = Path.of(System.getProperty("upg.root"),
-      "playbooks/pegasus/high-availability.upg");
+  static final Path HIGH_AVAILABILITY = playbook("high-availability.upg");
 
   private final Clock clock = Clock.leaping();
   private final Path playbook;
   private final PegasusPractice cluster;
   private final PegasusSnapshot before;
+  private ClusterControl control;
 
   Upgrade(String... faults) throws IOException {
     this(HIGH_AVAILABILITY, PracticeShape.USUAL, faults);
@@ -62,6 +67,10 @@ final class Upgrade implements AutoCloseable {
     this.playbook = playbook;
     cluster = new PegasusPractice(PegasusLayout.of(shape), new PracticeOptions(clock, List.of(faults)));
     before = cluster.snapshot();
+  }
+
+  static Path playbook(String name) {
+    return Path.of(System.getProperty("upg.root"), "playbooks/pegasus", name);
   }
 
   /**
@@ -133,6 +142,7 @@ final class Upgrade implements AutoCloseable {
         playbook "Statements"
         use pegasus
         use pegasus_server as server
+        use pegasus_upgrade as upgrade
         param tools: path
         inventory {
           group meta    { nodes 1..; home: path; port: int = 34601; address: string? }
@@ -209,8 +219,50 @@ final class Upgrade implements AutoCloseable {
     return run(cluster, clock, playbook, Map.of(), seen, question -> false, recording, limit);
   }
 
+  /** The command line on this cluster's clock, with its runs in {@code folder}. */
+  Session session(Path folder) {
+    return new Session(folder).on(clock);
+  }
+
+  /** The arguments of `upg run` for a playbook on this cluster. Each parameter that the options don't set gets the cluster's value. */
+  String[] command(Path other, String... options) {
+    var words = new ArrayList<>(List.of("run", other.toString(), "-i", cluster.inventory().toString(), "--ssh-config",
+        cluster.sshConfig().toString()));
+    Programs.compile(other).program().orElseThrow().declaredParameters().keySet().stream()
+        .filter(name -> cluster.parameters().containsKey(name)
+            && Stream.of(options).noneMatch(option -> option.startsWith(name + "=")))
+        .forEach(name -> words.addAll(List.of("--set", name + "=" + cluster.parameters().get(name))));
+    words.addAll(List.of(options));
+    return words.toArray(String[]::new);
+  }
+
+  String parameter(String name) {
+    return cluster.parameters().get(name);
+  }
+
+  /** Starts a server as its operator would; for use while a run reports an event. */
+  void start(String server) {
+    try {
+      control().start(List.of(server));
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Kills a server; for use while a run reports an event. */
+  void crash(String server) {
+    try {
+      control().crash(server);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   ClusterControl control() throws IOException {
-    return cluster.control();
+    if (control == null) {
+      control = cluster.control();
+    }
+    return control;
   }
 
   /** The cluster before the first run. */

@@ -97,7 +97,8 @@ class PegasusTableTest {
     return bound.groups().get("meta").stream().map(Value.NodeRef::variables)
         .filter(variables -> variables.containsKey("address") && variables.containsKey("port"))
         .map(variables -> variables.get("address").show() + ":" + variables.get("port").show())
-        .collect(Collectors.joining(",", "./run.sh shell --cluster ", ""));
+        .collect(Collectors.joining(",", "{ ./run.sh shell --cluster '",
+            "' <&3 & } 3<&0; trap \"rm -f config-shell.ini.$!\" EXIT; trap 'exit 143' HUP INT TERM; wait $!"));
   }
 
   private static String lines(Stream<String> sent) {

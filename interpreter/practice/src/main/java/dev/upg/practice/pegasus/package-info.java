@@ -21,8 +21,9 @@
  * <li>Failure detection by beacons (22 s) and, before that, by primaries; restarts that nobody sees; servers that restart too
  * often and aren't listened to any more; the lease (20 s) of replica servers that no leader answers.
  * <li>The replicas that a server has open, {@code kill_partition}, the config sync that closes what a server no longer has, and
- * counters that are up to 10 s old.
- * <li>That data of 1.x is refused by 2.1 and later.
+ * counters that are up to 10 s old. A removed replica counts as closing for 10 minutes.
+ * <li>That data of 1.x is refused by 2.1 and later, and that a replica server exits at start if {@code data_dirs} has no tag.
+ * <li>The temporary file of {@code run.sh shell}, and that tools with a {@code bin/pegasus_shell} fail as those of 2.5.0 do.
  * <li>How long each partition had no primary that serves, or fewer than two live replicas: added up at each step of the
  * model, 100 ms of its time, so nothing falls between two looks. The end of a process is noticed within 15 ms of the
  * machine's time, which is more of a fast cluster's.

@@ -258,6 +258,8 @@ public final class PegasusModel {
     process.start(version, now);
     if (process.role() == Role.META) {
       observations.metaStarted(now);
+      metas().stream().filter(meta -> meta.process() == process)
+          .forEach(meta -> meta.setLivePercentage(config().livePercentage()));
       election.joins(process);
     }
   }

@@ -77,7 +77,7 @@ final class Reconfiguration {
         when(partition.isPrimary(node) && node.equals(action.target()) && cluster.usable(node),
             partition::demotePrimary);
       case DOWNGRADE_TO_INACTIVE, REMOVE -> when(partition.isPrimary(action.target()) && cluster.usable(action.target())
-          && partition.has(node), () -> drop(partition, node, now));
+          && partition.has(node), () -> drop(partition, action, now));
     };
   }
 
@@ -88,11 +88,14 @@ final class Reconfiguration {
     return valid;
   }
 
-  private static void drop(Partition partition, Address node, Instant now) {
+  private void drop(Partition partition, Action action, Instant now) {
+    var node = action.node();
     if (partition.isPrimary(node)) {
       partition.dropPrimary(now);
     } else {
       partition.dropSecondary(node, now);
+      cluster.replica(node).filter(server -> action.type() == ActionType.REMOVE)
+          .ifPresent(server -> server.closeAfter(partition.id(), cluster.config().inactiveKept(), now));
     }
   }
 

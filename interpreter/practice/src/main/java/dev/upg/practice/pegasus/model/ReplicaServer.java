@@ -132,6 +132,11 @@ public final class ReplicaServer {
     closedAt.put(partition, now);
   }
 
+  /** A replica that its primary has removed, as after a move by the balancer, counts as closing for this long. */
+  void closeAfter(Gpid partition, Duration delay, Instant now) {
+    replicas.put(partition, new Held(Local.CLOSING, now.plus(delay)));
+  }
+
   /** Whether the replica has been closed for so long that its primary's group check has noticed. */
   boolean missesFor(Gpid partition, Duration time, Instant now) {
     var closed = closedAt.get(partition);

@@ -1,0 +1,244 @@
+package dev.upg.tests.endtoend;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.Thorough;
+import dev.upg.practice.PracticeShape;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.event.RunEvent.Outcome;
+import dev.upg.run.state.Recording;
+import dev.upg.tests.run.ListJournal;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+
+/** One Pegasus replica server is being drained or restarted, and the cluster changes around it. */
+@Thorough
+@Timeout(600)
+@Execution(ExecutionMode.CONCURRENT)
+final class PegasusWatchTest {
+  private static final String NODE = "replica-2";
+  private static final String OTHER = "replica-1";
+  private static final Duration PROMISED = Duration.ofSeconds(30);
+
+  @ParameterizedTest
+  @CsvSource({"primaries(", "secondaries(", "open_replicas("})
+  void aDeathDuringTheDrainRestoresTheSettingsAndAResumeFinishes(String wait) throws Exception {
+    try (var upgrade = new Upgrade()) {
+      var journal = new ListJournal();
+      var death = new Death(upgrade, wait);
+      var failed = upgrade.run(new Recording(journal, journal.history(), "watch-1", false), death, NODE);
+      death.assertRestored(failed);
+      assertEquals(1, upgrade.now().node(NODE).starts());
+
+      upgrade.control().start(List.of(OTHER));
+      upgrade.awaitHealthy();
+      var resumed = upgrade.run(new Recording(journal, journal.history(), "watch-2", false), event -> false, NODE);
+      assertEquals(Outcome.SUCCEEDED, resumed.outcome(), resumed::toString);
+      assertEquals("2.5.0", upgrade.now().node(NODE).version());
+      assertEquals(2, upgrade.now().node(NODE).starts());
+      assertFalse(upgrade.now().stoppedWithReplicas().contains(NODE));
+    }
+  }
+
+  /** The fault keeps the wait for the restart going. */
+  @ParameterizedTest
+  @CsvSource({"high-availability.upg", "simplified.upg"})
+  void aDeathDuringTheRestartRestoresTheSettings(String playbook) throws IOException {
+    try (var upgrade = new Upgrade(Upgrade.playbook(playbook), PracticeShape.USUAL, "old-version=" + NODE)) {
+      var death = new Death(upgrade, "started(");
+      death.assertRestored(upgrade.run(Map.of(), death, NODE));
+      assertTrue(upgrade.now().node(NODE).running());
+    }
+  }
+
+  @Test
+  void aDeathDuringAScaleInRestoresTheSettings() throws IOException {
+    try (var upgrade = new Upgrade(Upgrade.playbook("scale-in.upg"), PracticeShape.USUAL)) {
+      var death = new Death(upgrade, "secondaries(");
+      death.assertRestored(upgrade.run(Map.of("names", NODE), death));
+      assertTrue(upgrade.now().node(NODE).running());
+    }
+  }
+
+  /** The server ignores its stop command, and exits only once the leader may add secondaries again. */
+  @Test
+  void aDeathDuringASlowStopLiftsTheLimitAndTheServerIsStillStarted() throws IOException {
+    try (var upgrade = new Upgrade()) {
+      var death = new Death(upgrade, "_has_exited(");
+      var lifted = new AtomicReference<Instant>();
+      var run = upgrade.run(Map.of("stop_with", "true"), event -> {
+        if (death.at.get() != null && upgrade.now().leader().orElseThrow().addSecondaryMax() > 0
+            && lifted.compareAndSet(null, event.at())) {
+          upgrade.crash(NODE);
+        }
+        return death.test(event);
+      }, NODE);
+      assertTrue(Duration.between(death.at.get(), lifted.get()).compareTo(PROMISED) < 0, run::toString);
+      assertEquals("UPG9017", run.failure().code().id(), run::toString);
+      assertEquals("2.5.0", upgrade.now().node(NODE).version());
+    }
+  }
+
+  /** The other server responds, but has lost its replicas, as after a restart between two checks. The limit of 0 keeps it from getting them back. */
+  @Test
+  void partitionsThatRejectWritesEndTheRunAlthoughEveryServerResponds() throws IOException {
+    try (var upgrade = new Upgrade("old-version=" + NODE)) {
+      var closes = upgrade.leave(
+          """
+              let change = upgrade.to_version(version("2.5.0"), "%s", start_with: "./run.sh start replica && echo remote_command -l ${pegasus.endpoint(replica[0])} replica.kill_partition | ./run.sh shell")
+              upgrade.restart_drained(cluster, replica[1], change, 1h, 1h)
+              """
+              .formatted(upgrade.parameter("archive")));
+      var run = upgrade.run(closes, Map.of());
+      assertEquals("UPG9017", run.failure().code().id(), run::toString);
+      assertTrue(run.failure().toString().contains("reject writes"), run.failure()::toString);
+      assertEquals(HighAvailabilityTest.settings(upgrade.before()), HighAvailabilityTest.settings(upgrade.now()));
+    }
+  }
+
+  @Test
+  void replicasInUseAreNotClosed() throws IOException {
+    try (var upgrade = new Upgrade()) {
+      var run = upgrade.run(upgrade.leave("""
+          cluster.migrate_primaries(replica[1])
+          wait until cluster.primaries(replica[1]) == 0 timeout 1m
+          cluster.close_replicas(replica[1])
+          """), Map.of());
+      assertEquals(Outcome.FAILED, run.outcome());
+      assertTrue(run.failure().title().startsWith(NODE + " still has primaries or secondaries"), run::toString);
+    }
+  }
+
+  @Test
+  void aServerIsNotStoppedWhileAPartitionNeedsIt() throws Exception {
+    try (var upgrade = new Upgrade()) {
+      upgrade.run(upgrade.leave("cluster.drain(replica[0], 1h)"), Map.of());
+      var restart = upgrade
+          .leave("upgrade.restart_as_it_is(cluster, replica[1], upgrade.to_restart(cluster, replica), 5m)");
+      var journal = new ListJournal();
+      var run = upgrade.run(restart, new Recording(journal, journal.history(), "thin-1", false), event -> false);
+      assertEquals(1, upgrade.now().node(NODE).starts());
+      assertTrue(run.failure().title().startsWith(NODE + " was not stopped: these partitions would"), run::toString);
+
+      upgrade.run(Upgrade.playbook("settings.upg"), Map.of());
+      upgrade.awaitHealthy();
+      var resumed = upgrade.run(restart, new Recording(journal, journal.history(), "thin-2", false), event -> false);
+      assertEquals(Outcome.SUCCEEDED, resumed.outcome(), resumed::toString);
+    }
+  }
+
+  @Test
+  void aMetaServerIsNotStoppedWhileAnotherIsDown() throws IOException {
+    try (var upgrade = new Upgrade()) {
+      var journal = new ListJournal();
+      var run = upgrade.run(new Recording(journal, journal.history(), "meta-1", false), event -> {
+        if (event instanceof RunEvent.StepEnded) {
+          upgrade.crash("meta-3");
+        }
+        return false;
+      }, "meta-2");
+      assertTrue(run.failure().title().endsWith("[meta-3]. Start them, then run `upg resume`"), run::toString);
+      upgrade.start("meta-3");
+      var resumed = upgrade.run(new Recording(journal, journal.history(), "meta-2", false), event -> false, "meta-2");
+      assertEquals(Outcome.SUCCEEDED, resumed.outcome(), resumed::toString);
+    }
+  }
+
+  @Test
+  void aDecommissionedServerIsNotStoppedWhileAnotherIsDown() throws IOException {
+    try (var upgrade = new Upgrade(Upgrade.playbook("scale-in.upg"), PracticeShape.USUAL)) {
+      var run = upgrade.run(Map.of("names", NODE), event -> {
+        if (event instanceof RunEvent.ScopeLeft left && left.scope().startsWith("assign_delay")) {
+          upgrade.crash(OTHER);
+        }
+        return false;
+      });
+      assertTrue(upgrade.now().node(NODE).running());
+      assertTrue(run.failure().title().startsWith(NODE + " was not stopped: other replica servers"), run::toString);
+    }
+  }
+
+  @Test
+  void aStoppedServerThatSomebodyHasStartedIsDrainedBeforeItIsStopped() throws IOException {
+    try (var upgrade = new Upgrade()) {
+      upgrade.crash(NODE);
+      var started = new AtomicBoolean();
+      var run = upgrade.run(Map.of("stopped", "finish"), event -> {
+        if (event instanceof RunEvent.StepEnded && !started.getAndSet(true)) {
+          upgrade.start(NODE);
+        }
+        return false;
+      }, NODE);
+      assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
+      assertEquals("2.5.0", upgrade.now().node(NODE).version());
+      assertTrue(run.events().stream()
+          .anyMatch(event -> event instanceof RunEvent.StepStarted step && step.title().equals("drain")));
+    }
+  }
+
+  @Test
+  void aReplicaThatWasMovedAwayIsNotWaitedFor() throws IOException {
+    try (var upgrade = new Upgrade()) {
+      var moved = upgrade.run(upgrade.leave("""
+          let from = pegasus.endpoint(replica[1])
+          let moved = cluster.partitions().where(partition -> from in partition.secondaries)[0]
+          with cluster.no_secondaries_on([from]) {
+            cluster.propose(moved.id, "REMOVE", moved.primary, from)
+            pause 30s
+          }
+          """), Map.of());
+      assertEquals(Outcome.SUCCEEDED, moved.outcome(), moved::toString);
+      var run = upgrade.run(Map.of(), NODE);
+      assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
+      assertEquals(List.of(), run.said());
+      assertTrue(run.waited().get(NODE).compareTo(Duration.ofSeconds(70)) < 0, run.waited()::toString);
+    }
+  }
+
+  /** Kills the other server at the first unsuccessful check of a wait. */
+  private static final class Death implements Predicate<RunEvent> {
+    private final Upgrade upgrade;
+    private final String wait;
+    private final AtomicBoolean happened = new AtomicBoolean();
+    private final AtomicReference<Instant> at = new AtomicReference<>();
+
+    Death(Upgrade upgrade, String wait) throws IOException {
+      this.upgrade = upgrade;
+      this.wait = wait;
+      upgrade.control();
+    }
+
+    @Override
+    public boolean test(RunEvent event) {
+      if (event instanceof RunEvent.WaitPolled poll && poll.condition().contains(wait) && !happened.getAndSet(true)) {
+        at.set(event.at());
+        upgrade.crash(OTHER);
+      }
+      return false;
+    }
+
+    void assertRestored(Upgrade.Result run) {
+      var restored = run.events().stream().filter(RunEvent.ScopeLeft.class::isInstance).toList().getLast().at();
+      var took = Duration.between(at.get(), restored);
+      assertTrue(took.compareTo(PROMISED) < 0, () -> "restored after " + took);
+      assertEquals("UPG9017", run.failure().code().id(), run::toString);
+      assertTrue(run.failure().toString().contains(OTHER + " is not responding"), run.failure()::toString);
+      assertEquals(HighAvailabilityTest.settings(upgrade.before()), HighAvailabilityTest.settings(upgrade.now()));
+    }
+  }
+}
