@@ -235,7 +235,7 @@ final class PegasusAdviceTest {
   @Test
   void theFreezeThresholdIsLoweredBeforeAScaleIn() throws Exception {
     cluster = new Upgrade();
-    var original = Files.readString(config("meta-1"));
+    var original = Files.readString(config("meta-1")).replace("ports = 34601", "ports = 34601,34602,34603");
     var lowered = Files.writeString(folder.resolve("new.ini"), original);
     Files.writeString(config("meta-2"), original);
     Files.writeString(config("meta-3"), original);
