@@ -1,25 +1,18 @@
 package dev.upg.tests.endtoend;
 
+import static dev.upg.tests.endtoend.OpenmldbRun.isStep;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
-import dev.upg.practice.openmldb.OpenmldbSnapshot;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
-import dev.upg.run.journal.History;
-import dev.upg.run.state.Recording;
-import dev.upg.tests.run.ListJournal;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,77 +27,102 @@ class OpenmldbCrashTest {
       "tablet-3, upg, replicate, false", "tablet-1, tool, accept, false"})
   void aSecondTabletCrashesWhileOneIsDown(String second, String by, String single, boolean autoFailover)
       throws Exception {
-    try (var night = new Night(Map.of("by", by, "single", single), "tablet-dies=" + second,
+    try (var night = new OpenmldbRun(Map.of("by", by, "single", single), "tablet-dies=" + second,
         by.equals("upg") ? temporaryReplicaOn(second) : "stale-pid",
         autoFailover ? "old-failure" : "auto-failover-off")) {
-      assertStopped(second, night.resume());
-      night.cluster.start(second);
+      night.startAsAdvised(second, night.resume());
       night.assertRestored(night.resume());
-      assertEquals("0.9.2", night.cluster.component("tablet-2").version());
-      assertEquals(2, night.cluster.component("tablet-2").starts());
+      assertEquals("0.9.2", night.cluster().component("tablet-2").version());
+      assertEquals(2, night.cluster().component("tablet-2").starts());
     }
   }
 
   @ParameterizedTest
   @CsvSource({"move leaders away", "move leaders back"})
   void aTabletCrashesWhileLeadersMove(String step) throws Exception {
-    try (var night = new Night(Map.of(), temporaryReplicaOn("tablet-3"))) {
+    try (var night = new OpenmldbRun(Map.of(), temporaryReplicaOn("tablet-3"))) {
       assertStopped("tablet-3", night.resume(event -> {
         if (isStep(event, step)) {
-          night.cluster.crash("tablet-3");
+          night.cluster().crash("tablet-3");
         }
         return false;
       }));
       if (step.equals("move leaders away")) {
         // The scope has ended, so the resume may find tablet-3's own leaders failed over, and leave them there.
-        night.mayFailOver = Set.of("events_hdd.0", "JOB_INFO.0");
+        night.mayFailOver(Set.of("events_hdd.0", "JOB_INFO.0"));
       }
-      night.cluster.start("tablet-3");
+      night.cluster().start("tablet-3");
       night.assertRestored(night.resume());
     }
   }
 
   @Test
   void aLeaderThatLostItsDataDoesNotOverwriteItsFollower() throws Exception {
-    try (var night = new Night(Map.of(), "tablet-dies=tablet-3", "returns-empty=tablet-3",
+    try (var night = new OpenmldbRun(Map.of(), "tablet-dies=tablet-3", "returns-empty=tablet-3",
         temporaryReplicaOn("tablet-3"))) {
-      assertStopped("tablet-3", night.resume());
-      night.cluster.start("tablet-3");
+      night.startAsAdvised("tablet-3", night.resume());
       var run = night.resume();
       assertRefused(run);
       assertEquals(run.failure().title(), night.resume().failure().title());
       for (int partition = 0; partition < 3 && run.outcome() == Outcome.FAILED; partition++) {
         assertRefused(run);
-        var command = Pattern.compile("`(cd [^`]+)`").matcher(run.failure().title());
-        assertTrue(command.find(), run.failure()::title);
-        assertEquals(0, new ProcessBuilder("sh", "-c", command.group(1)).start().waitFor());
+        OpenmldbRun.shell(advice(run));
         run = night.resume();
       }
       night.assertRestored(run);
-      assertNull(night.cluster.now().lost().get("user_single.0"));
+      assertNull(night.cluster().now().lost().get("user_single.0"));
     }
   }
 
   @ParameterizedTest
   @CsvSource({"upg, old-failure", "tool, auto-failover-off"})
   void anAbortSaysHowToStartTheStoppedTablet(String by, String fault) throws Exception {
-    try (var night = new Night(Map.of("by", by), fault)) {
+    try (var night = new OpenmldbRun(Map.of("by", by), fault)) {
       night.resume(event -> isStep(event, "install"));
       assertStopped("tablet-2", night.abort());
-      assertFalse(night.cluster.component("tablet-2").running());
-      night.cluster.start("tablet-2");
+      assertFalse(night.cluster().component("tablet-2").running());
+      night.cluster().start("tablet-2");
       night.abort();
       night.assertAsBefore();
     }
   }
 
+  @Test
+  void thePreflightSaysHowToRecoverAnEmptyTablet() throws Exception {
+    try (var night = new OpenmldbRun(Map.of(), "auto-failover-off")) {
+      night.cluster().crash("tablet-1");
+      night.cluster().start("tablet-1");
+      OpenmldbRun.shell(advice(night.cluster().run("check.upg", Map.of())));
+      var run = night.cluster().run("check.upg", Map.of());
+      assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
+    }
+  }
+
+  @Test
+  void theOperatorNamesTheLastOfTwoFormerLeaders() throws Exception {
+    try (var night = new OpenmldbRun(Map.of("single", "accept"))) {
+      var request = new AtomicReference<String>();
+      night.killAt(event -> OpenmldbRun.sends(event, "RecoverTable")
+          && request.compareAndSet(null, ((RunEvent.CommandStarted) event).text()));
+      var leader = night.cluster().now().leaders().get("trans.1");
+      OpenmldbRun.shell(
+          """
+              curl -d '{"name":"trans","db":"demo_db","pid":1,"endpoint":"%s","is_alive":false}' %s/NameServer/UpdateTableAliveStatus"""
+              .formatted(leader, request.get().split("[ /]")[1]));
+      OpenmldbRun.shell(advice(night.resume()).replace("ENDPOINT", leader));
+      night.assertRestored(night.resume());
+    }
+  }
+
+  private static String advice(Upgrade.Result run) {
+    var command = Pattern.compile("`(cd [^`]+)`").matcher(run.failure().title());
+    assertTrue(command.find(), run.failure()::title);
+    return command.group(1);
+  }
+
   /** Returns a fault that leaves no room elsewhere. Without it, this machine's free memory would decide. */
   private static String temporaryReplicaOn(String tablet) {
     return "tight-memory=" + (tablet.equals("tablet-1") ? "tablet-3" : "tablet-1");
-  }
-
-  private static boolean isStep(RunEvent event, String title) {
-    return event instanceof RunEvent.StepStarted step && step.title().equals(title);
   }
 
   private static void assertStopped(String tablet, Upgrade.Result run) {
@@ -116,65 +134,5 @@ class OpenmldbCrashTest {
   private static void assertRefused(Upgrade.Result run) {
     assertEquals(Outcome.FAILED, run.outcome(), run::toString);
     assertTrue(run.failure().title().contains("has lost data"), run::toString);
-  }
-
-  /** The upgrade of tablet-2, over several upg processes. */
-  private static final class Night implements AutoCloseable {
-    private final OpenmldbUpgrade cluster;
-    private final OpenmldbSnapshot before;
-    private final Map<String, String> settingsBefore;
-    private final Map<String, Object> parameters = new HashMap<>(OpenmldbUpgrade.SECOND_TABLET);
-    private final ListJournal journal = new ListJournal();
-    private int processes;
-    private Set<String> mayFailOver = Set.of();
-
-    Night(Map<String, Object> settings, String... faults) throws IOException {
-      cluster = new OpenmldbUpgrade(
-          Stream.concat(Stream.of("writes-paused"), Stream.of(faults))
-              .toArray(String[]::new));
-      before = cluster.now();
-      settingsBefore = cluster.state().settings();
-      parameters.putAll(settings);
-    }
-
-    Upgrade.Result resume() throws IOException {
-      return resume(event -> false);
-    }
-
-    Upgrade.Result resume(Predicate<RunEvent> stopAt) throws IOException {
-      return run(journal.history(), false, stopAt);
-    }
-
-    Upgrade.Result abort() throws IOException {
-      return run(History.of(journal.entries()), true, event -> false);
-    }
-
-    private Upgrade.Result run(History history, boolean aborting, Predicate<RunEvent> stopAt) throws IOException {
-      var run = cluster.run("tablets.upg", parameters, stopAt,
-          new Recording(journal, history, "night-" + ++processes, aborting));
-      assertTrue(run.events().stream().noneMatch(event -> event instanceof RunEvent.WaitPolled poll
-          && poll.elapsed().compareTo(Duration.ofMinutes(30)) > 0), () -> "a wait hung: " + run);
-      return run;
-    }
-
-    void assertRestored(Upgrade.Result run) {
-      assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
-      assertAsBefore();
-    }
-
-    void assertAsBefore() {
-      assertEquals(Map.of(), journal.history().enteredScopes());
-      assertTrue(cluster.state().healthy());
-      assertEquals(settingsBefore, cluster.state().settings());
-      var leaders = new HashMap<>(cluster.now().leaders());
-      mayFailOver.forEach(partition -> leaders.replace(partition, before.leaders().get(partition)));
-      assertEquals(before.leaders(), leaders);
-      assertEquals(before.replicas(), cluster.now().replicas());
-    }
-
-    @Override
-    public void close() {
-      cluster.close();
-    }
   }
 }

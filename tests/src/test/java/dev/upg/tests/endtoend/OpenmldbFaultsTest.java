@@ -90,10 +90,8 @@ class OpenmldbFaultsTest {
   @Test
   void noLeaderIsMovedToACopyThatLagsBehind() throws Exception {
     assertDone(lags.get());
-    var lost = new HashMap<>(lags.get().after().lost());
-    // What a leader acknowledges at the moment of its change.
-    lost.values().removeIf(rows -> rows <= 4);
-    assertEquals(Map.of(), lost);
+    assertEquals(Map.of(), lags.get().after().lost());
+    assertEquals(List.of(), lags.get().after().diverged());
   }
 
   @Test
@@ -114,6 +112,8 @@ class OpenmldbFaultsTest {
   void aTabletThatDoesNotComeUpIsRolledBackWhenThatWasAskedFor() throws Exception {
     var end = rolledBack.get();
     assertFailed(end, "tablet tablet-2 was rolled back to 0.8.5 and is up");
+    assertTrue(end.run().failure().toString().contains("Last log lines: fault never-starts"), end.run()::toString);
+    assertTrue(end.run().said().stream().noneMatch(text -> text.contains("with version 0.8.5")));
     assertEquals("0.8.5", end.tablet().version());
     assertTrue(end.tablet().running());
     assertAsBefore(end);

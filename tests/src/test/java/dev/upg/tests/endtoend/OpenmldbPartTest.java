@@ -1,9 +1,12 @@
 package dev.upg.tests.endtoend;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent.Outcome;
+import dev.upg.cli.Session;
+import dev.upg.tests.check.Programs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -17,6 +20,15 @@ import java.util.Map;
 @Execution(ExecutionMode.CONCURRENT)
 @Thorough
 class OpenmldbPartTest {
+  @Test
+  void thePlanShowsTheFenceAndTheLeadersGoingBack() throws IOException {
+    var session = new Session(Programs.ROOT).with("TMPDIR", System.getProperty("java.io.tmpdir"));
+    System.getenv().forEach(session::with);
+    var plan = session.run("plan", "playbooks/openmldb/tablets.upg", "--practice", "--set", "names=tablet-2");
+    assertTrue(plan.out().matches("(?s).*clients must retry.*SetMode.*ChangeLeader.*start.sh stop.*move leaders back"
+        + ".*leaders that return to tablet-2: demo_db.user_single 0, demo_db.trans 1.*"), plan::seen);
+  }
+
   @Test
   void anApiserverIsUpgradedAlone() throws IOException {
     try (var upgrade = new OpenmldbUpgrade()) {

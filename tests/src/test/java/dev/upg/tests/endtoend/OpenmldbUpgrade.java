@@ -15,6 +15,7 @@ import dev.upg.run.state.Recording;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -64,8 +65,15 @@ final class OpenmldbUpgrade implements AutoCloseable {
     }
   }
 
+  /** First waits for the old ZooKeeper session to expire. */
   void start(String component) throws IOException, InterruptedException {
+    clock.sleep(Duration.ofSeconds(11));
     control.start(List.of(component));
+  }
+
+  Duration withoutLeader() {
+    return cluster.measurements().stream().filter(one -> one.name().equals("without-leader")).findFirst().orElseThrow()
+        .total();
   }
 
   OpenmldbSnapshot now() {

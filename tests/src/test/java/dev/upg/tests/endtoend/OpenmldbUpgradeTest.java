@@ -118,7 +118,7 @@ class OpenmldbUpgradeTest {
   @Test
   void aPersonIsAskedBeforeTheFirstLeaderIsChangedAndAtTheEnd() {
     assertEquals(List.of(
-        "have the applications stopped writing? Leaders move next, which can lose in-flight writes"
+        "have the applications stopped writing? Leaders move next"
             + " [0.8.5, 0.9.2, 0.8.5]",
         "have the applications resumed writing? [0.9.2, 0.9.2, 0.9.2]"), questions);
   }

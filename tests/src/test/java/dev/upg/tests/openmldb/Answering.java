@@ -75,6 +75,7 @@ final class Answering implements Connector {
     natives.put("http.tell", this::post);
     natives.put("http.tell_once", this::post);
     natives.put("http.reply", call -> orNone(() -> post(call)));
+    natives.put("http.query", call -> orNone(() -> query(call)));
     return natives;
   }
 
@@ -94,6 +95,13 @@ final class Answering implements Connector {
   private Value get(NativeCall call) throws NativeFailure {
     var line = answer(node(call), "GET " + call.text(1));
     return Value.text(line.word().equals("out") ? line.rest() : sample(line.rest()));
+  }
+
+  /** {@code json BODY}, or {@code exit STATUS}. */
+  private Value query(NativeCall call) throws NativeFailure {
+    var line = answer(node(call), call.text(1).substring(call.text(1).lastIndexOf('/') + 1));
+    long status = line.word().equals("exit") ? Long.parseLong(line.rest().strip()) : 200;
+    return new Value.Fields("Response", Map.of("status", new Value.Int(status), "body", Value.text(line.rest())));
   }
 
   private Value post(NativeCall call) throws NativeFailure {

@@ -14,6 +14,7 @@ import dev.upg.practice.openmldb.model.Job;
 import dev.upg.practice.openmldb.model.OpenmldbModel;
 import dev.upg.practice.openmldb.model.PartitionId;
 import dev.upg.practice.openmldb.model.Role;
+import dev.upg.practice.openmldb.model.Tablet;
 import dev.upg.practice.port.ZookeeperPort;
 import dev.upg.practice.script.ScriptFiles;
 import java.io.IOException;
@@ -114,10 +115,13 @@ public final class OpenmldbPractice extends HostedCluster {
   public PracticeState state() {
     synchronized (model) {
       processes.catchUp();
+      var settings = new TreeMap<>(Map.of("auto_failover", String.valueOf(model.autoFailover())));
+      tablets().filter(Tablet::refusesWrites)
+          .forEach(one -> settings.put(one.component().name() + " mode", "follower"));
       return new PracticeState(
           model.components().stream().map(one -> new PracticeState.Server(one.name(), one.build().number(),
               one.isServing(), one.starts())).toList(),
-          Map.of("auto_failover", String.valueOf(model.autoFailover())), model.isWhole(), model.mostDown());
+          settings, model.isWhole(), model.mostDown());
     }
   }
 
@@ -181,8 +185,13 @@ public final class OpenmldbPractice extends HostedCluster {
       var lost = new LinkedHashMap<String, Long>();
       model.lostRows().forEach((id, rows) -> lost.put(name(id), rows));
       return new OpenmldbSnapshot(model.leader().map(Component::name), leaders, replicas, model.acknowledgedRows(),
-          lost);
+          lost, tablets().flatMap(tablet -> tablet.copies().entrySet().stream())
+              .filter(copy -> copy.getValue().isDiverged()).map(copy -> name(copy.getKey())).toList());
     }
+  }
+
+  private Stream<Tablet> tablets() {
+    return model.of(Role.TABLET).stream().flatMap(one -> model.tablet(one.endpoint()).stream());
   }
 
   /** The inventory: a node for each component, of which several are on one host. */

@@ -1,5 +1,6 @@
 package dev.upg.practice.openmldb;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -10,6 +11,7 @@ import java.util.Optional;
  * @param replicas how many replicas the metadata have by {@code TABLE.PID}
  * @param acknowledged how many rows the application was told of
  * @param lost how many acknowledged rows are gone by {@code TABLE.PID}
+ * @param diverged the partitions with a replica that has rows which its leader doesn't
  */
 public record OpenmldbSnapshot(Optional<String> leader, Map<String, String> leaders, Map<String, Integer> replicas,
-    long acknowledged, Map<String, Long> lost) {}
+    long acknowledged, Map<String, Long> lost, List<String> diverged) {}

@@ -23,7 +23,9 @@
  * <li>{@code auto_failover}: what it refuses while it is on, who leads and is marked dead 60 s after a tablet's session, and that nothing of that happens while
  * it is off.
  * <li>A database with tables of one, two and three replicas, and OpenMLDB's own; a row a second and partition, written by way of the leader: how
- * long a partition had none that serves, and how many acknowledged rows are gone. A leader that is changed loses those of some 400 ms.
+ * long a partition had none that serves, and how many acknowledged rows are gone. A leader change loses a write
+ * unless {@code SetMode} has fenced the tablet, and with a named candidate it leaves that write on the other follower. That the nameserver resets
+ * the mode, and the answer of {@code GetBulkLoadInfo}, are from the source.
  * </ul>
  *
  * <h2>What isn't</h2>

@@ -179,7 +179,7 @@ class OpenmldbModelTest {
       cluster.pass(13);
     }
     assertTrue(model.isWhole());
-    assertTrue(model.lostRows().get(TRANS_1) > 0 && model.lostRows().get(TRANS_1) <= 10);
+    assertTrue(model.lostRows().get(TRANS_1) >= 10);
     assertTrue(types().contains(OpType.READD_WITH_DROP));
     assertTrue(model.acknowledgedRows() > 0);
   }

@@ -44,6 +44,7 @@ final class NameserverPages extends Pages {
       case "ShowTablet" -> tablets();
       case "ShowTable" -> tables(body);
       case "ShowOPStatus" -> ops(body);
+      case "ShowReplicaCluster" -> Reply.ok();
       case "ConfGet" -> {
         var reply = Reply.codeFirst(0, "ok");
         reply.put("conf", Map.of("auto_failover", String.valueOf(model.autoFailover())));

@@ -30,8 +30,21 @@ final class TabletPages extends Pages {
   @Override
   Reply method(String name, Call call) throws Refused, JsonProcessingException {
     var body = call.json();
+    var tablet = model.tablet(component().endpoint()).orElseThrow();
     return switch (name) {
       case "GetTableStatus" -> status(body);
+      case "SetMode" -> {
+        tablet.refuseWrites(body.path("follower").asBoolean());
+        yield Reply.json(Map.of("code", 0));
+      }
+      // Only for a partition that doesn't exist.
+      case "GetBulkLoadInfo" -> throw tablet.refusesWrites() ? new Refused(453, "is follower cluster") : noTable();
+      // Only to follower.
+      case "ChangeRole" -> {
+        tablet.copy(new PartitionId(body.path("tid").asInt(), body.path("pid").asInt()))
+            .orElseThrow(TabletPages::noTable).lead(false);
+        yield Reply.ok();
+      }
       case "LoadTable" -> {
         var meta = body.path("table_meta");
         model.loadTable(component().endpoint(), new PartitionId(meta.path("tid").asInt(), meta.path("pid").asInt()),
@@ -40,6 +53,10 @@ final class TabletPages extends Pages {
       }
       default -> unknown(call.path());
     };
+  }
+
+  private static Refused noTable() {
+    return new Refused(100, "table does not exist");
   }
 
   private Reply status(JsonNode body) {

@@ -21,12 +21,14 @@ final class Application {
   private final Map<PartitionId, Long> lost = new LinkedHashMap<>();
   private final Map<PartitionId, Duration> withoutLeader = new LinkedHashMap<>();
   private Instant next = Instant.MIN;
+  private Instant time = Instant.MIN;
   private long rows;
 
   Application(List<Table> tables, OpWork work, boolean writes) {
     this.tables = tables.stream().filter(table -> !table.isInternal()).toList();
     this.work = work;
     this.writes = writes;
+    work.writeWith(this::write);
   }
 
   void pause() {
@@ -34,6 +36,7 @@ final class Application {
   }
 
   void step(Instant now, Duration step) {
+    time = now;
     boolean due = writes && !next.isAfter(now);
     next = due ? now.plus(INTERVAL) : next;
     for (var table : tables) {
@@ -55,11 +58,19 @@ final class Application {
     if (leader.offset() < known) {
       lost.merge(partition.id(), known - leader.offset(), Long::sum);
     }
-    if (due) {
-      rows++;
-      leader.offset(leader.offset() + 1);
-    }
     acknowledged.put(partition.id(), leader.offset());
+    if (due) {
+      write(partition);
+    }
+  }
+
+  private void write(Partition partition) {
+    work.writable(partition, time).filter(leader -> writes && acknowledged.containsKey(partition.id()))
+        .ifPresent(leader -> {
+          rows++;
+          leader.offset(leader.offset() + 1);
+          acknowledged.put(partition.id(), leader.offset());
+        });
   }
 
   /** How many rows were acknowledged. */

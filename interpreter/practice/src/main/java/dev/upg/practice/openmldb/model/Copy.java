@@ -20,7 +20,7 @@ public final class Copy {
     this.loadedAt = loadedAt;
   }
 
-  void lead(boolean leads) {
+  public void lead(boolean leads) {
     leader = leads;
     followers.clear();
   }
@@ -34,7 +34,7 @@ public final class Copy {
     diverged = true;
   }
 
-  boolean isDiverged() {
+  public boolean isDiverged() {
     return diverged;
   }
 

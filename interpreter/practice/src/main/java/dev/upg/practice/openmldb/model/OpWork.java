@@ -5,16 +5,29 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** What operations do to the metadata and the tablets, task by task. */
 final class OpWork {
   private static final Duration LOADING = Duration.ofSeconds(1);
 
   private final Map<String, Tablet> tablets;
+  private Consumer<Partition> write = partition -> {};
 
   /** @param tablets by endpoint */
   OpWork(Map<String, Tablet> tablets) {
     this.tablets = tablets;
+  }
+
+  /** Sets how to send the write that is in flight during every leader change. */
+  void writeWith(Consumer<Partition> client) {
+    write = client;
+  }
+
+  /** The leader's copy, unless its tablet refuses writes. */
+  Optional<Copy> writable(Partition partition, Instant now) {
+    return leaderCopy(partition).filter(copy -> copy.isLeader() && copy.isLoaded(now))
+        .filter(copy -> !tablets.get(partition.leader().orElseThrow().endpoint()).refusesWrites());
   }
 
   /** Whether the tablets that it needs are there. */
@@ -98,17 +111,23 @@ final class OpWork {
       case "kSelectLeader" -> {
         var candidate = op.endpoint().isEmpty() ? furthest(partition) : Optional.of(op.endpoint());
         candidate.ifPresent(op::choose);
+        write.accept(partition);
+        leaderCopy(partition).ifPresent(old -> {
+          // The worst case: the last write reaches every follower but a named candidate.
+          old.followers().stream().filter(other -> !op.endpoint().isEmpty() && !other.equals(op.endpoint()))
+              .forEach(other -> copy(other, partition).filter(one -> one.offset() == old.offset() - 1)
+                  .ifPresent(one -> one.offset(old.offset())));
+          // From here on the followers reject the old leader; what it still acknowledges is lost.
+          old.followers().clear();
+        });
         return candidate.isPresent();
       }
       case "kChangeLeader" -> {
         var copy = copy(op.chosen().orElseThrow(), partition);
         copy.ifPresent(next -> next.lead(true));
-        // From here on the old leader sends its binlog to nobody; what it still acknowledges is lost.
-        leaderCopy(partition).ifPresent(old -> old.followers().clear());
         return copy.isPresent();
       }
       default -> {
-        var old = leaderCopy(partition);
         var next = partition.replica(op.chosen().orElseThrow());
         if (next.isEmpty()) {
           return false;
@@ -116,7 +135,9 @@ final class OpWork {
         partition.lead(next.get());
         var copy = leaderCopy(partition).orElseThrow();
         partition.liveFollowers().forEach(one -> copy.followers().add(one.endpoint()));
-        old.filter(one -> one.offset() > copy.offset()).ifPresent(Copy::diverge);
+        // A live follower that is ahead keeps its rows, and skips the new leader's at those offsets.
+        partition.replicas().forEach(replica -> copy(replica.endpoint(), partition)
+            .filter(one -> one.offset() > copy.offset()).ifPresent(Copy::diverge));
         return true;
       }
     }

@@ -88,7 +88,11 @@ public final class OpenmldbModel {
       takenOver();
     }
     if (leader().isPresent()) {
+      var before = tablets().stream().map(TabletView::state).toList();
       tablets.values().forEach(tablet -> failover.step(tablet, now));
+      if (!before.equals(tablets().stream().map(TabletView::state).toList())) {
+        distributeMode();
+      }
       queue.step(now, STEP);
       poll();
     }
@@ -96,7 +100,13 @@ public final class OpenmldbModel {
     mostDown = Math.max(mostDown, (int) of(Role.TABLET).stream().filter(one -> !one.isServing()).count());
   }
 
+  /** The nameserver resets the mode of all tablets when it takes over, and when a tablet comes or goes. */
+  private void distributeMode() {
+    tablets.values().forEach(tablet -> tablet.refuseWrites(false));
+  }
+
   private void takenOver() {
+    distributeMode();
     queue.takenOver();
     failover.takenOver(now);
     if (of(Role.TABLET).stream().filter(Component::isRegistered).count() < SYSTEM_REPLICAS) {

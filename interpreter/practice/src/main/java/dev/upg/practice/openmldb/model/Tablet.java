@@ -15,6 +15,7 @@ public final class Tablet {
   private Duration extraLoading = Duration.ZERO;
   private boolean full;
   private boolean lagging;
+  private boolean refusesWrites;
 
   Tablet(Component component) {
     this.component = component;
@@ -50,6 +51,16 @@ public final class Tablet {
   void end() {
     copies.forEach((id, copy) -> disk.put(id, copy.offset()));
     copies.clear();
+    refusesWrites = false;
+  }
+
+  /** {@code SetMode}. */
+  public void refuseWrites(boolean refuses) {
+    refusesWrites = refuses;
+  }
+
+  public boolean refusesWrites() {
+    return refusesWrites;
   }
 
   /** The largest offset on its disk; none: it has never had the partition, or lost it. */

@@ -1,0 +1,140 @@
+package dev.upg.tests.endtoend;
+
+import static dev.upg.tests.endtoend.OpenmldbRun.isStep;
+import static dev.upg.tests.endtoend.OpenmldbRun.sends;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.Thorough;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.event.RunEvent.Outcome;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Leaders move without a lost write, and no tablet is left refusing writes. */
+@Thorough
+@Timeout(600)
+class OpenmldbFenceTest {
+  private static final String AWAY = "move leaders away";
+
+  @Test
+  void anUpgradeAndItsRollbackLoseNoWrite() throws Exception {
+    try (var run = new OpenmldbRun(Map.of())) {
+      var upgrade = run.resume();
+      run.assertRestored(upgrade);
+      run.assertNothingLost();
+      assertTrue(2 * count(upgrade, "\"follower\":true") <= count(upgrade, "ChangeLeader"),
+          upgrade.changes()::toString);
+
+      run.assertRestored(run.cluster().run("roll-back.upg", Map.of("name", "tablet-2")));
+      assertEquals("0.8.5", run.cluster().component("tablet-2").version());
+      assertEquals(Duration.ZERO, run.cluster().withoutLeader());
+      run.assertNothingLost();
+    }
+  }
+
+  @Test
+  void theToolLosesWritesAndThePreflightSaysSo() throws Exception {
+    try (var run = new OpenmldbRun(Map.of("by", "tool"))) {
+      var upgrade = run.resume();
+      run.assertRestored(upgrade);
+      assertFalse(run.cluster().now().lost().isEmpty());
+      assertFalse(run.cluster().now().diverged().isEmpty());
+      assertTrue(upgrade.said().stream().anyMatch(note -> note.contains("writes may be lost")), upgrade::toString);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"move leaders away, ChangeLeader, abort",
+      "move leaders back, ChangeLeader, resume", "move leaders back, ChangeRole, abort",
+      "move leaders away, \"follower\":false, resume"})
+  void theFenceOfAKilledRunIsLiftedFirst(String step, String request, String next) throws Exception {
+    try (var run = new OpenmldbRun(Map.of())) {
+      run.killAt(in(step, request));
+      assertEquals(2, run.cluster().state().settings().size());
+      if (next.equals("abort")) {
+        var aborted = run.abort();
+        assertEquals(Outcome.ABORTED, aborted.outcome(), aborted::toString);
+      } else {
+        var resumed = run.resume();
+        run.assertRestored(resumed);
+        assertTrue(resumed.changes().stream().filter(change -> !change.contains("ChangeRole")).findFirst().orElseThrow()
+            .contains("\"follower\":false"), resumed.changes()::toString);
+      }
+      run.assertAsBefore();
+      run.assertNothingLost();
+    }
+  }
+
+  @Test
+  void ctrlCWaitsForTheLeaderChangeUnderWay() throws Exception {
+    try (var run = new OpenmldbRun(Map.of())) {
+      assertEquals(Outcome.STOPPED, run.resume(in(AWAY, "ChangeLeader")).outcome());
+      run.assertAsBefore();
+      run.assertRestored(run.resume());
+      run.assertNothingLost();
+    }
+  }
+
+  @Test
+  void aLeaderChangeThatFailsIsRepeated() throws Exception {
+    try (var run = new OpenmldbRun(Map.of(), "op-fails=kChangeLeaderOP")) {
+      run.assertRestored(run.resume());
+      run.assertNothingLost();
+    }
+  }
+
+  @Test
+  void aLeaderChangeThatHangsIsCanceled() throws Exception {
+    try (var run = new OpenmldbRun(Map.of(), "op-hangs=kChangeLeaderOP")) {
+      var failed = run.resume();
+      assertTrue(failed.failure().title().contains("then run `upg resume`"), failed::toString);
+      run.assertAsBefore();
+      run.assertRestored(run.resume());
+      run.assertNothingLost();
+    }
+  }
+
+  @Test
+  void aFenceThatANewNameserverLiftsIsReported() throws Exception {
+    try (var run = new OpenmldbRun(Map.of("single", "accept"), "nameserver-failover")) {
+      var failed = run.resume();
+      assertTrue(failed.failure().title().contains("may be lost"), failed::toString);
+      run.assertSettingsRestored();
+      run.assertRestored(run.resume());
+    }
+  }
+
+  @Test
+  void aLaterRunFindsAForgottenFence() throws Exception {
+    try (var run = new OpenmldbRun(Map.of())) {
+      run.killAt(in(AWAY, "ChangeLeader"));
+      assertTrue(run.cluster().run("apiserver.upg", Map.of()).failure().title().contains("tablet-2 refuses writes"));
+      var advice = Pattern.compile("tablet-2 refuses writes.*`(curl [^`]+)`")
+          .matcher(run.cluster().run("check.upg", Map.of()).failure().title());
+      assertTrue(advice.find());
+      OpenmldbRun.shell(advice.group(1));
+      assertEquals(Outcome.SUCCEEDED, run.cluster().run("check.upg", Map.of()).outcome());
+    }
+  }
+
+  private static Predicate<RunEvent> in(String step, String request) {
+    var reached = new AtomicBoolean();
+    return event -> {
+      reached.compareAndSet(false, isStep(event, step));
+      return reached.get() && sends(event, request);
+    };
+  }
+
+  private static long count(Upgrade.Result run, String request) {
+    return run.changes().stream().filter(change -> change.contains(request)).count();
+  }
+}

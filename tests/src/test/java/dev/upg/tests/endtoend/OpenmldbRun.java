@@ -1,0 +1,133 @@
+package dev.upg.tests.endtoend;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.practice.openmldb.OpenmldbSnapshot;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.event.RunEvent.Outcome;
+import dev.upg.run.journal.History;
+import dev.upg.run.state.Recording;
+import dev.upg.tests.run.ListJournal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** The upgrade of tablet-2 on a practice cluster that is written to, over several upg processes. */
+final class OpenmldbRun implements AutoCloseable {
+  private final OpenmldbUpgrade cluster;
+  private final OpenmldbSnapshot before;
+  private final Map<String, String> settingsBefore;
+  private final Map<String, Object> parameters = new HashMap<>(OpenmldbUpgrade.SECOND_TABLET);
+  private ListJournal journal = new ListJournal();
+  private int processes;
+  private Set<String> mayFailOver = Set.of();
+
+  OpenmldbRun(Map<String, Object> settings, String... faults) throws IOException {
+    cluster = new OpenmldbUpgrade(faults);
+    before = cluster.now();
+    settingsBefore = cluster.state().settings();
+    parameters.putAll(settings);
+  }
+
+  OpenmldbUpgrade cluster() {
+    return cluster;
+  }
+
+  void mayFailOver(Set<String> partitions) {
+    mayFailOver = partitions;
+  }
+
+  Upgrade.Result resume() throws IOException {
+    return resume(event -> false);
+  }
+
+  Upgrade.Result resume(Predicate<RunEvent> stopAt) throws IOException {
+    return run(journal.history(), false, stopAt);
+  }
+
+  Upgrade.Result abort() throws IOException {
+    return run(History.of(journal.entries()), true, event -> false);
+  }
+
+  /** Runs until an event and sends nothing more, as after {@code kill -9}: every later request is reported first, and that throws. */
+  void killAt(Predicate<RunEvent> point) {
+    var left = new AtomicReference<ListJournal>();
+    assertThrows(ThreadKilled.class, () -> resume(event -> {
+      if (left.get() != null || point.test(event)) {
+        left.compareAndSet(null, new ListJournal(journal.entries()));
+        throw new ThreadKilled();
+      }
+      return false;
+    }));
+    journal = left.get();
+  }
+
+  private static final class ThreadKilled extends Error { private static final long serialVersionUID = 1L; }
+
+  private Upgrade.Result run(History history, boolean aborting, Predicate<RunEvent> stopAt) throws IOException {
+    var run = cluster.run("tablets.upg", parameters, stopAt,
+        new Recording(journal, history, "night-" + ++processes, aborting));
+    assertTrue(run.events().stream().noneMatch(event -> event instanceof RunEvent.WaitPolled poll
+        && poll.elapsed().compareTo(Duration.ofMinutes(30)) > 0), () -> "a wait hung: " + run);
+    return run;
+  }
+
+  /** Starts a tablet with the command in the run's failure, and returns that command. */
+  String startAsAdvised(String tablet, Upgrade.Result run) throws IOException, InterruptedException {
+    assertEquals(Outcome.FAILED, run.outcome(), run::toString);
+    var advice = Pattern.compile(tablet + " is stopped: run `([^`]+)` in (/\\S+)").matcher(run.failure().toString());
+    assertTrue(advice.find(), run::toString);
+    shell("cd " + advice.group(2) + " && " + advice.group(1));
+    return advice.group(1);
+  }
+
+  static void shell(String command) throws IOException, InterruptedException {
+    assertEquals(0, new ProcessBuilder("sh", "-c", command).redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor(), command);
+  }
+
+  static boolean isStep(RunEvent event, String title) {
+    return event instanceof RunEvent.StepStarted step && step.title().equals(title);
+  }
+
+  static boolean sends(RunEvent event, String text) {
+    return event instanceof RunEvent.CommandStarted command && command.changes() && command.text().contains(text);
+  }
+
+  void assertRestored(Upgrade.Result run) {
+    assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
+    assertEquals(Map.of(), journal.history().enteredScopes());
+    assertAsBefore();
+  }
+
+  void assertSettingsRestored() {
+    assertEquals(settingsBefore, cluster.state().settings());
+  }
+
+  void assertAsBefore() {
+    assertTrue(cluster.state().healthy());
+    assertSettingsRestored();
+    var leaders = new HashMap<>(cluster.now().leaders());
+    mayFailOver.forEach(partition -> leaders.replace(partition, before.leaders().get(partition)));
+    assertEquals(before.leaders(), leaders);
+    assertEquals(before.replicas(), cluster.now().replicas());
+  }
+
+  void assertNothingLost() {
+    assertEquals(List.of(Map.of(), List.of()), List.of(cluster.now().lost(), cluster.now().diverged()));
+    assertTrue(cluster.now().acknowledged() > 0);
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}

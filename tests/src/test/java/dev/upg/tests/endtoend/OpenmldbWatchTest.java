@@ -1,0 +1,85 @@
+package dev.upg.tests.endtoend;
+
+import static dev.upg.tests.endtoend.OpenmldbRun.isStep;
+import static dev.upg.tests.endtoend.OpenmldbRun.sends;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.Thorough;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.event.RunEvent.Outcome;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Another server dies right before a destructive command, or while upg has something set. */
+@Thorough
+@Timeout(600)
+class OpenmldbWatchTest {
+  private final AtomicReference<Instant> died = new AtomicReference<>();
+
+  @ParameterizedTest
+  @CsvSource({"tablet-3, resume", "nameserver-2, abort"})
+  void aTabletIsNotStoppedRightAfterAnotherServerDied(String other, String next) throws Exception {
+    try (var run = new OpenmldbRun(Map.of("single", "accept"))) {
+      var failed = crashAt(run, other, event -> isStep(event, "stop"));
+      assertTrue(failed.failure().title().startsWith("tablet tablet-2 was not stopped: " + other + " is down"),
+          failed::toString);
+      assertTrue(failed.changes().stream().noneMatch(change -> change.contains("start.sh stop")));
+      run.cluster().start(other);
+      run.mayFailOver(Set.of("events_hdd.0", "JOB_INFO.0"));
+      if (next.equals("abort")) {
+        assertEquals(Outcome.ABORTED, run.abort().outcome());
+        run.assertAsBefore();
+      } else {
+        run.assertRestored(run.resume());
+      }
+    }
+  }
+
+  /** With a hung operation, the wait is on a partition that the dead tablet has no part in. */
+  @ParameterizedTest
+  @CsvSource({"AddReplicaNS, op-hangs=kAddReplicaOP", "RecoverTable, op-hangs=kRecoverTableOP",
+      "ChangeLeader, old-failure"})
+  void settingsAreRestoredWithin30SecondsOfADeath(String request, String fault) throws Exception {
+    try (var run = new OpenmldbRun(Map.of(), fault, "tight-memory=tablet-3")) {
+      var failed = crashAt(run, "tablet-3", event -> sends(event, request));
+      var restored = failed.events().stream()
+          .filter(event -> event instanceof RunEvent.ScopeLeft left && left.scope().contains("auto_failover_at"))
+          .findFirst().orElseThrow();
+      var took = Duration.between(died.get(), restored.at());
+      assertTrue(took.compareTo(Duration.ofSeconds(30)) <= 0, took::toString);
+      assertTrue(failed.failure().title().startsWith("tablet-3 is stopped"), failed::toString);
+      run.assertSettingsRestored();
+    }
+  }
+
+  @Test
+  void aTabletThatRanUnderMonIsStartedUnderMon() throws Exception {
+    try (var run = new OpenmldbRun(Map.of("single", "accept"), "mon")) {
+      var stopped = run.resume(event -> isStep(event, "install"));
+      assertFalse(stopped.said().toString().contains("stale"), stopped.said()::toString);
+      assertEquals("bash bin/start.sh start tablet mon", run.startAsAdvised("tablet-2", run.abort()));
+      assertEquals(Outcome.ABORTED, run.abort().outcome());
+      run.assertAsBefore();
+    }
+  }
+
+  private Upgrade.Result crashAt(OpenmldbRun run, String server, Predicate<RunEvent> point) throws IOException {
+    return run.resume(event -> {
+      if (point.test(event) && died.compareAndSet(null, event.at())) {
+        run.cluster().crash(server);
+      }
+      return false;
+    });
+  }
+}
