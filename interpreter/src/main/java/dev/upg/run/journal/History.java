@@ -2,6 +2,7 @@ package dev.upg.run.journal;
 
 import dev.upg.run.journal.Entry.Intent;
 import dev.upg.run.journal.Step.Part;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -258,7 +259,8 @@ public final class History {
 
   /** Whether something under a place may be changed; what a scope there has restored isn't. */
   public boolean mayHaveChanged(Place place) {
-    var changed = new HashSet<Place>();
+    // One element for each attempt.
+    var changed = new ArrayList<Place>();
     for (var entry : entries) {
       if (entry instanceof Intent intent && intent.key().isUnder(place)) {
         changed.add(intent.key());

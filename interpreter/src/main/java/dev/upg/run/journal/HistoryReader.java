@@ -30,7 +30,8 @@ final class HistoryReader {
   /** The index of the current entry; the maps below have such indexes too. */
   private int at = -1;
   private final Map<Place, Integer> probedAt = new HashMap<>();
-  private final Map<Place, Integer> begun = new HashMap<>();
+  /** Each attempt of a change, unless it never started. */
+  private final List<Map.Entry<Place, Integer>> begun = new ArrayList<>();
   private final List<Map.Entry<Place, Integer>> changes = new ArrayList<>();
   /** Changes whose last attempt has no result. */
   private final Set<Place> incomplete = new HashSet<>();
@@ -52,17 +53,20 @@ final class HistoryReader {
 
   void read(List<Entry> entries) {
     entries.forEach(this::take);
-    leaving.forEach((scope, completed) -> {
-      if (!completed) {
-        history.drop(scope.then(Part.ENTER));
-        history.drop(scope.then(Part.LEAVE));
-      }
-    });
+    List.copyOf(leaving.keySet()).forEach(this::stopLeaving);
     probedAt.forEach((key, index) -> {
       if (!isKept(history.probes.get(key), index)) {
         history.answers.remove(key);
       }
     });
+  }
+
+  /** A scope that was being left after a failure is entered and left anew. */
+  private void stopLeaving(Place scope) {
+    if (Boolean.FALSE.equals(leaving.remove(scope))) {
+      history.drop(scope.then(Part.ENTER));
+      history.drop(scope.then(Part.LEAVE));
+    }
   }
 
   private boolean isKept(Entry.Look look, int index) {
@@ -79,19 +83,23 @@ final class HistoryReader {
                 && gate.place().isUnder(owner))) {
       return false;
     }
-    var users = begun.keySet().stream().filter(key -> !look.is(Entry.Look.Use.CHECK) && begun.get(key) > index
-        && key.isUnder(owner) && (history.open.containsKey(key) || !isProbedAgain(look, owner, key))).toList();
+    var users = begun.stream().filter(attempt -> attempt.getValue() > index).map(Map.Entry::getKey)
+        .filter(key -> !look.is(Entry.Look.Use.CHECK) && key.isUnder(owner)
+            && (history.open.containsKey(key) || !isProbedAgain(look, owner, key)))
+        .toList();
     users.stream().filter(incomplete::contains).forEach(history.keepingValues::add);
     return !users.isEmpty();
   }
 
-  /** A change that is safe to repeat, or that the operator wants repeated, gets fresh values in its own function: a process ID, say. */
+  /** A change that is safe to repeat, or that the operator wants repeated, gets fresh values in its own function: a process ID, say. An interrupted one stays in its branch. */
   private boolean isProbedAgain(Entry.Look look, Place owner, Place change) {
     var calls = change.around(Step.Call.class::isInstance);
     boolean hasFailed = incomplete.contains(change) && !repeated.contains(change);
     boolean isRepeat = repeated.contains(change)
         || hasFailed && history.intent(change).filter(intent -> intent.onResume().equals("rerun")).isPresent();
-    return !look.is(Entry.Look.Use.NODE) && isRepeat && !calls.isEmpty() && owner.isUnder(calls.getLast())
+    boolean keepsBranch = incomplete.contains(change) && !hasFailed && change.isInBlockOf(look.key());
+    return !look.is(Entry.Look.Use.NODE) && !keepsBranch && isRepeat && !calls.isEmpty()
+        && owner.isUnder(calls.getLast())
         || probesAgain && hasFailed;
   }
 
@@ -135,7 +143,7 @@ final class HistoryReader {
         // From here on the cluster may hold the scope's own value.
         probedAt.keySet().removeIf(key -> key.isUnder(scope.place()));
         history.scopes.put(scope.place(), scope);
-        leaving.remove(scope.place());
+        stopLeaving(scope.place());
         comeBackTo(scope.place());
       }
       case Entry.ScopeLeaving scope -> {
@@ -187,7 +195,7 @@ final class HistoryReader {
     incomplete.add(key);
     if (!key.isIn(Part.LEAVE)) {
       history.lastChange = at;
-      begun.put(key, at);
+      begun.add(Map.entry(key, at));
     }
     intent.job().ifPresent(job -> history.jobs.put(job, intent));
     key.items().forEach(item -> history.started.merge(item, 1, Integer::sum));
@@ -224,7 +232,7 @@ final class HistoryReader {
     history.scopes.remove(scope);
     if (!left.completed()) {
       changes.removeIf(change -> change.getKey().isUnder(scope));
-      begun.keySet().removeIf(key -> key.isUnder(scope));
+      begun.removeIf(attempt -> attempt.getKey().isUnder(scope));
       history.drop(scope);
       var body = scope.parent().then(Part.BODY);
       history.gates.keySet().stream()
@@ -266,7 +274,8 @@ final class HistoryReader {
       case Entry.Dropped.OTHERS_FIRST -> comeBackTo(place);
       case Entry.Dropped.MOVED -> history.intents.remove(place);
       case Entry.Dropped.NEVER_TOLD, Entry.Dropped.NEVER_STARTED -> {
-        begun.remove(place);
+        begun.reversed().stream().filter(attempt -> attempt.getKey().equals(place)).findFirst()
+            .ifPresent(begun::remove);
         place.items()
             .forEach(item -> history.started.computeIfPresent(item, (same, count) -> count == 1 ? null : count - 1));
         history.unfinished.retainAll(history.started.keySet());
@@ -314,7 +323,7 @@ final class HistoryReader {
   private void undo(Entry.Dropped dropped) {
     var place = dropped.place();
     var first = firstChange(place);
-    begun.keySet().stream().filter(key -> key.isUnder(place)).forEach(repeated::add);
+    begun.stream().map(Map.Entry::getKey).filter(key -> key.isUnder(place)).forEach(repeated::add);
     if (!dropped.is(Entry.Dropped.UNDONE)) {
       // After a rollback the earlier probes stay: the node may be half rolled back.
       changes.removeIf(change -> change.getKey().isUnder(place));

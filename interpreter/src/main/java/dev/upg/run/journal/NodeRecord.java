@@ -65,7 +65,8 @@ public final class NodeRecord {
 
   /** Cut, and found out since that it needn't be asked about any more. */
   void dropped(Entry.Dropped dropped) {
-    changes.removeIf(change -> dropped.is(Entry.Dropped.NEVER_TOLD) && change.intent().key().equals(dropped.place()));
+    changes.removeIf(change -> change.fate() == Fate.CUT && dropped.is(Entry.Dropped.NEVER_TOLD)
+        && change.intent().key().equals(dropped.place()));
     changes.replaceAll(change -> change.fate() == Fate.CUT && change.intent().key().isUnder(dropped.place())
         ? new Change(change.intent(), Fate.FAILED, dropped.at(), dropped.why())
         : change);

@@ -98,6 +98,13 @@ public record Place(List<Step> steps) implements Comparable<Place> {
         && other.steps.get(at) instanceof Step.Statement two && one.index() < two.index();
   }
 
+  /** Whether this is in a block of the statement that evaluates an effect, such as a branch of the {@code if} that probes. */
+  boolean isInBlockOf(Place effect) {
+    int at = shared(effect);
+    return at < Math.min(depth(), effect.depth()) && !(effect.steps.get(at) instanceof Step.Statement)
+        && (steps.get(at) instanceof Step.Statement || steps.get(at) == Step.Part.ELSE);
+  }
+
   private int shared(Place other) {
     int at = 0;
     while (at < depth() && at < other.depth() && steps.get(at).equals(other.steps.get(at))) {

@@ -3,8 +3,8 @@ package dev.upg.run.journal;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Health;
 import dev.upg.run.event.ClusterStatus.State;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,8 +32,8 @@ public final class StatusReader {
     private boolean wasChanged;
     private boolean isAtWork;
     private boolean isGivenUp;
-    /** The changes of its work that were made or cut, by key. */
-    private final Set<Place> changes = new HashSet<>();
+    /** The changes of its work that were made or cut, by key, once for each attempt. */
+    private final List<Place> changes = new ArrayList<>();
     /** Whether a change outside of loops was made there. */
     private boolean isChanged;
     private boolean isChecked;
@@ -85,7 +85,7 @@ public final class StatusReader {
       case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD && !gate.place().isOfScope() ->
         worker(gate.place()).ifPresent(node -> node.isChecked = true);
       case Entry.Result result when result.key().items().isEmpty() ->
-        nodes.values().stream().filter(node -> node.changes.remove(result.key()))
+        nodes.values().stream().filter(node -> node.changes.removeIf(result.key()::equals))
             .forEach(node -> node.isChanged = true);
       case Entry.Dropped dropped when dropped.is(Entry.Dropped.NEVER_TOLD) ->
         nodes.values().forEach(node -> node.changes.remove(dropped.place()));

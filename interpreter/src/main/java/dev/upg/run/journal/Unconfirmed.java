@@ -1,6 +1,7 @@
 package dev.upg.run.journal;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +27,7 @@ public final class Unconfirmed {
   /** What each gate has confirmed, also if it failed later. */
   private final Map<Place, Set<Place>> heldOnce = new HashMap<>();
   /** What was begun since the last gate that held, whether it came to its end or not. */
-  private final Set<Place> begun = new HashSet<>();
+  private final List<Place> begun = new ArrayList<>();
   /** Changes that were unconfirmed when a gate failed. The gates with which a scope checks its own setting don't confirm them. */
   private final Set<Place> doubted = new HashSet<>();
   private final Set<Place> nodeLoops = new HashSet<>();

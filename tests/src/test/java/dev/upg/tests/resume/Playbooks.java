@@ -128,7 +128,9 @@ final class Playbooks {
       case UPLOAD -> List.<Statement>of();
       case CHECK, ENSURE -> {
         maybe(options, 50, Option.WAIT);
-        maybe(options, kind == Kind.ENSURE ? 40 : 0, Option.FIX_IN_SCOPE);
+        if (kind == Kind.ENSURE && id % 3 == 0) {
+          options.add(Option.FIX_IN_SCOPE);
+        }
         yield List.<Statement>of();
       }
       case RESTART -> {
