@@ -2,12 +2,17 @@ package dev.upg.run.journal;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** What a journal tells about a node of a loop. */
 public final class NodeRecord {
   private final String name;
   private final List<Change> changes = new ArrayList<>();
+  /** The attempt before the last, by key. It counts again if the last never reached the node. */
+  private final Map<Place, Change> replaced = new HashMap<>();
   private State state = State.NOT_STARTED;
   private boolean hasMoreToCome;
 
@@ -59,14 +64,19 @@ public final class NodeRecord {
   }
 
   void began(Entry.Intent intent) {
+    replaced.remove(intent.key());
+    changes.stream().filter(change -> change.intent().key().equals(intent.key()))
+        .forEach(change -> replaced.put(intent.key(), change));
     changes.removeIf(change -> change.intent().key().equals(intent.key()));
     changes.add(new Change(intent, Fate.CUT, intent.at(), ""));
   }
 
   /** Cut, and found out since that it needn't be asked about any more. */
   void dropped(Entry.Dropped dropped) {
-    changes.removeIf(change -> change.fate() == Fate.CUT && dropped.is(Entry.Dropped.NEVER_TOLD)
-        && change.intent().key().equals(dropped.place()));
+    if (dropped.is(Entry.Dropped.NEVER_TOLD)) {
+      changes.removeIf(change -> change.intent().key().equals(dropped.place()));
+      Optional.ofNullable(replaced.remove(dropped.place())).ifPresent(changes::add);
+    }
     changes.replaceAll(change -> change.fate() == Fate.CUT && change.intent().key().isUnder(dropped.place())
         ? new Change(change.intent(), Fate.FAILED, dropped.at(), dropped.why())
         : change);
