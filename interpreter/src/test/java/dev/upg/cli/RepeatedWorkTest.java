@@ -302,4 +302,45 @@ final class RepeatedWorkTest extends ServersInFolders {
     write("a/heard", "");
     assertEquals(Exit.FINE, run(verb, "--accept-changes").code());
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"stop(node)", "with quiet(node) { stop(node) }",
+      "with quiet(node) { step \"stop\" { with drained(node) { stop(node) } } }"})
+  void aRepeatedCommandGetsFreshValuesInItsFunction(String work) throws IOException {
+    write("a/pid", "1");
+    failing("""
+        action stop(node: node { home: path }) {
+          let pid = (probe node in node.home "cat pid").stdout.trim()
+          remote node in node.home on resume rerun "echo ${pid} >> killed"
+        }
+        foreach node in db {
+          %s
+          require has(node, "joined")
+        }
+        """.formatted(work));
+    write("a/pid", "2");
+    assertEquals(Exit.STOPPED, run("resume").code());
+    assertEquals("1\n2", read("a/killed"));
+  }
+
+  /** The scope was left while the server was down, so the check that it is down is repeated. */
+  @ParameterizedTest
+  @CsvSource({"on resume rerun, --yes", "'', --rerun"})
+  void aServerThatTheOperatorStartedInALeftScopeIsRestarted(String clause, String option) throws IOException {
+    failing("""
+        foreach node in db {
+          with quiet(node) {
+            remote node in node.home %1$s "./db stop"
+            wait until not has(node, "up") every 20ms timeout 40ms
+            remote node in node.home %1$s "./db install 2; ./db start"
+            wait until has(node, "up") every 20ms timeout 40ms
+          }
+        }
+        """.formatted(clause));
+    Files.delete(folder.resolve("a/broken-2"));
+    write("a/up", "");
+    var resumed = run("resume", option);
+    assertEquals(Exit.FINE, resumed.code(), resumed.toString());
+    assertEquals("quiet stop install 2 start loud quiet stop install 2 start loud", log("a"));
+  }
 }

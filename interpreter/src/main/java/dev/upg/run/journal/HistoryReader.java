@@ -71,8 +71,11 @@ final class HistoryReader {
 
   private boolean isKept(Entry.Look look, int index) {
     var owner = look.owner().orElse(look.key());
-    var branch = owner.branch();
-    if (!outdated.contains(look.key()) && (closed.contains(look.key())
+    // Only the changes of its own function can use a value that a repeat there gets afresh.
+    boolean isFresh = !look.is(Entry.Look.Use.CHECK)
+        && repeated.stream().anyMatch(key -> key.isUnder(owner) && isProbedAgain(look, owner, key));
+    var branch = isFresh ? owner : owner.branch();
+    if (!outdated.contains(look.key()) && ((closed.contains(look.key()) && !isFresh)
         || changes.stream().anyMatch(change -> change.getValue() > index && change.getKey().isUnder(branch)))) {
       return true;
     }
