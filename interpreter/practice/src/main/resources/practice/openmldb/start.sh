@@ -63,7 +63,10 @@ failed() {
 # ready PID. First of all the process has to be there, which takes time of this machine, however fast the cluster's is.
 ready() {
   tries=0
-  while kill -0 "$1" 2>/dev/null && [ ! -e "$spool/$1/answered" ] && [ $tries -lt 1000 ]; do
+  server=$1
+  while kill -0 "$1" 2>/dev/null && [ ! -e "$spool/$server/answered" ] && [ $tries -lt 1000 ]; do
+    # Under the monitor, PID is the shell around the component.
+    [ "$mode" != mon ] || { read -r server <"$spool/$(cat "$pids")/component"; } 2>/dev/null
     sleep 0.02
     tries=$((tries + 1))
   done
