@@ -158,10 +158,11 @@ class LiveTerminalTest {
     Files.createFile(folder.resolve("go-" + node));
   }
 
-  /** Times and the names of runs are different each time. */
+  /** Times and the names of runs are different each time, and the width of a time decides where a command is cut. */
   private String frame(String title, String screen) throws IOException {
     return "# " + title + "\n" + screen.replace(folder.toRealPath().toString(), "FOLDER")
         .replaceAll("\\d\\d:\\d\\d:\\d\\d", "hh:mm:ss").replaceAll("\\b\\d+(\\.\\d+)?s\\b|\\b\\dm( \\d+s)?\\b", "N")
-        .replaceAll("\\d{8}-\\d{6}-[0-9a-f]{4}", "RUN").replaceAll("─{3,}", "───").replaceAll("  +", "  ") + "\n\n";
+        .replaceAll("\\d{8}-\\d{6}-[0-9a-f]{4}", "RUN").replaceAll("go-web-1;[\\sa-z]*…", "go-web-1; …")
+        .replaceAll("─{3,}", "───").replaceAll("  +", "  ") + "\n\n";
   }
 }

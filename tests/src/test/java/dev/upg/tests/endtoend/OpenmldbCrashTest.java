@@ -56,9 +56,10 @@ class OpenmldbCrashTest {
     }
   }
 
+  /** Without a writer, because what the only live replica acknowledges is lost with its data. */
   @Test
   void aLeaderThatLostItsDataDoesNotOverwriteItsFollower() throws Exception {
-    try (var night = new OpenmldbRun(Map.of(), "tablet-dies=tablet-3", "returns-empty=tablet-3",
+    try (var night = new OpenmldbRun(Map.of(), "tablet-dies=tablet-3", "returns-empty=tablet-3", "writes-paused",
         temporaryReplicaOn("tablet-3"))) {
       night.startAsAdvised("tablet-3", night.resume());
       var run = night.resume();

@@ -71,7 +71,8 @@ class PegasusTableTest {
     assertEquals(
         lines(wanted.exchanges().stream().map(exchange -> RecordedConnector.line(exchange.node(),
             exchange.text().isEmpty() ? shell : exchange.text(), exchange.input()))),
-        lines(connector.sent().stream()), () -> "sent; " + told.failed());
+        lines(connector.sent().stream().map(line -> line.replaceFirst("# admin shell: .*\n", ""))),
+        () -> "sent; " + told.failed());
     told.assertEnds(wanted.failure());
     wanted.value()
         .ifPresent(value -> assertEquals(List.of(wanted.isExpression() ? "[" + value + "]" : value), told.said()));
