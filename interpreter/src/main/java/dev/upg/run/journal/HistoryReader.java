@@ -61,7 +61,7 @@ final class HistoryReader {
     });
   }
 
-  /** A scope that was being left after a failure is entered and left anew. */
+  /** A scope that was being left after a failure is entered and left again. */
   private void stopLeaving(Place scope) {
     if (Boolean.FALSE.equals(leaving.remove(scope))) {
       history.drop(scope.then(Part.ENTER));

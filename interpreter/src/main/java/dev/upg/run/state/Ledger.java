@@ -333,7 +333,7 @@ public final class Ledger {
     }
   }
 
-  /** A scope of an earlier process was left away from its {@code with}. If this process comes there, it enters it anew. */
+  /** A scope of an earlier process was restored outside its {@code with}. If this process reaches it, it enters it again. */
   public void leftOutOfPlace(Place scope) {
     synchronized (revision) {
       history.replace(scope, History.none());
