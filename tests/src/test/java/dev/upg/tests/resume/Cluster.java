@@ -135,8 +135,7 @@ final class Cluster {
       case "take", "clear" -> node.files.put(words.key, Node.CLEARED);
       case "write" -> node.files.put(words.key, words.value);
       case "fix", "done" -> node.marks.add(words.key);
-      case "always" -> node.stopIsInDoubt |= node.stopped;
-      case "work", "insert", "upload", "rescue" -> {
+      case "work", "insert", "upload", "rescue", "always" -> {
       }
       default -> throw new IllegalArgumentException("unknown change: " + words);
     }

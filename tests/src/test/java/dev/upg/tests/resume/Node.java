@@ -33,7 +33,7 @@ final class Node {
   boolean stopped;
   /** Started, but not serving. */
   boolean crashed;
-  /** Whether upg was unable to learn the result of its last stop, or has run an {@code always} here since. */
+  /** Whether upg was unable to learn the result of its last stop. */
   boolean stopIsInDoubt;
   boolean upgraded;
   boolean everUpgraded;

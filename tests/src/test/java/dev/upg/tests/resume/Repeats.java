@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Knows when upg may send a change again, or decide something again. */
-record Repeats(List<Request> rollbacks, List<Event.Note> answers, List<Event.Note> kills) {
+record Repeats(List<Request> rollbacks, List<Event.Note> answers) {
   static Repeats of(Log log) {
     return new Repeats(log.requests().stream().filter(Request::isRollback).toList(),
         Stream
             .concat(log.notes(Event.Topic.YES).stream(),
                 log.notes(Event.Topic.COMMAND).stream().filter(line -> line.text().endsWith("--edited rerun")))
-            .toList(),
-        log.notes(Event.Topic.EXIT).stream().filter(exit -> exit.text().startsWith("KILLED")).toList());
+            .toList());
   }
 
   /** How often the change ran at most without a rollback or a yes in between. */
@@ -23,8 +22,7 @@ record Repeats(List<Request> rollbacks, List<Event.Note> answers, List<Event.Not
       var first = applied.get(i - 1);
       var again = applied.get(i);
       // A yes also repeats the later changes on that node, so it isn't matched with one command.
-      boolean isExcused = startedOver(first, again) || answers.stream().anyMatch(yes -> isBetween(yes, first, again))
-          || (i > 1 && isRollbackKilled(applied.get(i - 2), first));
+      boolean isExcused = startedOver(first, again) || answers.stream().anyMatch(yes -> isBetween(yes, first, again));
       count = isExcused ? 1 : count + 1;
       most = Math.max(most, count);
     }
@@ -37,12 +35,6 @@ record Repeats(List<Request> rollbacks, List<Event.Note> answers, List<Event.Not
         || rollbacks.stream().anyMatch(rollback -> isBetween(rollback, one, other) && (rollback.items().isEmpty()
             || one.items().isEmpty() || rollback.node().equals(one.node())
             || rollback.items().stream().anyMatch(one.items()::contains)));
-  }
-
-  /** upg may have recorded only part of what that rollback undid. It repeats that part, and then all of it. */
-  private boolean isRollbackKilled(Request one, Request other) {
-    return rollbacks.stream().anyMatch(rollback -> isBetween(rollback, one, other)
-        && kills.stream().anyMatch(kill -> isBetween(kill, rollback, other)));
   }
 
   private static boolean isBetween(Event event, Request one, Request other) {
