@@ -84,6 +84,7 @@ class OpenmldbCrashTest {
       assertFalse(night.cluster().component("tablet-2").running());
       night.cluster().start("tablet-2");
       night.abort();
+      night.assertScopesLeft();
       night.assertAsBefore();
     }
   }

@@ -104,8 +104,12 @@ final class OpenmldbRun implements AutoCloseable {
 
   void assertRestored(Upgrade.Result run) {
     assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
-    assertEquals(Map.of(), journal.history().enteredScopes());
+    assertScopesLeft();
     assertAsBefore();
+  }
+
+  void assertScopesLeft() {
+    assertEquals(Map.of(), journal.history().enteredScopes());
   }
 
   void assertSettingsRestored() {
