@@ -31,6 +31,7 @@ public final class ClusterLock implements AutoCloseable {
 
   private final List<LockNode> keepers;
   private final List<LockFile> files;
+  private final Renewals renewals;
   private final Supplier<Holder> me;
   private final BooleanSupplier isLeased;
   private final Claim claim;
@@ -48,6 +49,7 @@ public final class ClusterLock implements AutoCloseable {
   private ClusterLock(List<LockNode> keepers, Supplier<Holder> me, BooleanSupplier isLeased, Claim claim, Clock clock) {
     this.keepers = keepers;
     this.files = keepers.stream().map(node -> new LockFile(node, isLeased, this::isReleased)).toList();
+    this.renewals = new Renewals(files, this::isMost);
     this.me = me;
     this.isLeased = isLeased;
     this.claim = claim;
@@ -260,25 +262,9 @@ public final class ClusterLock implements AutoCloseable {
   /** A node that doesn't answer is asked again next time; one that names another holder ends the run. */
   private void renew() throws InterruptedException {
     var began = clock.now();
-    int held = 0;
-    for (var file : files) {
-      try {
-        var other = file.hold(me.get());
-        if (other.isPresent() && other.get() instanceof LockFailure.Held taken) {
-          lost(taken);
-          return;
-        }
-        if (other.isPresent() && other.get() instanceof LockFailure.Unreadable) {
-          // Nobody who takes a lock over writes such a file; a machine that lost its power may leave one.
-          other = file.takeFromNobody(me.get());
-        }
-        held += other.isEmpty() ? 1 : 0;
-      } catch (HostFailure e) {
-        // It is being restarted, say. Those that answer keep the lock meanwhile; if too few do, `refusal` tells.
-        continue;
-      }
-    }
-    renewed = isMost(held) || claim.isUnknownToo() ? began : renewed;
+    int held = renewals.run(me.get());
+    renewals.takeover().ifPresentOrElse(this::lost,
+        () -> renewed = isMost(held) || claim.isUnknownToo() ? began : renewed);
   }
 
   /** Ends with the lock left where it is: it tells the others of a run that ended half-way. */
@@ -333,6 +319,7 @@ public final class ClusterLock implements AutoCloseable {
     // Who closes may have been interrupted to end a run; the last is done all the same.
     boolean interrupted = Thread.interrupted();
     synchronized (this) {
+      renewals.cancel();
       if (!closed && !superseded) {
         if (loss.isEmpty()) {
           files.forEach(file -> end(file, last));

@@ -1,0 +1,86 @@
+package dev.upg.run.lock;
+
+import dev.upg.machines.host.HostFailure;
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
+
+/**
+ * Renews the cluster lock on its keepers. Every change waits for a renewal in progress, even one that restores a setting, so a keeper that hangs is
+ * waited for only if there is no majority without it. For one thread at a time.
+ */
+final class Renewals {
+  /** How long a keeper has before the next one is asked. */
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  private final List<LockFile> files;
+  private final IntPredicate isMajority;
+  private final Map<LockFile, Thread> requests = new HashMap<>();
+  private volatile LockFailure.@Nullable Held takeover;
+
+  Renewals(List<LockFile> files, IntPredicate isMajority) {
+    this.files = files;
+    this.isMajority = isMajority;
+  }
+
+  /** Returns how many keepers have renewed the lock. One that has yet to respond to the last request gets no new one. */
+  int run(Holder me) throws InterruptedException {
+    var held = new AtomicInteger();
+    var sent = new ArrayList<Thread>();
+    for (var file : files) {
+      var last = requests.get(file);
+      if (takeover == null && (last == null || !last.isAlive())) {
+        // Not a virtual thread: the caller holds a monitor, which pins its carrier.
+        var request = Thread.ofPlatform().daemon().name("upg-lock-" + file.node()).start(() -> renew(file, me, held));
+        requests.put(file, request);
+        sent.add(request);
+        request.join(PATIENCE);
+      }
+    }
+    for (var request : sent) {
+      while (request.isAlive() && takeover == null && !isMajority.test(held.get())) {
+        request.join(PATIENCE);
+      }
+    }
+    return held.get();
+  }
+
+  /** The other run that a keeper has named, even in a late response. */
+  Optional<LockFailure.Held> takeover() {
+    return Optional.ofNullable(takeover);
+  }
+
+  private void renew(LockFile file, Holder me, AtomicInteger held) {
+    try {
+      var other = file.hold(me);
+      if (other.isPresent() && other.get() instanceof LockFailure.Held taken) {
+        takeover = taken;
+      } else if (other.isEmpty() || file.takeFromNobody(me).isEmpty()) {
+        // A takeover never leaves an unreadable file, but a power loss may.
+        held.incrementAndGet();
+      }
+    } catch (HostFailure | InterruptedException e) {
+      // The keepers that respond hold the lock meanwhile.
+      return;
+    }
+  }
+
+  /** Ends the open requests, so that none writes the lock again after its release. */
+  void cancel() {
+    requests.values().forEach(Thread::interrupt);
+    try {
+      for (var request : requests.values()) {
+        request.join();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
