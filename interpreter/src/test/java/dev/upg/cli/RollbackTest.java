@@ -4,12 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import java.io.IOException;
-import java.nio.file.Files;
 
 /** Playbooks that go back to the old version when the new one fails; their runs are resumed when the cause is mended. */
 final class RollbackTest extends ServersInFolders {
@@ -83,6 +82,29 @@ final class RollbackTest extends ServersInFolders {
     Files.delete(folder.resolve("a/broken-2"));
     assertEquals(Exit.FINE, run("resume").code());
     assertEquals("2 2", read("a/version") + " " + read("b/version"));
+  }
+
+  /** A kill at any entry after the rollback's command. */
+  @Test
+  void aRollbackIsRecordedWholeOrNotAtAll() throws IOException {
+    failing("""
+        foreach node in [db[0]] {
+          INSTALL
+          wait until has(node, "up") every 20ms timeout 40ms else { BACK
+            fail "back on 1" }
+        }
+        """);
+    var lines = Files.readAllLines(journal());
+    Files.delete(folder.resolve("a/broken-2"));
+    int first = lines.indexOf(lines.stream().filter(line -> line.contains("\"dropped\"")).findFirst().orElseThrow());
+    for (int end = first; end < first + 3; end++) {
+      Files.write(journal(), lines.subList(0, end));
+      write("a/log", "");
+      write("a/version", "1");
+
+      assertEquals(Exit.FINE, run("resume").code());
+      assertEquals("install 2 start", log("a"));
+    }
   }
 
   /** It follows every end, so it takes nothing back. */

@@ -92,10 +92,10 @@ public final class Injector {
           } else {
             journal.write(entry);
           }
-          known.ifPresent(entries -> entries.add(entry));
+          known.ifPresent(entries -> entries.addAll(entry.parts()));
           parsed = known;
         }
-        observer.recorded(entry);
+        entry.parts().forEach(observer::recorded);
         process.requireAlive();
       }
 

@@ -60,6 +60,8 @@ public final class Trace {
       case Entry.ScopeLeft e -> at(e.place(), "the restore of " + quoted(e.shown()));
       case Entry.Rescued e -> at(e.place(), "the start of a `rescue`");
       case Entry.Dropped e -> at(e.place(), "that a statement starts over");
+      case Entry.Group e when e.parts().getLast() instanceof Entry.Dropped last ->
+        at(last.place(), "that a statement starts over");
       case Entry.Node e ->
         at(Place.ROOT, "the " + (e.state() == Entry.Node.State.STARTED ? "start" : "end") + " of work on " + e.node());
       case Entry.VersionSeen e -> at(Place.ROOT, "the version of " + e.node());

@@ -9,6 +9,7 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Request;
+import java.util.Map;
 import java.util.Optional;
 
 /** A change that is about to be made, and what the journal has for it. */
@@ -45,10 +46,7 @@ record RecordedChange(Ledger ledger, Place key, Request request, Span at) {
 
   private Optional<Answer> moved(Entry.Intent change) {
     var answer = ledger.history().answer(change.key());
-    answer.ifPresent(result -> {
-      ledger.results().move(change, result, key);
-      ledger.settle(now -> new Entry.Dropped(now, change.key(), Entry.Dropped.MOVED));
-    });
+    answer.ifPresent(result -> ledger.results().move(Map.of(key, change)));
     return answer.map(ledger.results()::opened);
   }
 

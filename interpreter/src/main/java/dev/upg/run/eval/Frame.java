@@ -131,7 +131,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
   /** Inside a function that may only look. */
   public Frame looking() {
     return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, position,
-        false,
+        attended,
         true, asking);
   }
 

@@ -88,7 +88,7 @@ final class Decisions {
   }
 
   private boolean isAsked(Statement statement, Frame frame, Failure failure) {
-    boolean isOwn = frame.attended() && frame.position().recorded() && !frame.shielded()
+    boolean isOwn = frame.attended() && !frame.looks() && frame.position().recorded() && !frame.shielded()
         && frame.isInPlaybook();
     boolean isOpen = !failure.isDecided() && !FINAL.contains(failure.bare().code())
         && frame.guards().stream().noneMatch(failure::isOf)

@@ -89,9 +89,7 @@ final class EditReview {
             .ifPresent(change -> moves.put(key, change));
       }
     }
-    moves.forEach((key, change) -> ledger.results().move(change, history.answer(change.key()).orElseThrow(), key));
-    moves.values().stream().filter(change -> !moves.containsKey(change.key()))
-        .forEach(change -> ledger.settle(now -> new Entry.Dropped(now, change.key(), Entry.Dropped.MOVED)));
+    ledger.results().move(moves);
     different.removeIf(change -> moves.containsKey(change.key()));
   }
 
@@ -137,8 +135,7 @@ final class EditReview {
             request.apply(change).what(), choice));
       }
       if (choice == Choice.RERUN) {
-        // The last one first, so that a server is never stopped again and not started.
-        withLater(change).reversed().forEach(place -> entries.add(new Entry.Dropped(at, place, "edited")));
+        entries.addAll(ledger.drops(withLater(change), "edited"));
         if (history.isDone(work(change.key()))) {
           entries.add(new Entry.Dropped(at, work(change.key()), Entry.Dropped.ROLLED_BACK));
         }

@@ -52,6 +52,7 @@ final class Executor implements Interpreter {
   private final Questions questions;
   private final HealthGates gates;
   private final Decisions decisions;
+  private final CheckOverrides overrides;
   private final RepeatPolicy repeatPolicy;
   private final Waits waits;
   private final Loops loops;
@@ -70,7 +71,8 @@ final class Executor implements Interpreter {
     this.gates = gates;
     this.loops = loops;
     this.decisions = new Decisions(run, program.bound(), questions, onFailure);
-    this.repeatPolicy = new RepeatPolicy(run, questions);
+    this.overrides = new CheckOverrides(ledger, questions);
+    this.repeatPolicy = new RepeatPolicy(run, questions, overrides);
     this.waits = new Waits(run, gates, repeatPolicy);
     this.guards = new Guards(run, gates);
     this.scopes = new Scopes(run);
@@ -246,6 +248,10 @@ final class Executor implements Interpreter {
       return taken.flatMap(block -> run(block.statements(), inside));
     }
     ledger.requireScopes(frame.position());
+    if (overrides.isOverridden(branch.condition(), () -> "A check fails", frame)) {
+      return other.flatMap(
+          block -> run(block.statements(), (holds ? frame.then(Step.Part.ELSE) : frame).because(branch.condition())));
+    }
     try {
       return run(taken.get().statements(), inside);
     } catch (Failure | Rerun ended) {
@@ -267,10 +273,13 @@ final class Executor implements Interpreter {
     gates.asked(require.condition(), holds, frame);
     if (holds) {
       confirmed(require.condition(), frame);
+      return Optional.empty();
     }
-    if (!holds) {
-      ledger.requireScopes(frame.position());
-      throw Failures.notMet(require, watched, frame);
+    ledger.requireScopes(frame.position());
+    var failure = Failures.notMet(require, watched, frame);
+    if (frame.node().filter(watched::isAboutOthers).isPresent()
+        || !overrides.isOverridden(require.condition(), failure::text, frame)) {
+      throw failure;
     }
     return Optional.empty();
   }

@@ -28,9 +28,22 @@ final class Questions {
   /** Asks a question of the playbook's own, and keeps who answered it. */
   boolean ask(String question, Optional<String> node) throws Confirmation.CannotAsk, InterruptedException {
     boolean yes = ask(question, operator.confirms());
-    ledger.write(now -> new GivenAnswer(now, yes, operator.name(), operator.beforehand(), question).moment());
-    reporter.report(now -> new RunEvent.Answered(now, node, question, yes, operator.name(), operator.beforehand()));
+    record(question, node, yes, operator.beforehand());
     return yes;
+  }
+
+  /** Asks a person to set a safeguard aside, and keeps who did. */
+  boolean override(String reason, String question, Optional<String> node) {
+    boolean yes = answer(reporter.hideSecrets(reason + "\n" + question)).orElse(false);
+    if (yes) {
+      record(reporter.hideSecrets(question), node, true, false);
+    }
+    return yes;
+  }
+
+  private void record(String question, Optional<String> node, boolean yes, boolean beforehand) {
+    ledger.write(now -> new GivenAnswer(now, yes, operator.name(), beforehand, question).moment());
+    reporter.report(now -> new RunEvent.Answered(now, node, question, yes, operator.name(), beforehand));
   }
 
   /** Asks what only a person can know. */

@@ -52,9 +52,11 @@ final class RepeatPolicy {
   private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
   private final Ledger ledger;
   private final Questions questions;
+  private final CheckOverrides overrides;
   private volatile Place reach = Place.ROOT;
 
-  RepeatPolicy(RunServices run, Questions questions) {
+  RepeatPolicy(RunServices run, Questions questions, CheckOverrides overrides) {
+    this.overrides = overrides;
     this.ledger = run.ledger();
     this.questions = questions;
   }
@@ -87,7 +89,7 @@ final class RepeatPolicy {
       }
       throw failure.judged(isOthers
           ? failure.bare().help("Fix the nodes listed above, then run `upg resume`.")
-          : withKept(failure.bare(), frame, seen));
+          : overrides.explain(failure.bare(), frame.place()).orElseGet(() -> withKept(failure.bare(), frame, seen)));
     }
   }
 
@@ -250,10 +252,7 @@ final class RepeatPolicy {
     if (changes.isEmpty()) {
       return;
     }
-    // The last one first: whoever dies here hasn't said that a server is to be stopped again and not started.
-    for (var change : changes.reversed()) {
-      ledger.verdicts().makeAgain(change);
-    }
+    ledger.verdicts().makeAgain(changes);
     throw new Rerun(changes.stream().map(Unconfirmed.Change::again).distinct().toList());
   }
 

@@ -12,6 +12,11 @@ import java.util.Optional;
 public sealed interface Entry {
   Instant at();
 
+  /** This entry, or those of a {@link Group}. */
+  default List<Entry> parts() {
+    return List.of(this);
+  }
+
   /**
    * The first line: what is run. A process that goes on compares it with what it has itself.
    *
@@ -214,12 +219,17 @@ public sealed interface Entry {
       /** It held, but a scope around it is left before the end of its block. */
       LAPSED,
       /** The same in a finished item, which is reopened only if the check is false when the scope is entered again. */
-      UNSURE
+      UNSURE,
+      /** It failed, and the operator attributed that to a later command which is to be repeated. */
+      OVERRIDDEN
     }
   }
 
   /** A loop over nodes began with these. */
   record Planned(Instant at, Place place, List<String> nodes) implements Entry {}
+
+  /** The entries of one decision. They share a line, so a kill records all of them or none. Readers get the {@link #parts}. */
+  record Group(Instant at, List<Entry> parts) implements Entry {}
 
   /** The work on a node began, or ended. */
   record Node(Instant at, String node, State state) implements Entry {

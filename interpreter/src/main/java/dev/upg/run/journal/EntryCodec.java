@@ -17,14 +17,15 @@ final class EntryCodec {
   private static final Map<String, Class<? extends Entry>> KINDS = RecordCodec.kinds(Entry.class);
   private static final RecordCodec CODEC = new RecordCodec(false,
       List.of(new RecordCodec.Form<>(Answer.class, ValueCodec::write, ValueCodec::readAnswer), new RecordCodec.Form<>(
-          Place.class, place -> TextNode.valueOf(place.toString()), json -> Place.parse(json.asText()))));
+          Place.class, place -> TextNode.valueOf(place.toString()), json -> Place.parse(json.asText())),
+          new RecordCodec.Form<>(Entry.class, EntryCodec::json, EntryCodec::entry)));
 
   private EntryCodec() {}
 
   /** One line, pure ASCII. */
   static String write(Entry entry) {
     try {
-      return MAPPER.writeValueAsString(CODEC.write(KIND, entry));
+      return MAPPER.writeValueAsString(json(entry));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("an entry that isn't JSON: " + entry, e);
     }
@@ -32,7 +33,14 @@ final class EntryCodec {
 
   /** @throws IllegalArgumentException when it isn't an entry, with what is wrong */
   static Entry read(String text) {
-    var json = tree(text);
+    return entry(tree(text));
+  }
+
+  private static JsonNode json(Entry entry) {
+    return CODEC.write(KIND, entry);
+  }
+
+  private static Entry entry(JsonNode json) {
     var kind = KINDS.get(json.path(KIND).asText());
     if (kind == null) {
       throw new IllegalArgumentException("unknown entry type `" + json.path(KIND).asText() + "`");

@@ -45,6 +45,8 @@ public final class History {
   final Set<Place> cleanedUp = new HashSet<>();
   /** Changes and lists from before the operator last accepted other sources or inputs. */
   final Set<Place> earlier = new HashSet<>();
+  /** Changes that have run, or may have, and are to be repeated without a rollback. */
+  final Set<Place> pendingRepeats = new LinkedHashSet<>();
   /** Failed changes that keep the values from before them. */
   final Set<Place> keepingValues = new HashSet<>();
   final Map<String, Entry.GivenUp> givenUp = new LinkedHashMap<>();
@@ -169,8 +171,18 @@ public final class History {
 
   /** Whether a change after a check has completed, other than one that a later check makes in order to pass. */
   public synchronized boolean isActedOn(Place gate) {
-    return completed().anyMatch(change -> gate.isBefore(change.key()) && gate.isSameBranch(change.key())
-        && !change.key().isOfScope() && change.within().filter(check -> !gate.isUnder(check)).isEmpty());
+    return completed().anyMatch(change -> follows(change, gate));
+  }
+
+  /** The change that follows a check and is to be repeated, unless a completed one follows it too. */
+  public synchronized Optional<Intent> repeatAfter(Place gate) {
+    return intents.values().stream().filter(change -> pendingRepeats.contains(change.key()) && follows(change, gate))
+        .findFirst().filter(change -> !isActedOn(gate));
+  }
+
+  private static boolean follows(Intent change, Place gate) {
+    return gate.isBefore(change.key()) && gate.isSameBranch(change.key()) && !change.key().isOfScope()
+        && change.within().filter(check -> !gate.isUnder(check)).isEmpty();
   }
 
   /** What an effect answered that isn't to be repeated. */
@@ -356,6 +368,7 @@ public final class History {
     replace(place, earlier, later.earlier);
     replace(place, unfinished, later.unfinished);
     replace(place, cleanedUp, later.cleanedUp);
+    replace(place, pendingRepeats, later.pendingRepeats);
   }
 
   private static void replace(Place place, Set<Place> own, Set<Place> later) {

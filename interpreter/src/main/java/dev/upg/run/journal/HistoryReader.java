@@ -2,8 +2,6 @@ package dev.upg.run.journal;
 
 import dev.upg.run.journal.Entry.Intent;
 import dev.upg.run.journal.Step.Part;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,28 +17,17 @@ import java.util.stream.Stream;
  *
  * <ul>
  * <li>A completed change is answered from the journal.
- * <li>A probed value is kept once a change has begun that can use it. A check is kept only once a later change has completed.
+ * <li>{@link KeptProbes} decides about probes.
  * <li>A scope that was left before the end of its block is entered again. Until it is restored, its saved values are kept.
  * <li>A change that is to run again reopens the statements around it, and voids the probes and checks after it.
  * </ul>
  */
 final class HistoryReader {
   private final History history;
-  private final boolean probesAgain;
-  /** The index of the current entry; the maps below have such indexes too. */
+  private final Attempts attempts = new Attempts();
+  private final KeptProbes kept;
+  /** The index of the current entry. */
   private int at = -1;
-  private final Map<Place, Integer> probedAt = new HashMap<>();
-  /** Each attempt of a change, unless it never started. */
-  private final List<Map.Entry<Place, Integer>> begun = new ArrayList<>();
-  private final List<Map.Entry<Place, Integer>> changes = new ArrayList<>();
-  /** Changes whose last attempt has no result. */
-  private final Set<Place> incomplete = new HashSet<>();
-  /** Changes that are to run again. */
-  private final Set<Place> repeated = new HashSet<>();
-  /** Values from after such a change: only work that has begun with them keeps them. */
-  private final Set<Place> outdated = new HashSet<>();
-  /** Values in a completed block. Its scope may already be restored, so they are not probed again. */
-  private final Set<Place> closed = new HashSet<>();
   /** Scopes that are being left, and whether their blocks completed. */
   private final Map<Place, Boolean> leaving = new LinkedHashMap<>();
   /** Changes with an unknown result that were rolled back: whatever became of them, they run again. */
@@ -48,17 +35,13 @@ final class HistoryReader {
 
   HistoryReader(History history, boolean probesAgain) {
     this.history = history;
-    this.probesAgain = probesAgain;
+    this.kept = new KeptProbes(history, attempts, probesAgain);
   }
 
   void read(List<Entry> entries) {
     entries.forEach(this::take);
     List.copyOf(leaving.keySet()).forEach(this::stopLeaving);
-    probedAt.forEach((key, index) -> {
-      if (!isKept(history.probes.get(key), index)) {
-        history.answers.remove(key);
-      }
-    });
+    kept.forgetOthers();
   }
 
   /** A scope that was being left after a failure is entered and left again. */
@@ -67,43 +50,6 @@ final class HistoryReader {
       history.drop(scope.then(Part.ENTER));
       history.drop(scope.then(Part.LEAVE));
     }
-  }
-
-  private boolean isKept(Entry.Look look, int index) {
-    var owner = look.owner().orElse(look.key());
-    // Only the changes of its own function can use a value that a repeat there gets afresh.
-    boolean isFresh = !look.is(Entry.Look.Use.CHECK)
-        && repeated.stream().anyMatch(key -> key.isUnder(owner) && isProbedAgain(look, owner, key));
-    var branch = isFresh ? owner : owner.branch();
-    if (!outdated.contains(look.key()) && ((closed.contains(look.key()) && !isFresh)
-        || changes.stream().anyMatch(change -> change.getValue() > index && change.getKey().isUnder(branch)))) {
-      return true;
-    }
-    // A check that failed without probing has rejected a variable.
-    if (outdated.contains(look.key()) && look.is(Entry.Look.Use.VARIABLE)
-        && history.gates.values().stream().map(History.Judged::gate)
-            .anyMatch(gate -> gate.verdict() == Entry.Gate.Verdict.FAILED && gate.probes().isEmpty()
-                && gate.place().isUnder(owner))) {
-      return false;
-    }
-    var users = begun.stream().filter(attempt -> attempt.getValue() > index).map(Map.Entry::getKey)
-        .filter(key -> !look.is(Entry.Look.Use.CHECK) && key.isUnder(owner)
-            && (history.open.containsKey(key) || !isProbedAgain(look, owner, key)))
-        .toList();
-    users.stream().filter(incomplete::contains).forEach(history.keepingValues::add);
-    return !users.isEmpty();
-  }
-
-  /** A change that is safe to repeat, or that the operator wants repeated, gets fresh values in its own function: a process ID, say. An interrupted one stays in its branch. */
-  private boolean isProbedAgain(Entry.Look look, Place owner, Place change) {
-    var calls = change.around(Step.Call.class::isInstance);
-    boolean hasFailed = incomplete.contains(change) && !repeated.contains(change);
-    boolean isRepeat = repeated.contains(change)
-        || hasFailed && history.intent(change).filter(intent -> intent.onResume().equals("rerun")).isPresent();
-    boolean keepsBranch = incomplete.contains(change) && !hasFailed && change.isInBlockOf(look.key());
-    return !look.is(Entry.Look.Use.NODE) && !keepsBranch && isRepeat && !calls.isEmpty()
-        && owner.isUnder(calls.getLast())
-        || probesAgain && hasFailed;
   }
 
   private void take(Entry entry) {
@@ -123,11 +69,7 @@ final class HistoryReader {
         history.answers.put(look.key(), look.answer());
         history.probes.put(look.key(), look);
         history.intents.remove(look.key());
-        outdated.remove(look.key());
-        closed.remove(look.key());
-        if (!look.key().endsWith(Step.Global.class::isInstance)) {
-          probedAt.put(look.key(), at);
-        }
+        kept.probed(look, at);
       }
       case Entry.Listed list -> {
         history.lists.put(list.place(), list);
@@ -144,7 +86,7 @@ final class HistoryReader {
       case Entry.Dropped dropped -> dropped(dropped);
       case Entry.ScopeEntered scope -> {
         // From here on the cluster may hold the scope's own value.
-        probedAt.keySet().removeIf(key -> key.isUnder(scope.place()));
+        kept.probedAt.keySet().removeIf(key -> key.isUnder(scope.place()));
         history.scopes.put(scope.place(), scope);
         stopLeaving(scope.place());
         comeBackTo(scope.place());
@@ -153,9 +95,9 @@ final class HistoryReader {
         leaving.put(scope.place(), scope.completed());
         if (scope.completed()) {
           var body = scope.place().parent().then(Part.BODY);
-          probedAt.keySet().stream()
+          kept.probedAt.keySet().stream()
               .filter(key -> key.isUnder(body) && !history.probes.get(key).is(Entry.Look.Use.CHECK))
-              .forEach(closed::add);
+              .forEach(kept.closed::add);
         }
         if (scope.over()) {
           history.done.add(scope.place().parent().then(Part.BODY));
@@ -191,14 +133,14 @@ final class HistoryReader {
 
   private void began(Intent intent) {
     var key = intent.key();
-    Stream.of(undone, repeated, history.earlier, history.answers.keySet(), history.edited.keySet(),
-        history.intents.keySet(), probedAt.keySet()).forEach(keys -> keys.remove(key));
+    Stream.of(undone, attempts.repeated, history.earlier, history.answers.keySet(), history.edited.keySet(),
+        history.intents.keySet(), kept.probedAt.keySet()).forEach(keys -> keys.remove(key));
     history.open.put(key, intent);
     history.intents.put(key, intent);
-    incomplete.add(key);
+    attempts.incomplete.add(key);
     if (!key.isIn(Part.LEAVE)) {
       history.lastChange = at;
-      begun.add(Map.entry(key, at));
+      attempts.begun.add(Map.entry(key, at));
     }
     intent.job().ifPresent(job -> history.jobs.put(job, intent));
     key.items().forEach(item -> history.started.merge(item, 1, Integer::sum));
@@ -214,10 +156,11 @@ final class HistoryReader {
 
   private void completed(Place key, Answer answer) {
     history.open.remove(key);
-    incomplete.remove(key);
+    attempts.incomplete.remove(key);
+    history.pendingRepeats.remove(key);
     if (!undone.remove(key)) {
       history.answers.put(key, answer);
-      changes.add(Map.entry(key, at));
+      attempts.changes.add(Map.entry(key, at));
     }
   }
 
@@ -234,8 +177,8 @@ final class HistoryReader {
     leaving.remove(scope);
     history.scopes.remove(scope);
     if (!left.completed()) {
-      changes.removeIf(change -> change.getKey().isUnder(scope));
-      begun.removeIf(attempt -> attempt.getKey().isUnder(scope));
+      attempts.changes.removeIf(change -> change.getKey().isUnder(scope));
+      attempts.begun.removeIf(attempt -> attempt.getKey().isUnder(scope));
       history.drop(scope);
       var body = scope.parent().then(Part.BODY);
       history.gates.keySet().stream()
@@ -248,7 +191,7 @@ final class HistoryReader {
 
   private void checkAgain(Place gate) {
     comeBackTo(gate);
-    probedAt.keySet().stream().filter(key -> key.isUnder(gate) && history.probes.get(key).is(Entry.Look.Use.CHECK)
+    kept.probedAt.keySet().stream().filter(key -> key.isUnder(gate) && history.probes.get(key).is(Entry.Look.Use.CHECK)
         && history.probes.get(key).owner().equals(Optional.of(gate))).forEach(history.answers::remove);
   }
 
@@ -277,8 +220,8 @@ final class HistoryReader {
       case Entry.Dropped.OTHERS_FIRST -> comeBackTo(place);
       case Entry.Dropped.MOVED -> history.intents.remove(place);
       case Entry.Dropped.NEVER_TOLD, Entry.Dropped.NEVER_STARTED -> {
-        begun.reversed().stream().filter(attempt -> attempt.getKey().equals(place)).findFirst()
-            .ifPresent(begun::remove);
+        attempts.begun.reversed().stream().filter(attempt -> attempt.getKey().equals(place)).findFirst()
+            .ifPresent(attempts.begun::remove);
         place.items()
             .forEach(item -> history.started.computeIfPresent(item, (same, count) -> count == 1 ? null : count - 1));
         history.unfinished.retainAll(history.started.keySet());
@@ -287,7 +230,7 @@ final class HistoryReader {
     }
     var attempt = place.endsWith(Part.ALWAYS::equals) ? place.parent() : place;
     if ((!attempt.equals(place) || dropped.is(Entry.Dropped.UNDONE))
-        && incomplete.stream().noneMatch(key -> key.isUnder(attempt.then(Part.ALWAYS)))) {
+        && attempts.incomplete.stream().noneMatch(key -> key.isUnder(attempt.then(Part.ALWAYS)))) {
       history.cleanedUp.add(attempt);
     }
     if (place.endsWith(step -> step == Part.ALWAYS || step == Part.RESCUE)) {
@@ -301,7 +244,8 @@ final class HistoryReader {
   }
 
   private Optional<Integer> firstChange(Place place) {
-    return changes.stream().filter(change -> change.getKey().isUnder(place)).findFirst().map(Map.Entry::getValue);
+    return attempts.changes.stream().filter(change -> change.getKey().isUnder(place)).findFirst()
+        .map(Map.Entry::getValue);
   }
 
   /** The work on a node starts over, with its initial checks. Its values from before, and its scopes that are in force, are kept. */
@@ -309,15 +253,16 @@ final class HistoryReader {
     int first = firstChange(item).orElse(at);
     history.answers.keySet()
         .removeIf(key -> key.isUnder(item)
-            && !(probedAt.getOrDefault(key, at) < first && history.gates.keySet().stream().noneMatch(key::isUnder))
+            && !(kept.probedAt.getOrDefault(key, at) < first && history.gates.keySet().stream().noneMatch(key::isUnder))
             && history.scopes.keySet().stream().noneMatch(key::isUnder));
     // Inner items that the rollback touched were reopened by the entries before this one.
-    var finished = changes.stream().flatMap(change -> change.getKey().items().stream())
+    var finished = attempts.changes.stream().flatMap(change -> change.getKey().items().stream())
         .filter(inner -> !inner.equals(item)).collect(Collectors.toSet());
     history.done.removeIf(place -> place.isUnder(item) && !finished.contains(place));
     history.rescues.keySet().removeIf(place -> place.isUnder(item));
-    probedAt.keySet().removeIf(key -> key.isUnder(item) && !history.answers.containsKey(key));
+    kept.probedAt.keySet().removeIf(key -> key.isUnder(item) && !history.answers.containsKey(key));
     history.gates.keySet().removeIf(gate -> gate.isUnder(item));
+    history.pendingRepeats.removeIf(key -> key.isUnder(item));
     history.open.keySet().stream().filter(key -> key.isUnder(item)).forEach(undone::add);
     reopen(item);
   }
@@ -326,22 +271,25 @@ final class HistoryReader {
   private void undo(Entry.Dropped dropped) {
     var place = dropped.place();
     var first = firstChange(place);
-    begun.stream().map(Map.Entry::getKey).filter(key -> key.isUnder(place)).forEach(repeated::add);
+    var again = attempts.begun.stream().map(Map.Entry::getKey).filter(key -> key.isUnder(place)).toList();
+    attempts.repeated.addAll(again);
     if (!dropped.is(Entry.Dropped.UNDONE)) {
+      again.stream().filter(key -> !key.isIn(Part.ALWAYS) && !key.isIn(Part.RESCUE))
+          .forEach(history.pendingRepeats::add);
       // After a rollback the earlier probes stay: the node may be half rolled back.
-      changes.removeIf(change -> change.getKey().isUnder(place));
+      attempts.changes.removeIf(change -> change.getKey().isUnder(place));
     }
     if (first.isEmpty()) {
       return;
     }
-    for (var key : List.copyOf(probedAt.keySet())) {
+    for (var key : List.copyOf(kept.probedAt.keySet())) {
       var look = history.probes.get(key);
       var owner = look.owner().orElse(key);
-      if (probedAt.get(key) > first.get() && dependsOn(owner, place)) {
+      if (kept.probedAt.get(key) > first.get() && dependsOn(owner, place)) {
         if (!look.is(Entry.Look.Use.CHECK)) {
-          outdated.add(key);
+          kept.outdated.add(key);
         } else if (!history.isActedOn(owner)) {
-          probedAt.remove(key);
+          kept.probedAt.remove(key);
           history.answers.remove(key);
         }
       }

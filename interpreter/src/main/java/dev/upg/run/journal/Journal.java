@@ -27,13 +27,13 @@ public interface Journal {
     return new Journal() {
       @Override
       public void write(Entry entry) throws IOException {
-        listener.accept(entry);
+        entry.parts().forEach(listener);
         journal.write(entry);
       }
 
       @Override
       public void keep(Entry entry) throws IOException {
-        listener.accept(entry);
+        entry.parts().forEach(listener);
         journal.keep(entry);
       }
 

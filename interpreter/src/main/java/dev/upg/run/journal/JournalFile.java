@@ -233,7 +233,8 @@ public final class JournalFile implements OpenJournal {
     if (entries.isEmpty()) {
       throw DamagedJournal.after(entries, file + " is empty");
     }
-    return new Contents(Renumbering.current(OlderFormats.current(entries)), start, last);
+    var parts = entries.stream().flatMap(entry -> entry.parts().stream()).toList();
+    return new Contents(Renumbering.current(OlderFormats.current(parts)), start, last);
   }
 
   private static boolean isEmpty(Path log) throws IOException {

@@ -5,7 +5,6 @@ import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,7 +78,7 @@ final class ChangeList {
         .toList();
   }
 
-  private static String shown(Node node) {
+  static String shown(Node node) {
     var line = node.span().text().lines().findFirst().orElse("").strip();
     return (line.length() > LONGEST ? line.substring(0, LONGEST) + "…" : line) + " (" + node.span().file().name() + ":"
         + node.span().line() + ")";

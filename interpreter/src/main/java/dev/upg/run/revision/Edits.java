@@ -4,22 +4,29 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 
-/** Which of the statements that replaced another one is shown as its new form. */
+/** What a statement keeps when it is edited. */
 final class Edits {
   private Edits() {}
 
-  /** 0 for statements of different kinds; otherwise higher the more words they share. */
-  static int likeness(Part before, Part now) {
-    if (before.isScope() || !before.within().equals(now.within()) || !kind(before.node()).equals(kind(now.node()))) {
-      return 0;
-    }
-    var shared = words(before.node());
-    shared.retainAll(words(now.node()));
-    return 1 + shared.size();
+  /** Only a statement of the same kind can be the edited form of another. */
+  static String kind(Part part) {
+    return part.within() + kind(part.node());
+  }
+
+  /** The same with its command or call, which stays when only a timeout or the variable for the result is edited. */
+  static String effect(Part part) {
+    return kind(part) + effect(part.node());
+  }
+
+  private static String effect(Node node) {
+    return switch (node) {
+      case Statement.Let let -> effect(let.value());
+      case Statement.Evaluate evaluate -> effect(evaluate.expression());
+      case Expression.RemoteCommand command -> Wording.of(command.command());
+      case Expression.Member member -> effect(member.target());
+      default -> Wording.head(node);
+    };
   }
 
   private static String kind(Node node) {
@@ -49,7 +56,4 @@ final class Edits {
     };
   }
 
-  private static Set<String> words(Node node) {
-    return new HashSet<>(List.of(node.span().text().split("[^\\p{L}\\p{N}]+")));
-  }
 }

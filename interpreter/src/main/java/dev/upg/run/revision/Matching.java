@@ -6,8 +6,11 @@ import dev.upg.run.journal.Place;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -26,6 +29,7 @@ final class Matching {
   private final int[] found;
   private final int[] origin;
   private final BitSet edited = new BitSet();
+  private final Map<Integer, List<Integer>> candidates = new HashMap<>();
 
   Matching(List<Statement> before, List<Statement> now) {
     this.before = Part.of(before);
@@ -51,6 +55,17 @@ final class Matching {
   Optional<Match> match(Part part) {
     int at = before.indexOf(part);
     return found[at] == NONE ? Optional.empty() : Optional.of(new Match(part, now.get(found[at]), edited.get(at)));
+  }
+
+  /** The new statements that may be the edited form of one without a match. */
+  List<Part> candidates(Part part) {
+    return candidates.getOrDefault(before.indexOf(part), List.of()).stream().filter(at -> origin[at] == NONE)
+        .map(now::get).toList();
+  }
+
+  void edited(Part old, Part present) {
+    pair(before.indexOf(old), now.indexOf(present));
+    edited.set(before.indexOf(old));
   }
 
   List<Match> matches() {
@@ -133,7 +148,11 @@ final class Matching {
       int end = inOrder.nextSetBit(i);
       int last = end < 0 ? before.size() : end;
       int until = end < 0 ? now.size() : found[end];
-      matchEdited(unmatched(found, i, last), unmatched(origin, j, until));
+      pairInOrder(unmatched(found, i, last), unmatched(origin, j, until), Edits::effect);
+      pairInOrder(unmatched(found, i, last), unmatched(origin, j, until), Edits::kind);
+      for (int old : unmatched(found, i, last)) {
+        candidates.put(old, like(Edits.kind(before.get(old)), unmatched(origin, j, until), now, Edits::kind));
+      }
       i = last + 1;
       j = until + 1;
     }
@@ -143,22 +162,19 @@ final class Matching {
     return IntStream.range(from, to).filter(at -> other[at] == NONE).boxed().toList();
   }
 
-  /** In order if there are as many as before; otherwise the most alike first. The operator is shown each pair that has a completed change. */
-  private void matchEdited(List<Integer> old, List<Integer> present) {
-    boolean isInOrder = old.size() == present.size()
-        && IntStream.range(0, old.size()).allMatch(at -> likeness(old.get(at), present.get(at)) > 0);
-    var pairs = IntStream.range(0, old.size()).boxed()
-        .flatMap(i -> IntStream.range(0, present.size()).filter(j -> !isInOrder || i == j)
-            .mapToObj(j -> new int[]{old.get(i), present.get(j), likeness(old.get(i), present.get(j))}));
-    pairs.filter(pair -> pair[2] > 0).sorted(Comparator.comparing(pair -> -pair[2])).forEachOrdered(pair -> {
-      if (found[pair[0]] == NONE && origin[pair[1]] == NONE) {
-        pair(pair[0], pair[1]);
-        edited.set(pair[0]);
+  /** Statements with the same key, if there are as many as before. */
+  private void pairInOrder(List<Integer> old, List<Integer> present, Function<Part, String> keyOf) {
+    for (int one : old) {
+      var key = keyOf.apply(before.get(one));
+      var were = like(key, old, before, keyOf);
+      var are = like(key, present, now, keyOf);
+      if (were.contains(one) && were.size() == are.size()) {
+        edited(before.get(one), now.get(are.get(were.indexOf(one))));
       }
-    });
+    }
   }
 
-  private int likeness(int old, int present) {
-    return Edits.likeness(before.get(old), now.get(present));
+  private static List<Integer> like(String key, List<Integer> among, List<Part> parts, Function<Part, String> keyOf) {
+    return among.stream().filter(at -> !parts.get(at).isScope() && keyOf.apply(parts.get(at)).equals(key)).toList();
   }
 }

@@ -9,6 +9,7 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.History;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Renumbering;
 import dev.upg.run.journal.Step;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +78,20 @@ public final class Revision {
     }
   }
 
+  /** Those that concern a change which has run, or may have. A choice can reveal more: inside a loop, say. */
+  public List<Ambiguity> ambiguities(History history) {
+    var found = new LinkedHashMap<Part, Ambiguity>();
+    for (var change : Stream.concat(history.completed(), history.open().stream()).toList()) {
+      var items = change.key().items();
+      find(change.key().pattern()).miss.filter(miss -> !change.key().isOfScope()).ifPresent(miss -> {
+        boolean isPending = items.stream().limit(items.size() - miss.innerItems).noneMatch(history::isDone);
+        found.merge(miss.part, new Ambiguity(miss.matching, miss.part, isPending),
+            (one, other) -> one.isPending() ? one : other);
+      });
+    }
+    return found.values().stream().filter(ambiguity -> !ambiguity.candidates().isEmpty()).toList();
+  }
+
   /**
    * Where things are now that a journal speaks of.
    *
@@ -117,19 +133,30 @@ public final class Revision {
    * @param isAskedAgain whether what was read there may be something else now
    * @param isReopened whether the statement there has to be entered again although it was completed
    */
-  private record Found(Place place, boolean isAskedAgain, boolean isReopened, boolean isUnsure) {
+  private record Found(Place place, boolean isAskedAgain, boolean isReopened, boolean isUnsure, Optional<Miss> miss) {
+    Found(Place place, boolean isAskedAgain, boolean isReopened, boolean isUnsure) {
+      this(place, isAskedAgain, isReopened, isUnsure, Optional.empty());
+    }
+
     static Found as(Place place) {
       return new Found(place, false, false, false);
     }
 
     Found behind(Place prefix) {
-      return new Found(prefix.then(place), isAskedAgain, isReopened, isUnsure);
+      return new Found(prefix.then(place), isAskedAgain, isReopened, isUnsure, miss);
     }
 
     Found askedAgain() {
-      return new Found(place, true, isReopened, isUnsure);
+      return new Found(place, true, isReopened, isUnsure, miss);
     }
   }
+
+  /**
+   * A statement without a match.
+   *
+   * @param innerItems how many items of the place are inside it
+   */
+  private record Miss(Matching matching, Part part, int innerItems) {}
 
   /** The files in which two lists of statements stand, before and now. */
   private record Modules(CheckedModule before, CheckedModule now) {}
@@ -137,7 +164,9 @@ public final class Revision {
   private Found find(Place pattern) {
     var found = find(pattern, before.unit().statements(), now.unit().statements(), new Modules(before.module(), now
         .module()));
-    return found.place.endsWith(new Step.Removed(number)::equals) ? Found.as(found.place.then(pattern)) : found;
+    return found.place.endsWith(new Step.Removed(number)::equals)
+        ? new Found(found.place.then(pattern), false, false, false, found.miss)
+        : found;
   }
 
   /** What was removed ends with a {@link Step.Removed}, behind what it stood in that is still there. */
@@ -149,13 +178,13 @@ public final class Revision {
     }
     var match = matching.match(part.get());
     return match.isEmpty()
-        ? removed()
+        ? removed(Optional.of(new Miss(matching, part.get(), path.items().size())))
         : inside(match.get(), path.after(part.get().path().depth()), matching, modules).behind(match.get().now()
             .path());
   }
 
-  private Found removed() {
-    return Found.as(Place.ROOT.then(new Step.Removed(number)));
+  private Found removed(Optional<Miss> miss) {
+    return new Found(Place.ROOT.then(new Step.Removed(number)), false, false, false, miss);
   }
 
   /** @param rest of the path, behind that of the part */
@@ -203,7 +232,7 @@ public final class Revision {
     var was = called(match.before().node(), name, modules.before);
     var is = called(match.now().node(), name, modules.now);
     if (is.isEmpty()) {
-      return removed();
+      return removed(Optional.empty());
     }
     if (was.size() != 1 || is.size() != 1) {
       return new Found(rest, true, true, true);

@@ -35,7 +35,8 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
    * @param playbook where it lies
    * @return empty when nothing differs
    */
-  static Optional<AcceptedChanges> of(Continuation going, Bound bound, Path playbook, Instant now) {
+  static Optional<AcceptedChanges> of(Continuation going, Bound bound, Path playbook, Instant now,
+      AmbiguousEdits ambiguous) throws AmbiguousEdits.Unresolved, InterruptedException {
     if (going.differences(bound).isEmpty()) {
       return Optional.empty();
     }
@@ -47,6 +48,9 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
       var replaced = files.stream().filter(RunIdentity::isOfLibrary).collect(Collectors.toSet());
       var revision = before(going.sources(), bound, playbook).map(before -> new Revision(before, bound.program(),
           replaced, number));
+      if (revision.isPresent()) {
+        ambiguous.resolve(revision.get(), going);
+      }
       renumbering = revision.map(known -> known.renumbering(going.contents().entries(), earlier -> before(going.sources(
           earlier - 1), bound, playbook).map(before -> new Revision(before, bound.program(), replaced, number))))
           .orElseGet(Revision::unknown);

@@ -38,6 +38,7 @@ public final class RunSession {
   private final Function<Journal, Journal> writer;
   private final Clock clock;
   private final FrontEnd front;
+  private final AmbiguousEdits ambiguous;
 
   /**
    * @param connect makes a connector, which the session closes
@@ -53,6 +54,7 @@ public final class RunSession {
     this.writer = writer;
     this.clock = clock;
     this.front = front;
+    this.ambiguous = new AmbiguousEdits(front);
   }
 
   public RunResult execute() {
@@ -76,6 +78,9 @@ public final class RunSession {
       }
     } catch (InterruptedException e) {
       return RunResult.STOPPED;
+    } catch (AmbiguousEdits.Unresolved e) {
+      front.error(e.getMessage());
+      return RunResult.REFUSED;
     } catch (HeldJournal e) {
       front.error(e.advice());
       return RunResult.HELD;
@@ -173,6 +178,9 @@ public final class RunSession {
         recovered = Optional.of(RunJournal.resume(now, journal.file(), accepted(now), writer));
       }
       return recovered;
+    } catch (AmbiguousEdits.Unresolved e) {
+      front.error(e.getMessage());
+      return recovered;
     } finally {
       if (recovered.isEmpty()) {
         hold.endUnused(journal.record(), Set.of());
@@ -256,7 +264,7 @@ public final class RunSession {
     return continuation.isPresent() || request.practice().isPresent() ? List.of() : new HalfDoneRuns(request).find();
   }
 
-  private RunJournal journal() throws IOException {
+  private RunJournal journal() throws IOException, AmbiguousEdits.Unresolved, InterruptedException {
     if (continuation.isEmpty()) {
       return RunJournal.begin(request, writer, clock.now());
     }
@@ -265,8 +273,8 @@ public final class RunSession {
     return RunJournal.resume(run, run.folder().resume(run.contents()), accepted, writer);
   }
 
-  private Optional<AcceptedChanges> accepted(Continuation run) {
-    return AcceptedChanges.of(run, bound, request.directory().resolve(request.playbook()), clock.now());
+  private Optional<AcceptedChanges> accepted(Continuation run) throws AmbiguousEdits.Unresolved, InterruptedException {
+    return AcceptedChanges.of(run, bound, request.directory().resolve(request.playbook()), clock.now(), ambiguous);
   }
 
   /** Of files whose changes are accepted, the run itself tells each changed statement. */

@@ -14,6 +14,7 @@ import dev.upg.run.journal.Step;
 import dev.upg.run.journal.StoreException;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,10 @@ public final class Ledger {
     this.results = new Results(this, reporter);
     this.jobs = new JobFolders(this, recording.name(), connector);
     unreached.addAll(history.enteredScopes().keySet());
+  }
+
+  Instant time() {
+    return clock.now();
   }
 
   public Instructions instructions() {
@@ -217,11 +222,12 @@ public final class Ledger {
     boolean hasScopes = Stream.concat(progress.notPutBackByPlace().keySet().stream(), unreached.stream())
         .anyMatch(attempt::contains);
     if (!hasScopes && !isStopped && hasRolledBack(rescue)) {
-      rollbacks.rolledBack(attempt, rescue);
-      keep(now -> new Entry.Dropped(now, attempt.place(), Entry.Dropped.UNDONE));
+      var entries = new ArrayList<>(rollbacks.entries(attempt, rescue));
+      entries.addAll(drops(List.of(attempt.place()), Entry.Dropped.UNDONE));
+      keep(entries);
     } else {
-      (isStopped ? Stream.of(Step.Part.ALWAYS) : Stream.of(Step.Part.RESCUE, Step.Part.ALWAYS))
-          .forEach(part -> write(now -> new Entry.Dropped(now, attempt.place().then(part), "the `try` failed")));
+      var always = attempt.place().then(Step.Part.ALWAYS);
+      keep(drops(isStopped ? List.of(always) : List.of(always, rescue.place()), "the `try` failed"));
     }
   }
 
@@ -293,6 +299,18 @@ public final class Ledger {
     }
   }
 
+  /** The same for the entries of one decision: all of them count, or none. */
+  public void keep(List<? extends Entry> entries) {
+    if (!entries.isEmpty()) {
+      keep(now -> entries.size() == 1 ? entries.getFirst() : new Entry.Group(now, List.copyOf(entries)));
+    }
+  }
+
+  /** The entries that void these places. The last comes first, because a check stays valid while a change after it does. */
+  public List<Entry> drops(List<Place> places, String why) {
+    return places.reversed().stream().<Entry>map(place -> new Entry.Dropped(clock.now(), place, why)).toList();
+  }
+
   private void warn(IOException e) {
     if (failure.compareAndSet(null, e)) {
       reporter.report(now -> new RunEvent.Said(now, Optional.empty(), writeError()));
@@ -321,7 +339,7 @@ public final class Ledger {
     synchronized (revision) {
       history = history.with(found.toArray(Entry[]::new));
     }
-    found.forEach(entry -> keep(now -> entry));
+    keep(found);
   }
 
   /** What began here starts over in this process. */

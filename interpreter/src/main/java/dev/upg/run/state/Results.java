@@ -10,6 +10,7 @@ import dev.upg.run.journal.Step;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -110,10 +111,17 @@ public final class Results {
         : Optional.empty();
   }
 
-  /** Records that a completed change is at another place in the edited sources. */
-  public void move(Entry.Intent change, Answer answer, Place to) {
-    ledger.settle(now -> change.moved(to, Optional.empty()));
-    ledger.settle(now -> new Entry.Result(now, to, answer));
+  /** Records completed changes under new keys, and voids the old keys that aren't reused. */
+  public void move(Map<Place, Entry.Intent> changes) {
+    var entries = new ArrayList<Entry>();
+    changes.forEach((to, change) -> {
+      entries.add(change.moved(to, Optional.empty()));
+      entries.add(new Entry.Result(ledger.time(), to, ledger.history().answer(change.key()).orElseThrow()));
+    });
+    entries.addAll(
+        ledger.drops(changes.values().stream().map(Entry.Intent::key).filter(key -> !changes.containsKey(key)).toList(),
+            Entry.Dropped.MOVED));
+    ledger.settle(entries);
   }
 
   /** Returns false if the run has read other content under this name. */

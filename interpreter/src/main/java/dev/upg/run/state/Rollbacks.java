@@ -2,6 +2,7 @@ package dev.upg.run.state;
 
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,25 +64,23 @@ public final class Rollbacks {
 
   /** The same where no {@code rescue} goes on from there. */
   public void rolledBack(Position check, Position branch) {
-    if (!check.recorded() || !ledger.hasRolledBack(branch)) {
-      return;
+    if (check.recorded() && ledger.hasRolledBack(branch)) {
+      ledger.keep(entries(check, branch));
     }
+  }
+
+  /** What the journal has to record for that. */
+  List<Entry> entries(Position check, Position branch) {
     var changes = ledger.verdicts().rolledBack(check, branch);
-    // The last one first: whoever dies here hasn't said that a server is to be stopped again and not started.
-    changes.reversed().forEach(change -> drop(change, Entry.Dropped.UNDONE));
     if (!changes.isEmpty()) {
       rolledBack.put(check.place(), changes);
     }
     var work = ledger.verdicts().made().work(check.place());
-    if (work.equals(Place.ROOT)) {
-      drop(branch.place(), Entry.Dropped.UNDONE);
-    } else {
-      drop(work, Entry.Dropped.ROLLED_BACK);
-    }
-  }
-
-  private void drop(Place place, String why) {
-    ledger.keep(now -> new Entry.Dropped(now, place, why));
+    var entries = new ArrayList<>(ledger.drops(changes, Entry.Dropped.UNDONE));
+    entries.addAll(work.equals(Place.ROOT)
+        ? ledger.drops(List.of(branch.place()), Entry.Dropped.UNDONE)
+        : ledger.drops(List.of(work), Entry.Dropped.ROLLED_BACK));
+    return entries;
   }
 
   public boolean has(Position check) {

@@ -132,11 +132,11 @@ public final class Verdicts {
     }
   }
 
-  /** A change is to be made again, with all that was said after it. */
-  public void makeAgain(Unconfirmed.Change change) {
-    settled(change);
-    again.add(change.intent().key());
-    ledger.keep(now -> new Entry.Dropped(now, change.again(), "in doubt"));
+  /** Changes are to be repeated, with the checks after them. */
+  public void makeAgain(List<Unconfirmed.Change> changes) {
+    changes.forEach(this::settled);
+    changes.forEach(change -> again.add(change.intent().key()));
+    ledger.keep(ledger.drops(changes.stream().map(Unconfirmed.Change::again).toList(), "in doubt"));
   }
 
   /** Whether a change that begins now is one of those; the next time it isn't. */

@@ -164,7 +164,7 @@ record MemoryStore(String name, Map<String, ByteArrayOutputStream> files, Invoca
       if (kill.isEmpty() || kill.get() == Disaster.Kind.KILL_AFTER_ENTRY) {
         last = JournalFile.line(last, entry);
         file.write(last.getBytes(UTF_8));
-        written.add(entry);
+        written.addAll(entry.parts());
       } else if (kill.get() == Disaster.Kind.POWER_LOSS) {
         var bytes = file.toByteArray();
         file.reset();

@@ -33,8 +33,6 @@ final class Node {
   boolean stopped;
   /** Started, but not serving. */
   boolean crashed;
-  /** Whether upg was unable to learn the result of its last stop. */
-  boolean stopIsInDoubt;
   boolean upgraded;
   boolean everUpgraded;
   boolean unreachable;

@@ -109,9 +109,7 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
         cluster.record(node, words, Outcome.INTERRUPTED);
       } else {
         var exited = cluster.change(node, words);
-        if (words.verb().equals("stop")) {
-          node.stopIsInDoubt = disasters.contains(Kind.REBOOT_AFTER_EFFECT) || disasters.contains(Kind.SHUTDOWN);
-        }
+
         if (!disasters.contains(Kind.REBOOT_AFTER_EFFECT)) {
           ended = disasters.contains(Kind.SHUTDOWN) ? new Job.Exited(TERMINATED, "") : exited;
         }

@@ -101,10 +101,7 @@ final class Trial {
     var exit = last;
     for (int attempt = 0; attempt < ATTEMPTS && !exit.endsRun(); attempt++) {
       fix();
-      if (attempt > 1) {
-        // Before a stop runs again, so do the checks in front of it, and those may need the server.
-        cluster.nodes().forEach(node -> node.stopped &= !node.stopIsInDoubt);
-      }
+
       if (attempt > 0 && !edits.isEmpty()) {
         edited = Optional.of(story.rerunsEdits() ? "rerun" : "skip");
       }

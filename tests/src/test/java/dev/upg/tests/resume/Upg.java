@@ -42,6 +42,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,6 +52,7 @@ final class Upg {
   private static final Library LIBRARY = Library.standard();
   private static final Map<String, NativeFunction> NATIVES = Natives.all();
   private static final Path PLAYBOOK = Path.of("generated.upg");
+  private static final Pattern COMMAND = Pattern.compile("kv [a-z]+ s\\d+");
   private static final int CACHED_PROGRAMS = 64;
 
   private final Path directory;
@@ -83,7 +86,7 @@ final class Upg {
   Exit execute(CommandLine line, Cluster cluster, String run, Map<String, ByteArrayOutputStream> files,
       Invocation invocation, Instant now) {
     var store = new MemoryStore(run, files, invocation);
-    var front = new Terminal(invocation, cluster.log);
+    var front = new Terminal(invocation, cluster);
     Status status;
     try {
       status = execute(line, cluster, store, front, new SuspendingClock(now, invocation));
@@ -160,14 +163,13 @@ final class Upg {
   /** The operator agrees to run a command again, and answers no other question. */
   private static final class Terminal implements FrontEnd, FrontEnd.Observer {
     private final Invocation invocation;
-    private final Log log;
+    private final Cluster cluster;
     private final Collection<String> errors = new ConcurrentLinkedQueue<>();
     private volatile boolean sawBug;
 
-    Terminal(Invocation invocation, Log log) {
-
+    Terminal(Invocation invocation, Cluster cluster) {
       this.invocation = invocation;
-      this.log = log;
+      this.cluster = cluster;
     }
 
     @Override
@@ -192,7 +194,12 @@ final class Upg {
     @Override
     public Confirmation person() {
       return question -> {
-        throw new Confirmation.CannotAsk("no terminal");
+        if (!question.endsWith("edited form?")) {
+          throw new Confirmation.CannotAsk("no terminal");
+        }
+        // An edit keeps a command's verb and key.
+        var commands = COMMAND.matcher(question).results().map(MatchResult::group).toList();
+        return commands.size() == 2 && commands.getFirst().equals(commands.getLast());
       };
     }
 
@@ -223,6 +230,10 @@ final class Upg {
         if (invocation.isKilled()) {
           throw new InterruptedException();
         }
+        if (question.contains("Override the check")) {
+          // The operator inspects the node, and agrees only if upg has stopped the server.
+          return cluster.nodes().stream().anyMatch(node -> node.stopped && question.contains(node.name + ": kv stop"));
+        }
         if (!question.endsWith("again?")) {
           throw new Confirmation.CannotAsk("no answer");
         }
@@ -230,7 +241,7 @@ final class Upg {
         if (question.contains("`always`")) {
           return false;
         }
-        log.note(Event.Topic.YES, question.replace('\n', ' '));
+        cluster.log.note(Event.Topic.YES, question.replace('\n', ' '));
         return true;
       }, Optional.empty());
     }

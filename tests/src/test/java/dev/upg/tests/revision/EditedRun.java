@@ -135,7 +135,7 @@ final class EditedRun {
       if (isDead) {
         throw new Killed();
       }
-      entries.add(entry);
+      entries.addAll(entry.parts());
       if (entry instanceof Entry.Intent intent && deadly.equals(intent.node().orElse("") + " " + intent.what())) {
         isDead = true;
         throw new Killed();

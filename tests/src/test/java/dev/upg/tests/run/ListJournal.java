@@ -3,7 +3,6 @@ package dev.upg.tests.run;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
-
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -22,12 +21,12 @@ public final class ListJournal implements Journal {
 
   @Override
   public void write(Entry entry) {
-    entries.add(entry);
+    entries.addAll(entry.parts());
   }
 
   @Override
   public void keep(Entry entry) {
-    entries.add(entry);
+    entries.addAll(entry.parts());
   }
 
   @Override
