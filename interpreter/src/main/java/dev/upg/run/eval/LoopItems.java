@@ -13,10 +13,18 @@ import java.util.stream.IntStream;
 
 /** Which items a {@code foreach} takes, and in which order: {@code --limit}, {@code where}, {@code order by}. */
 public final class LoopItems {
+  private static final String LIBRARY = "stdlib/";
+
   private LoopItems() {}
 
+  /** The library's loops over records aren't limited: they apply a setting or a step to the whole cluster. */
+  public static boolean isInLimit(Foreach loop, Value item, Frame frame) {
+    return (!(item instanceof Value.NodeRef) && loop.span().file().name().startsWith(LIBRARY))
+        || isInLimit(item, frame);
+  }
+
   /** An item that holds nodes is within {@code --limit} if one of them is. */
-  public static boolean isInLimit(Value item, Frame frame) {
+  private static boolean isInLimit(Value item, Frame frame) {
     return frame.program().bound().limit()
         .map(
             limit -> item.nodes().isEmpty() || item.nodes().stream().map(Value.NodeRef::name).anyMatch(limit::contains))
@@ -37,7 +45,7 @@ public final class LoopItems {
 
   /** The items that a loop takes, in their order. */
   public static List<Value> chosen(Foreach loop, List<Value> all, Frame header) {
-    var limited = all.stream().filter(item -> isInLimit(item, header)).toList();
+    var limited = all.stream().filter(item -> isInLimit(loop, item, header)).toList();
     var wanted = wanted(loop, limited, header);
     var items = IntStream.range(0, limited.size()).filter(wanted::get).mapToObj(limited::get).toList();
     var keys = keys(loop, items, header);

@@ -56,7 +56,7 @@ final class Loops {
     var all = list.items();
     var left = new ArrayList<Item>();
     for (var item : all) {
-      if (LoopItems.isInLimit(item.value(), frame) && !ledger.history().isDone(item.place())) {
+      if (LoopItems.isInLimit(loop, item.value(), frame) && !ledger.history().isDone(item.place())) {
         list.goneNode(item.value()).ifPresentOrElse(node -> ledger.progress().leftOut(item.place(), node),
             () -> left.add(item));
       }

@@ -94,7 +94,7 @@ final class PlannedLoops {
     var all = ((Value.Items) Evaluator.evaluate(loop.items(), frame)).values();
     var items = LoopItems.chosen(loop, all, frame);
     var taken = new HashSet<>(items);
-    var skipped = all.stream().filter(item -> LoopItems.isInLimit(item, frame) && !taken.contains(item))
+    var skipped = all.stream().filter(item -> LoopItems.isInLimit(loop, item, frame) && !taken.contains(item))
         .map(Value::show).toList();
     return new Chosen(items, skipped, all.size(), all.stream().allMatch(Value.NodeRef.class::isInstance));
   }
