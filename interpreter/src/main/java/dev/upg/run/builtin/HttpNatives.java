@@ -2,6 +2,7 @@ package dev.upg.run.builtin;
 
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.Way;
 import dev.upg.machines.http.HttpFailure;
 import dev.upg.machines.http.HttpReply;
 import dev.upg.machines.http.HttpRequest;
@@ -10,7 +11,6 @@ import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
 
 /** Module {@code http}. */
 final class HttpNatives {
@@ -35,6 +36,8 @@ final class HttpNatives {
     natives.put("http.query", call -> orNone(() -> call.look(query(call))));
     natives.put("http.send", HttpNatives::change);
     natives.put("http.send_once", HttpNatives::change);
+    natives.put("http.host_responds", call -> call.look(new NativeEffect(node(call), "connect to " + site(call),
+        call.duration(1), (network, limit) -> new Value.Bool(hostResponds(call, network)))));
     natives.put("http.basic", HttpNatives::basic);
     return natives;
   }
@@ -79,6 +82,20 @@ final class HttpNatives {
         call.list(4).contains(new Value.Int(reply.status())) ? reply : successful(call, request, reply))));
     // A request that was skipped, or is only planned, has no response.
     return result instanceof Value.Fields ? result : response(new HttpReply(0, ""));
+  }
+
+  private static boolean hostResponds(NativeCall call, NativeEffect.Network network) throws InterruptedException {
+    try {
+      way(call, network).close();
+      return true;
+    } catch (HostFailure e) {
+      return !(e.getCause() instanceof TimeoutException);
+    }
+  }
+
+  private static Way way(NativeCall call, NativeEffect.Network network) throws HostFailure, InterruptedException {
+    return network.way(field(call, "way").show().equals("tunnel"), field(call, "host").show(),
+        Math.toIntExact(((Value.Int) field(call, "port")).value()));
   }
 
   private static Value basic(NativeCall call) {
@@ -152,8 +169,7 @@ final class HttpNatives {
       throws NativeFailure, InterruptedException {
     var what = site(call) + request.path;
     try {
-      return http(call, request).send(network.way(field(call, "way").show().equals("tunnel"),
-          field(call, "host").show(), Math.toIntExact(((Value.Int) field(call, "port")).value())), limit);
+      return http(call, request).send(way(call, network), limit);
     } catch (HostFailure.Unreachable e) {
       throw NativeFailure.transport(site(call) + " can't be reached: " + e.getMessage(), e.remedy());
     } catch (HostFailure e) {

@@ -13,7 +13,11 @@ import java.util.Map;
  * @param addresses by the names of the nodes
  * @param waitsToReconnect whether a lost connection is waited for; a plan waits for nothing
  */
-public record Hosts(Connector connector, Map<String, HostAddress> addresses, boolean waitsToReconnect) {
+public record Hosts(Connector connector, Map<String, HostAddress> addresses, boolean waitsToReconnect, Ways ways) {
+  public Hosts(Connector connector, Map<String, HostAddress> addresses, boolean waitsToReconnect) {
+    this(connector, addresses, waitsToReconnect, new Ways(connector));
+  }
+
   public HostAddress address(Value.NodeRef node) {
     return addresses.get(node.name());
   }

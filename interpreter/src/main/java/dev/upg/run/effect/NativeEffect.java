@@ -93,10 +93,11 @@ public final class NativeEffect extends Effect<NativeFailure> {
   @Override
   Answer send(Dispatch dispatch) throws NativeFailure, InterruptedException {
     var hosts = dispatch.run().hosts();
-    Network network = (tunnel, host, port) -> hosts.connector()
-        .host(tunnel ? hosts.address(node) : HostAddress.ofLocalMachine()).way(host, port);
+    var limit = dispatch.limit(timeout);
+    Network network = (tunnel, host, port) -> hosts.ways()
+        .open(tunnel ? hosts.address(node) : HostAddress.ofLocalMachine(), host, port, limit);
     try {
-      var value = work.run(network, dispatch.limit(timeout));
+      var value = work.run(network, limit);
       dispatch.exited().accept(0);
       dispatch.output(node.name(), OutputListener.Stream.STDOUT, value.show());
       return new Answer.OfValue(value);

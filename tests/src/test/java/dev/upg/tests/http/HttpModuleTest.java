@@ -117,6 +117,14 @@ class HttpModuleTest {
     return server.getAddress().getPort();
   }
 
+  @Test
+  void aHostThatRefusesTheConnectionResponds() throws IOException {
+    int port = port();
+    assertEquals(List.of("true"), run("say \"${http.host_responds(server)}\"", port, "direct"));
+    server.stop(0);
+    assertEquals(List.of("true"), run("say \"${http.host_responds(server)}\"", port, "direct"));
+  }
+
   @ParameterizedTest
   @CsvSource({"tunnel", "direct"})
   void asksAndTellsEitherWay(String way) throws IOException {
