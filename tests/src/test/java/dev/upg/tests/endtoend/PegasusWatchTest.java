@@ -55,6 +55,52 @@ final class PegasusWatchTest {
     }
   }
 
+  /** As on a real cluster: the drained server has secondaries again when the run is resumed too early. */
+  @ParameterizedTest
+  @CsvSource({"replica-1", "replica-5"})
+  void aDeathRightAfterTheDrainRefusesTheStopUntilThatServerIsBack(String other) throws Exception {
+    try (var upgrade = new Upgrade()) {
+      var journal = new ListJournal();
+      var failed = upgrade.run(new Recording(journal, journal.history(), "late-1", false), event -> {
+        if (event instanceof RunEvent.StepEnded step && step.title().equals("drain")) {
+          upgrade.crash(other);
+        }
+        return false;
+      }, NODE);
+      assertTrue(failed.failure().title().endsWith("[" + other + "]. Start them, then run `upg resume`"),
+          failed::toString);
+
+      upgrade.run(upgrade.leave("wait until (cluster.secondaries(replica[1]) ?? 0) > 0 timeout 1m"), Map.of());
+      var early = upgrade.run(new Recording(journal, journal.history(), "late-2", false), event -> false, NODE);
+      assertEquals(Outcome.FAILED, early.outcome());
+      assertFalse(early.changes().toString().matches("(?s).*(kill_partition|DOWNGRADE|kill -TERM).*"), early::toString);
+
+      upgrade.start(other);
+      upgrade.awaitHealthy();
+      var resumed = upgrade.run(new Recording(journal, journal.history(), "late-3", false), event -> false, NODE);
+      assertEquals(Outcome.SUCCEEDED, resumed.outcome(), resumed::toString);
+      assertFalse(upgrade.now().stoppedWithReplicas().contains(NODE));
+    }
+  }
+
+  /** A host may also have a standby meta server, and then every command for a setting waits 5 s for it. */
+  @ParameterizedTest
+  @CsvSource({"primaries(, replica-1", "started(, replica-1", "primaries(, replica-1 meta-3",
+      "open_replicas(, replica-1 meta-3", "started(, replica-1 meta-3"})
+  void aPowerLossLiftsTheLimitAndRestoresTheSettings(String wait, String servers) throws IOException {
+    try (var upgrade = new Upgrade("old-version=" + NODE)) {
+      var death = new Death(upgrade, wait, () -> List.of(servers.split(" ", -1)).forEach(upgrade::losePower));
+      var run = upgrade.run(Map.of(), death, NODE);
+      // The query that is under way may take 15 s.
+      death.assertLifted(servers.equals(OTHER) ? PROMISED : PROMISED.plusSeconds(10));
+      assertEquals("UPG9017", run.failure().code().id(), run::toString);
+      assertEquals(HighAvailabilityTest.settings(upgrade.before()), HighAvailabilityTest.settings(upgrade.now()));
+      if (servers.equals(OTHER)) {
+        death.assertRestored(run);
+      }
+    }
+  }
+
   /** The fault keeps the wait for the restart going. */
   @ParameterizedTest
   @CsvSource({"high-availability.upg", "simplified.upg"})
@@ -91,6 +137,25 @@ final class PegasusWatchTest {
       assertTrue(Duration.between(death.at.get(), lifted.get()).compareTo(PROMISED) < 0, run::toString);
       assertEquals("UPG9017", run.failure().code().id(), run::toString);
       assertEquals("2.5.0", upgrade.now().node(NODE).version());
+    }
+  }
+
+  /** The stop command takes a minute, because it calls the dead server 12 times. */
+  @Test
+  void aDeathDuringABlockingStopCommandIsHandledWhenItReturns() throws IOException {
+    try (var upgrade = new Upgrade()) {
+      var stop = "./run.sh stop replica; for i in $(seq 12); do echo server_info -l 127.0.0.1:34801; done | ./run.sh shell";
+      var death = new Death(upgrade, "no wait");
+      var run = upgrade.run(Map.of("stop_with", stop), event -> {
+        if (event instanceof RunEvent.CommandStarted command && command.text().contains("seq 12")) {
+          death.at.set(event.at());
+          upgrade.losePower(OTHER);
+        }
+        return death.test(event);
+      }, NODE);
+      death.assertLifted(PROMISED.plusMinutes(1));
+      assertEquals("UPG9017", run.failure().code().id(), run::toString);
+      assertTrue(upgrade.now().node(NODE).running());
     }
   }
 
@@ -216,8 +281,15 @@ final class PegasusWatchTest {
     private final String wait;
     private final AtomicBoolean happened = new AtomicBoolean();
     private final AtomicReference<Instant> at = new AtomicReference<>();
+    private final AtomicReference<Instant> lifted = new AtomicReference<>();
+    private final Runnable kill;
 
     Death(Upgrade upgrade, String wait) throws IOException {
+      this(upgrade, wait, () -> upgrade.crash(OTHER));
+    }
+
+    Death(Upgrade upgrade, String wait, Runnable kill) throws IOException {
+      this.kill = kill;
       this.upgrade = upgrade;
       this.wait = wait;
       upgrade.control();
@@ -227,9 +299,17 @@ final class PegasusWatchTest {
     public boolean test(RunEvent event) {
       if (event instanceof RunEvent.WaitPolled poll && poll.condition().contains(wait) && !happened.getAndSet(true)) {
         at.set(event.at());
-        upgrade.crash(OTHER);
+        kill.run();
+      }
+      if (at.get() != null && upgrade.now().leader().filter(leader -> leader.addSecondaryMax() > 0).isPresent()) {
+        lifted.compareAndSet(null, event.at());
       }
       return false;
+    }
+
+    void assertLifted(Duration promised) {
+      var took = Duration.between(at.get(), lifted.get());
+      assertTrue(took.compareTo(promised) < 0, () -> "lifted after " + took);
     }
 
     void assertRestored(Upgrade.Result run) {

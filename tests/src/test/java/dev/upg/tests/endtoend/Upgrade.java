@@ -258,6 +258,12 @@ final class Upgrade implements AutoCloseable {
     }
   }
 
+  /** Like {@link #crash}, but calls to the server time out. */
+  void losePower(String server) {
+    cluster.losePower(server);
+    crash(server);
+  }
+
   ClusterControl control() throws IOException {
     if (control == null) {
       control = cluster.control();

@@ -26,7 +26,8 @@ class CoverageTest {
   private static final Set<String> RUN_END_TO_END = Set.of("cluster", "restart_drained",
       "restart_as_it_is", "restart_meta_server", "restart_collector",
       "require_stoppable", "see_that_it_may_stop", "await_whole", "await_recovered", "settle", "swap",
-      "send", "_send_ahead", "findings", "finish", "_stop_drained", "_has_exited", "_keep_drained_while_starting");
+      "send", "_send_ahead", "findings", "finish", "_stop_drained", "_has_exited", "_keep_drained_while_starting",
+      "_leader_message");
 
   /** By name in a case, or as a part of a function that has one. */
   @Test

@@ -138,6 +138,13 @@ public final class PegasusPractice extends HostedCluster {
     };
   }
 
+  /** From its next stop until its next start, calls to this server time out, as after a power loss. For tests. */
+  public void losePower(String server) {
+    synchronized (model) {
+      model.process(server).losePower();
+    }
+  }
+
   /** A look behind the curtain, for tests. */
   public PegasusSnapshot snapshot() {
     synchronized (model) {

@@ -101,6 +101,12 @@ final class ProcessController implements AutoCloseable {
           scripts.started();
         } else {
           model.serverStarted(name, faults.versionOf(process, version));
+          for (var meta : model.metas()) {
+            if (meta.process() == process) {
+              meta.configure(Files.readString(
+                  Installation.home(Path.of(request.words().get(5)).getParent()).resolve("bin/config.ini")));
+            }
+          }
           faults.restarted(process);
         }
         request.answer("serve");

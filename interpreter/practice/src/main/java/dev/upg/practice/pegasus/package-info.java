@@ -23,6 +23,7 @@
  * <li>The replicas that a server has open, {@code kill_partition}, the config sync that closes what a server no longer has, and
  * counters that are up to 10 s old. A removed replica counts as closing for 10 minutes.
  * <li>That data of 1.x is refused by 2.1 and later, and that a replica server exits at start if {@code data_dirs} has no tag.
+ * <li>The 5 s that {@code remote_command} waits for a server whose host is down. Requests to the leader never try such a meta server first.
  * <li>The temporary file of {@code run.sh shell}, and that tools with a {@code bin/pegasus_shell} fail as those of 2.5.0 do.
  * <li>How long each partition had no primary that serves, or fewer than two live replicas: added up at each step of the
  * model, 100 ms of its time, so nothing falls between two looks. The end of a process is noticed within 15 ms of the

@@ -113,14 +113,12 @@ public final class PegasusModel {
   /** What holds: {@code freezed} while too few servers are alive, whatever is set. */
   public MetaLevel effectiveLevel(Leader current) {
     var alive = cluster.replicas().stream().filter(ReplicaServer::alive).count();
-    var percentage = livePercentage(current);
-    var frozen = alive < config().minLiveNodes() || alive * 100 < (long) knownReplicaServers().size() * percentage;
+    var frozen = metaOf(current).freezes(alive, knownReplicaServers().size());
     return frozen && current.level().cures() ? MetaLevel.FREEZED : current.level();
   }
 
-  private int livePercentage(Leader current) {
-    return cluster.metas().stream().filter(meta -> meta.process() == current.server()).findFirst().orElseThrow()
-        .livePercentage();
+  private MetaServer metaOf(Leader current) {
+    return cluster.metas().stream().filter(meta -> meta.process() == current.server()).findFirst().orElseThrow();
   }
 
   /** Lets time pass. */
@@ -333,7 +331,7 @@ public final class PegasusModel {
   public PegasusSnapshot snapshot() {
     var state = leader().map(current -> new PegasusSnapshot.LeaderState(current.server().name(), current.level(),
         current.assignDelayMs(), current.addSecondaryMax(), current.flowControl(), current.onlyMovePrimary(),
-        livePercentage(current), current.blackList()));
+        metaOf(current).livePercentage(), current.blackList()));
     var nodes = cluster.processes().map(process -> {
       var alive = replicaNamed(process.name()).map(ReplicaServer::alive).orElse(process.running());
       return new PegasusSnapshot.NodeState(process.name(), process.role(), process.version().number(),

@@ -13,6 +13,7 @@ public final class ServerState {
   private Instant startedAt;
   private Instant stoppedAt = Instant.MIN;
   private boolean running = true;
+  private boolean dropsPackets;
   private int starts = 1;
 
   /** A server that is running. */
@@ -49,6 +50,16 @@ public final class ServerState {
     return running;
   }
 
+  /** Whether calls to the stopped server time out instead of being refused. */
+  public boolean dropsPackets() {
+    return dropsPackets;
+  }
+
+  /** Its host is gone until the next start. */
+  public void losePower() {
+    dropsPackets = true;
+  }
+
   /** How often it was started, the first time included. */
   public int starts() {
     return starts;
@@ -73,6 +84,7 @@ public final class ServerState {
     version = newVersion;
     startedAt = now;
     running = true;
+    dropsPackets = false;
     starts++;
   }
 

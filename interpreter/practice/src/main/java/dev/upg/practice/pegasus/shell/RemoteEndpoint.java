@@ -29,11 +29,11 @@ final class RemoteEndpoint {
       metas.catchUp();
       var meta = model.metas().stream().filter(server -> server.address().equals(node)).findFirst();
       var replica = model.replicaServers().stream().filter(server -> server.address().equals(node)).findFirst();
-      var process = meta.map(MetaServer::process).or(() -> replica.map(ReplicaServer::process))
-          .filter(ServerState::running);
-      if (process.isEmpty()) {
-        var recently = replica.filter(ReplicaServer::alive).isPresent();
-        return new Reply(false, recently, recently ? "ERR_TIMEOUT" : "ERR_NETWORK_FAILURE");
+      var process = meta.map(MetaServer::process).or(() -> replica.map(ReplicaServer::process));
+      if (process.filter(ServerState::running).isEmpty()) {
+        var silent = replica.filter(ReplicaServer::alive).isPresent()
+            || process.filter(ServerState::dropsPackets).isPresent();
+        return new Reply(false, silent, silent ? "ERR_TIMEOUT" : "ERR_NETWORK_FAILURE");
       }
       if (replica.isPresent() && !replica.get().ready()) {
         return new Reply(false, true, "ERR_TIMEOUT");

@@ -1,0 +1,70 @@
+package dev.upg.tests.endtoend;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.cli.Session;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** Runs the Pegasus playbooks on the command line, with its journal and its cluster lock, and takes advice from the output. */
+abstract class PegasusAdvice {
+  static final String NODE = "replica-2";
+
+  @TempDir
+  Path folder;
+  Upgrade cluster;
+
+  @AfterEach
+  void end() {
+    cluster.close();
+  }
+
+  Path config(String node) {
+    return cluster.home(node).resolve("bin/config.ini");
+  }
+
+  Session.Result run(String playbook, String... options) {
+    return cluster.session(folder).run(cluster.command(Upgrade.playbook(playbook), options));
+  }
+
+  Session.Result statements(String text) throws IOException {
+    return cluster.session(folder).run(cluster.command(cluster.leave(text)));
+  }
+
+  /** Runs the `upg` command that follows these words in the output. */
+  Session.Result follow(String output, String words) {
+    return cluster.session(folder).run(quoted(output, words).substring("upg ".length()).split(" ", -1));
+  }
+
+  static String quoted(String output, String words) {
+    return Pattern.compile(Pattern.quote(words) + " `([^`]+)`").matcher(output).results().findFirst()
+        .orElseThrow(() -> new AssertionError("no advice after \"" + words + "\":\n" + output)).group(1);
+  }
+
+  static void sh(Path directory, String command) throws IOException, InterruptedException {
+    assertEquals(0, new ProcessBuilder("sh", "-c", command).directory(directory.toFile()).start().waitFor());
+  }
+
+  static String fails(Session.Result result, String pattern) {
+    assertNotEquals(0, result.code(), result::seen);
+    assertTrue(Pattern.compile("failed\\[UPG\\d+]: .*" + pattern).matcher(result.seen()).find(), result::seen);
+    return result.seen();
+  }
+
+  static String succeeds(Session.Result result) {
+    assertEquals(0, result.code(), result::seen);
+    return result.seen();
+  }
+
+  void assertUpgraded(String node) {
+    assertEquals("2.5.0", cluster.now().node(node).version());
+    assertTrue(cluster.now().node(node).running());
+    assertEquals(HighAvailabilityTest.settings(cluster.before()), HighAvailabilityTest.settings(cluster.now()));
+  }
+}

@@ -1,0 +1,47 @@
+package dev.upg.tests.pegasus;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.upg.tests.check.Programs;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Notices a new command or option in a message. Follow it in {@code PegasusAdviceTest} or {@code PegasusPreflightAdviceTest}, then list it here. */
+final class AdviceCoverageTest {
+  private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
+  private static final Set<String> TRIED = Set.of("upg resume", "upg resume --accept-changes", "upg resume --rerun",
+      "upg abort", "compact.upg", "configuration.upg", "restart-meta-servers.upg", "scale-in.upg", "settings.upg",
+      "stopped", "finish", "flushed", "yes", "frozen", "thin", "room", "live_percentage", "lower", "gone",
+      "gone=${(cluster.gone + leaving).join(\",\")}", "stop_with", "start_with", "sudo systemctl stop pegasus-{role}",
+      "sudo systemctl start pegasus-{role}", "min_live_node_count_for_unfreeze",
+      "node_live_percentage_threshold_for_update", "ls -d", "ddd_diagnose", "use TABLE",
+      "set_app_envs rocksdb.usage_scenario normal", "${server.start_command(server.bin(node), role)}",
+      "mkdir -p build/latest/output && ln -s ../../../bin ../../../lib build/latest/output");
+  /** Names of input that is wrong, and quoted facts. */
+  private static final Set<String> NO_COMMANDS = Set.of("address", "address:port", "home", "port", "tools", "shell_on",
+      "server_list", "config.ini", "pegasus_server -v", "${settings.join(\"", "\")}");
+
+  @Test
+  void everyAdvisedCommandIsTried() throws IOException {
+    var quoted = new TreeSet<String>();
+    for (var directory : List.of("playbooks/pegasus", "stdlib/src/main/resources/upg/pegasus",
+        "stdlib/src/main/resources/upg/package", "stdlib/src/main/resources/upg/proc")) {
+      try (var files = Files.list(Programs.ROOT.resolve(directory))) {
+        for (var file : files.filter(path -> path.toString().endsWith(".upg")).toList()) {
+          QUOTED.matcher(Files.readString(file).replaceAll("(?m)(^| )##? .*", "")).results()
+              .forEach(found -> quoted.add(found.group(1)));
+        }
+      }
+    }
+    assertEquals(Stream.concat(TRIED.stream(), NO_COMMANDS.stream()).collect(Collectors.toCollection(TreeSet::new)),
+        quoted);
+  }
+}
