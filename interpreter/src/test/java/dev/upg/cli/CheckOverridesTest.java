@@ -28,7 +28,8 @@ final class CheckOverridesTest extends ServersInFolders {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {UP, "if not has(node, \"up\") { fail \"down\" }", "precheck(node)"})
+  @ValueSource(strings = {UP, "if not has(node, \"up\") { fail \"down\" }", "precheck(node)",
+      "require (probe node in node.home \"cat up\").code == 0"})
   void onlyTheOperatorCanOverrideIt(String check) throws IOException {
     failsAfterTheStop(check);
     Files.delete(folder.resolve("a/broken-2"));
@@ -39,7 +40,7 @@ final class CheckOverridesTest extends ServersInFolders {
     var resumed = new Session(folder).answering("y").run("resume");
     assertEquals(Exit.FINE, resumed.code(), resumed.toString());
     assertEquals("stop stop start", log("a"));
-    assertTrue(run("show").out().contains("\"up\")`? yes"), run("show").out());
+    assertTrue(run("show").out().contains("`? yes"), run("show").out());
   }
 
   @Test

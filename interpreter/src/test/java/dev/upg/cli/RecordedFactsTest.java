@@ -182,6 +182,26 @@ final class RecordedFactsTest extends ServersInFolders {
     assertEquals(Exit.FINE, new Session(folder).answering("y").run("resume").code());
   }
 
+  /** Killed right after the scope was left. The resume repeats the last check, which is in a finished item. */
+  @ParameterizedTest
+  @ValueSource(strings = {"remote node in node.home \"./db work\"", "require has(node, \"up\")"})
+  void aNewCommandDoesNotRunOnAFinishedNode(String statement) throws IOException {
+    failing("""
+        with quiet(db[0]) { foreach node in [db[1]] {
+          remote node in node.home "./db work"
+          require has(node, "up")
+        } }
+        if has(db[0], "broken-2") { fail "killed" }
+        """);
+    Files.write(journal(),
+        Files.readAllLines(journal()).stream().takeWhile(line -> !line.contains("\"place\":\"0\"")).toList());
+    Files.delete(folder.resolve("a/broken-2"));
+    write("a.upg", read("a.upg").replace(statement, statement + "\nremote node in node.home \"./db new\"")
+        .replaceAll("if has.*killed.*", ""));
+    resumes("--accept-changes");
+    assertEquals("work", log("b"));
+  }
+
   @Test
   void aLongListOfNodesIsRecordedOnceForAllScopes() throws IOException {
     write("hosts.ini", read("hosts.ini") + IntStream.range(0, 20)

@@ -4,6 +4,8 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Expression;
+import dev.upg.run.effect.Failure;
+import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
 import dev.upg.run.journal.Entry;
@@ -29,20 +31,40 @@ final class CheckOverrides {
     this.questions = questions;
   }
 
-  /** Whether the run continues although this check fails. An override lasts until the command is repeated once more. */
-  boolean isOverridden(Expression condition, Supplier<String> failure, Frame check) {
+  /**
+   * Evaluates a check's condition. Empty if the operator has overridden the check: before, or now because one of its probes fails.
+   * An override lasts until the command is repeated once more.
+   */
+  Optional<Boolean> evaluate(Expression condition, Frame check) {
     var history = ledger.history();
     declined.remove(check.place());
+    if (check.position().recorded() && history.verdict(check.place()).equals(Optional.of(Verdict.OVERRIDDEN))
+        && history.isActedOn(check.place())) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(Evaluator.truth(condition, check));
+    } catch (Failure failure) {
+      if (failure.isGuard() || failure.goneNode().isPresent()) {
+        throw failure;
+      }
+      if (ask(condition, failure::text, check)) {
+        return Optional.empty();
+      }
+      throw failure.isJudgement() ? failure : explain(failure.bare(), check.place()).map(failure::with).orElse(failure);
+    }
+  }
+
+  /** Whether the operator overrides a check that fails. */
+  boolean ask(Expression condition, Supplier<String> failure, Frame check) {
     // In a probe function, a `rescue` turns the failure into a value.
-    if (!check.position().recorded() || (check.looks() && !check.attended())
-        || !LookingParts.looks(condition, check.module())) {
+    if (!check.position().recorded() || (check.looks() && !check.attended())) {
       return false;
     }
-    if (history.verdict(check.place()).equals(Optional.of(Verdict.OVERRIDDEN)) && history.isActedOn(check.place())) {
-      return true;
-    }
-    var change = history.repeatAfter(check.place());
-    if (change.isEmpty()) {
+    var change = ledger.history().repeatAfter(check.place())
+        .filter(any -> LookingParts.looks(condition, check.module()));
+    // A check inside one of its probes was asked about already.
+    if (change.isEmpty() || declined.keySet().stream().anyMatch(inner -> inner.isUnder(check.place()))) {
       return false;
     }
     var shown = Lines.oneLine(condition.span().text());

@@ -3,6 +3,7 @@ package dev.upg.run.execute;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Lines;
+import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
@@ -236,28 +237,39 @@ final class Executor implements Interpreter {
   }
 
   private Optional<Value> branch(Statement.If branch, Frame frame) {
-    boolean holds = Evaluator.truth(branch.condition(), frame);
-    var other = holds ? branch.otherwise() : Optional.of(branch.then());
-    if (Purposes.endsInFailure(other, frame.module())) {
+    boolean failsIfTrue = Purposes.endsInFailure(Optional.of(branch.then()), frame.module());
+    if (!failsIfTrue && !Purposes.endsInFailure(branch.otherwise(), frame.module())) {
+      return take(branch, Evaluator.truth(branch.condition(), frame), frame);
+    }
+    var holds = overrides.evaluate(branch.condition(), frame);
+    if (holds.isEmpty()) {
+      return take(branch, !failsIfTrue, frame);
+    }
+    if (Purposes.endsInFailure(block(branch, !holds.get()), frame.module())) {
       confirmed(branch.condition(), frame);
     }
-    var taken = holds ? Optional.of(branch.then()) : branch.otherwise();
-    var place = holds ? frame : frame.then(Step.Part.ELSE);
-    var inside = place.because(branch.condition());
-    if (!Purposes.endsInFailure(taken, frame.module())) {
-      return taken.flatMap(block -> run(block.statements(), inside));
+    if (!Purposes.endsInFailure(block(branch, holds.get()), frame.module())) {
+      return take(branch, holds.get(), frame);
     }
     ledger.requireScopes(frame.position());
-    if (overrides.isOverridden(branch.condition(), () -> "A check fails", frame)) {
-      return other.flatMap(
-          block -> run(block.statements(), (holds ? frame.then(Step.Part.ELSE) : frame).because(branch.condition())));
+    if (overrides.ask(branch.condition(), () -> "A check fails", frame)) {
+      return take(branch, !holds.get(), frame);
     }
     try {
-      return run(taken.get().statements(), inside);
+      return take(branch, holds.get(), frame);
     } catch (Failure | Rerun ended) {
-      ledger.rollbacks().ended(frame.position(), place.position());
+      ledger.rollbacks().ended(frame.position(), (holds.get() ? frame : frame.then(Step.Part.ELSE)).position());
       throw ended;
     }
+  }
+
+  private static Optional<Block> block(Statement.If branch, boolean holds) {
+    return holds ? Optional.of(branch.then()) : branch.otherwise();
+  }
+
+  private Optional<Value> take(Statement.If branch, boolean holds, Frame frame) {
+    var inside = (holds ? frame : frame.then(Step.Part.ELSE)).because(branch.condition());
+    return block(branch, holds).flatMap(block -> run(block.statements(), inside));
   }
 
   /** A condition on which the run goes on speaks for the changes before it, if it looks at the cluster. */
@@ -269,16 +281,19 @@ final class Executor implements Interpreter {
 
   private Optional<Value> require(Statement.Require require, Frame frame) {
     var watched = Watch.of(require.condition(), frame);
-    boolean holds = Evaluator.truth(require.condition(), watched.frame());
-    gates.asked(require.condition(), holds, frame);
-    if (holds) {
+    var holds = overrides.evaluate(require.condition(), watched.frame());
+    if (holds.isEmpty()) {
+      return Optional.empty();
+    }
+    gates.asked(require.condition(), holds.get(), frame);
+    if (holds.get()) {
       confirmed(require.condition(), frame);
       return Optional.empty();
     }
     ledger.requireScopes(frame.position());
     var failure = Failures.notMet(require, watched, frame);
     if (frame.node().filter(watched::isAboutOthers).isPresent()
-        || !overrides.isOverridden(require.condition(), failure::text, frame)) {
+        || !overrides.ask(require.condition(), failure::text, frame)) {
       throw failure;
     }
     return Optional.empty();

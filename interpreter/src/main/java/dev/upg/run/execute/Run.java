@@ -165,7 +165,8 @@ public final class Run implements Stoppable {
     nodes.keySet().removeIf(ledger::isGivenUp);
     var asked = recording.aborting()
         ? Optional.<Place>empty()
-        : history.lastHeld().filter(gate -> gate.itemNames().noneMatch(ledger::isGivenUp)).filter(this::mayBeTheLast);
+        : history.lastHeld().filter(gate -> gate.itemNames().noneMatch(ledger::isGivenUp)).filter(this::mayBeTheLast)
+            .filter(gate -> !hasNewChanges(gate, top));
     // Perhaps nothing comes after it that notices what has become of the cluster since.
     asked.ifPresent(gate -> ledger.settle(now -> new Entry.Dropped(now, gate, Entry.Dropped.ASKED_AGAIN)));
     var done = nodes.keySet().stream().filter(node -> ledger.status().isDone(node) && !asked.flatMap(Place::itemName)
@@ -288,5 +289,14 @@ public final class Run implements Stoppable {
     }
     reporter.report(now -> new RunEvent.StopAsked(now, by));
     stopping.interrupt();
+  }
+
+  /** Whether an edit has added a change to a finished item around a check. The way back to the check would run it. */
+  private boolean hasNewChanges(Place check, Frame top) {
+    var history = ledger.history();
+    return history.isRevised() && check.items().stream().filter(history::isDone).findFirst()
+        .filter(item -> new Retrace(top).changes().keySet().stream()
+            .anyMatch(key -> key.isUnder(item) && history.intent(key).isEmpty()))
+        .isPresent();
   }
 }

@@ -117,6 +117,9 @@ final class HistoryReader {
       }
       case Entry.Revised revised -> {
         history.isRevised = true;
+        // The way to a repeated check may now lead through new commands, which need its scopes.
+        history.askedAgain.forEach(this::reopen);
+        history.askedAgain.clear();
         history.earlier.addAll(history.intents.keySet());
         history.earlier.addAll(history.lists.keySet());
         history.files.values().removeAll(revised.replacedFiles());

@@ -137,7 +137,7 @@ final class Expectations {
         .reduce((first, second) -> second);
     var loop = at.around.stream().map(Around::statement).filter(one -> one.id() == it.target()).findFirst();
     stops.stream().filter(Request::isApplied)
-        .forEach(stop -> Availability.check(stop, loop, scenario.playbook(), cluster));
+        .forEach(stop -> Availability.check(stop, loop, scenario.playbook(), cluster, requests));
     take(it, "undo", at);
     if (last.filter(request -> request.isRollback() && !cluster.node(request.node()).dead).isPresent()) {
       postponed.add("start " + at.key(it) + " after its rollback");
