@@ -2,6 +2,7 @@ package dev.upg.tests.endtoend;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
@@ -46,6 +47,36 @@ class DolphindbAdviceTest {
   }
 
   @Test
+  void aControllerThatIsBehindItsReplicasIsCorrected() throws Exception {
+    try (var upgrade = new DolphindbUpgrade(2, "controller-behind")) {
+      var journal = new ListJournal();
+      var message = upgrade.run("offline.upg", Map.of(), journal, event -> false).failure().title();
+      assertFalse(upgrade.now().healthy());
+      upgrade.script("controller1", found(message, "`(forceCorrectVersionByReplica.*?)`"));
+      assertSucceeded(upgrade.run("offline.upg", Map.of(), journal, event -> false));
+      assertTrue(upgrade.now().healthy());
+    }
+  }
+
+  @Test
+  void aStandaloneNodeThatIsStillStartingIsUpgradedByAResume() throws Exception {
+    try (var upgrade = new DolphindbUpgrade(1, "slow-data-node")) {
+      var journal = new ListJournal();
+      var refused = upgrade.run("single-node.upg", Map.of(), journal, event -> {
+        if (event instanceof RunEvent.StepStarted step && step.title().equals("stop")) {
+          assertDoesNotThrow(upgrade::restartSingle);
+        }
+        return false;
+      });
+      found(refused.failure().title(), "isn't initialized. (Wait for it, then run `upg resume`)");
+      assertTrue(refused.changes().stream().noneMatch(change -> change.contains("kill")), refused::toString);
+      upgrade.clock().sleep(Duration.ofMinutes(6));
+      assertSucceeded(upgrade.run("single-node.upg", Map.of(), journal, event -> false));
+      assertEquals("2.00.8.12", upgrade.now().node("local8848").version());
+    }
+  }
+
+  @Test
   void aNewLicenseIsLoaded() throws Exception {
     try (var upgrade = new DolphindbUpgrade(2, "old-license")) {
       var message = upgrade.run("offline.upg", Map.of()).failure().title();
@@ -66,7 +97,10 @@ class DolphindbAdviceTest {
       var settings = new HashMap<String, Object>(Map.of("compatibility", "documented", "plugin_archive", ""));
       var first = upgrade.run("check.upg", settings).failure().title();
       settings.put(found(first, "set `(\\w+)` to accept"), "accept");
-      settings.put(found(upgrade.run("check.upg", settings).failure().title(), "set `(\\w+)` to accept"), "accept");
+      var second = upgrade.run("check.upg", settings).failure().title();
+      assertSucceeded(upgrade.run("check.upg", Map.of(found(second, "pass new ones in `(\\w+)`"),
+          upgrade.plugins().toString())));
+      settings.put(found(second, "set `(\\w+)` to accept"), "accept");
       assertSucceeded(upgrade.run("check.upg", settings));
 
       var offline = found(first, "use (\\S+\\.upg)");

@@ -94,6 +94,35 @@ final class DolphindbUpgrade implements AutoCloseable {
         new Login("admin", cluster.parameters().get("password"), false), script, Duration.ofSeconds(30));
   }
 
+  /** A power loss: the host's nodes die, and it neither accepts nor refuses a connection. Returns what powers it on. */
+  Runnable powerOff(String host) throws IOException {
+    var powerOn = cluster.sshHosts().hang(host);
+    var control = control();
+    for (var alias : aliasesOn(host)) {
+      control.crash(alias);
+    }
+    return powerOn;
+  }
+
+  List<String> aliasesOn(String host) {
+    return now().nodes().stream().filter(node -> node.host().equals(host)).map(node -> node.alias()).toList();
+  }
+
+  /** Restarts the standalone node, and returns as soon as it has a process. */
+  void restartSingle() throws IOException, InterruptedException {
+    control().crash("local8848");
+    new ProcessBuilder("sh", "startSingle.sh").directory(home("single-1").resolve("dolphindb/server").toFile())
+        .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
+    while (now().node("local8848").starts() < 2) {
+      clock.sleepAtWork(Duration.ofMillis(100));
+    }
+  }
+
+  /** The plugins of the new version. */
+  Path plugins() {
+    return Path.of(cluster.parameters().get("plugin_archive"));
+  }
+
   ClusterControl control() throws IOException {
     return cluster.control();
   }

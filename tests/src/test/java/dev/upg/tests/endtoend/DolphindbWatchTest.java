@@ -9,6 +9,7 @@ import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.tests.run.ListJournal;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -29,13 +30,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DolphindbWatchTest {
   private static final Map<String, Object> BACK = Map.of("name", "host-1", "version", "2.00.7.4", "from", "2.00.8.12");
 
-  /** Crashes a node at the first command or wait that contains {@code trigger}, and measures how long recovery stays suspended. */
+  /**
+   * Crashes a node, or powers a host off, at the first command or wait that contains {@code trigger}, and measures how long recovery stays
+   * suspended. The host is then powered on, without its nodes.
+   */
   private static final class Death implements Predicate<RunEvent> {
     private final DolphindbUpgrade upgrade;
     private final String victim;
     private final String trigger;
     private final AtomicReference<Instant> died = new AtomicReference<>();
     private final AtomicReference<Duration> restoredAfter = new AtomicReference<>();
+    private volatile Runnable powerOn = () -> {};
 
     Death(DolphindbUpgrade upgrade, String victim, String trigger) {
       this.upgrade = upgrade;
@@ -46,11 +51,20 @@ class DolphindbWatchTest {
     @Override
     public boolean test(RunEvent event) {
       if (begins(event, trigger) && died.compareAndSet(null, upgrade.clock().now())) {
-        assertDoesNotThrow(() -> upgrade.control().crash(victim));
+        assertDoesNotThrow(this::strike);
       } else if (died.get() != null && event instanceof RunEvent.CommandEnded && upgrade.now().suspended().isEmpty()) {
         restoredAfter.compareAndSet(null, Duration.between(died.get(), upgrade.clock().now()));
+        powerOn.run();
       }
       return false;
+    }
+
+    private void strike() throws IOException {
+      if (victim.startsWith("host-")) {
+        powerOn = upgrade.powerOff(victim);
+      } else {
+        upgrade.control().crash(victim);
+      }
     }
 
     void assertRestoredInTime() {
@@ -100,6 +114,36 @@ class DolphindbWatchTest {
       upgrade.control().start(List.of(victim));
       assertResumes(upgrade, journal, Map.of("heal_timeout", "1m"));
       assertEquals(2, upgrade.now().node("node43").starts());
+    }
+  }
+
+  /** Each probe of the host waits for its timeout, in real time. host-2 has the leader. */
+  @ParameterizedTest
+  @CsvSource({"host-2, not cluster.alive(site)", "host-3, _stop_blockers", "host-2, run the vendor's upgrade script",
+      "host-2, start the agent", "host-3, cluster.initialized(site)"})
+  void recoveryIsResumedWithin30SecondsOfAPowerLoss(String host, String trigger) throws Exception {
+    // Without a slow start, the scope would end before the last of these probes.
+    try (var upgrade = trigger.contains("initialized") ? new DolphindbUpgrade("slow-data-node") : new DolphindbUpgrade()) {
+      var journal = new ListJournal();
+      var death = new Death(upgrade, host, trigger);
+      var run = upgrade.run("gray-scale.upg", Map.of("heal_timeout", "1m"), journal, death, "host-1");
+      death.assertRestoredInTime();
+      assertFailed(run, upgrade.aliasesOn(host).getFirst());
+
+      upgrade.control().start(upgrade.aliasesOn(host));
+      assertResumes(upgrade, journal, Map.of("heal_timeout", "1m"));
+    }
+  }
+
+  @Test
+  void aLimitedRunSuspendsRecoveryOnEveryController() throws Exception {
+    try (var upgrade = new DolphindbUpgrade()) {
+      var suspended = new AtomicReference<List<String>>();
+      upgrade.run("gray-scale.upg", Map.of(),
+          event -> begins(event, "_stop_blockers") && suspended.compareAndSet(null, upgrade.now().suspended()),
+          "host-1");
+      assertEquals(List.of("HActl43", "HActl44", "HActl45"), suspended.get());
+      assertEquals(List.of(), upgrade.now().suspended());
     }
   }
 

@@ -23,9 +23,10 @@ import java.util.regex.Pattern;
 /** The upgrade of tablet-2 on a practice cluster that is written to, over several upg processes. */
 final class OpenmldbRun implements AutoCloseable {
   private final OpenmldbUpgrade cluster;
-  private final OpenmldbSnapshot before;
+  private OpenmldbSnapshot before;
   private final Map<String, String> settingsBefore;
   private final Map<String, Object> parameters = new HashMap<>(OpenmldbUpgrade.SECOND_TABLET);
+  private String playbook = "tablets.upg";
   private ListJournal journal = new ListJournal();
   private int processes;
   private Set<String> mayFailOver = Set.of();
@@ -43,6 +44,19 @@ final class OpenmldbRun implements AutoCloseable {
 
   void mayFailOver(Set<String> partitions) {
     mayFailOver = partitions;
+  }
+
+  /** Makes the next {@link #resume} a new run, with these settings added, on the cluster as it is now. */
+  void startOver(Map<String, Object> settings) {
+    parameters.putAll(settings);
+    journal = new ListJournal();
+    before = cluster.now();
+  }
+
+  void startOver(String other, Map<String, Object> settings) {
+    playbook = other;
+    parameters.clear();
+    startOver(settings);
   }
 
   Upgrade.Result resume() throws IOException {
@@ -73,7 +87,7 @@ final class OpenmldbRun implements AutoCloseable {
   private static final class ThreadKilled extends Error { private static final long serialVersionUID = 1L; }
 
   private Upgrade.Result run(History history, boolean aborting, Predicate<RunEvent> stopAt) throws IOException {
-    var run = cluster.run("tablets.upg", parameters, stopAt,
+    var run = cluster.run(playbook, parameters, stopAt,
         new Recording(journal, history, "night-" + ++processes, aborting));
     assertTrue(run.events().stream().noneMatch(event -> event instanceof RunEvent.WaitPolled poll
         && poll.elapsed().compareTo(Duration.ofMinutes(30)) > 0), () -> "a wait hung: " + run);

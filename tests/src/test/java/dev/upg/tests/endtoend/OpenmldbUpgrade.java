@@ -10,10 +10,10 @@ import dev.upg.practice.openmldb.OpenmldbPractice;
 import dev.upg.practice.openmldb.OpenmldbSnapshot;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
-
 import dev.upg.run.state.Recording;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -65,10 +65,27 @@ final class OpenmldbUpgrade implements AutoCloseable {
     }
   }
 
+  /** A power loss: the host's components die, and it neither accepts nor refuses a connection. Returns what powers it on. */
+  Runnable powerOff(String host, String... components) {
+    var powerOn = cluster.sshHosts().hang(host);
+    List.of(components).forEach(this::crash);
+    return powerOn;
+  }
+
   /** First waits for the old ZooKeeper session to expire. */
   void start(String component) throws IOException, InterruptedException {
     clock.sleep(Duration.ofSeconds(11));
     control.start(List.of(component));
+  }
+
+  void sleep(Duration duration) throws InterruptedException {
+    clock.sleep(duration);
+  }
+
+  Path file(String host, String ending) throws IOException {
+    try (var files = Files.walk(cluster.homes().get(host))) {
+      return files.filter(file -> file.endsWith(ending)).findFirst().orElseThrow();
+    }
   }
 
   Duration withoutLeader() {

@@ -63,6 +63,50 @@ class OpenmldbWatchTest {
     }
   }
 
+  /** Each probe of the host waits for its timeout, in real time. host-1 has the nameserver leader, unless that has failed over. */
+  @ParameterizedTest
+  @CsvSource({"host-3, tablet-3, false, AddReplicaNS, op-hangs=kAddReplicaOP",
+      "host-1, tablet-1 nameserver-1, true, RecoverTable, op-hangs=kRecoverTableOP",
+      "host-1, tablet-1 nameserver-1, false, ChangeLeader, old-failure",
+      "host-1, tablet-1 nameserver-1, true, ChangeLeader, old-failure"})
+  void settingsAreRestoredWithin30SecondsOfAPowerLoss(String host, String components, boolean standby, String request,
+      String fault) throws Exception {
+    var victims = components.split(" ", -1);
+    try (var run = new OpenmldbRun(Map.of(), fault, "tight-memory=" + victims[0])) {
+      if (standby) {
+        run.cluster().crash("nameserver-1");
+        run.cluster().start("nameserver-1");
+      }
+      var powerOn = new AtomicReference<Runnable>();
+      var took = new AtomicReference<Duration>();
+      var failed = run.resume(event -> {
+        if (sends(event, request) && died.compareAndSet(null, event.at())) {
+          powerOn.set(run.cluster().powerOff(host, victims));
+        } else if (died.get() != null && event instanceof RunEvent.CommandEnded
+            && run.cluster().state().settings().equals(Map.of("auto_failover", "true"))
+            && took.compareAndSet(null, Duration.between(died.get(), event.at()))) {
+          powerOn.get().run();
+        }
+        return false;
+      });
+      assertTrue(took.get() != null && took.get().toSeconds() < 30, "restored after " + took);
+      assertTrue(failed.failure().title().matches(
+          "the host of " + victims[0] + " is not responding: .*|\\S+ can't be reached: timed out after 10s .*"),
+          failed::toString);
+      run.assertSettingsRestored();
+      if (fault.startsWith("op-hangs")) {
+        return;
+      }
+
+      for (var victim : victims) {
+        run.cluster().start(victim);
+      }
+      var resumed = run.resume();
+      assertEquals(Outcome.SUCCEEDED, resumed.outcome(), resumed::toString);
+      assertTrue(run.cluster().state().healthy());
+    }
+  }
+
   @Test
   void aTabletThatRanUnderMonIsStartedUnderMon() throws Exception {
     try (var run = new OpenmldbRun(Map.of("single", "accept"), "mon")) {

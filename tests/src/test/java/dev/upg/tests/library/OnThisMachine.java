@@ -23,7 +23,7 @@ public record OnThisMachine(String playbook) {
   }
 
   /** The same with shell code before each script. */
-  List<String> said(Path home, String prelude, String statements) throws IOException {
+  public List<String> said(Path home, String prelude, String statements) throws IOException {
     var inventory = Files.writeString(home.resolve("hosts.ini"),
         "[host]\nhost-1 ansible_connection=local home='" + home + "'\n");
     var written = new LibraryCase(inventory, playbook);

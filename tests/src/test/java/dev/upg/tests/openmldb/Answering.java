@@ -76,6 +76,7 @@ final class Answering implements Connector {
     natives.put("http.tell_once", this::post);
     natives.put("http.reply", call -> orNone(() -> post(call)));
     natives.put("http.query", call -> orNone(() -> query(call)));
+    natives.put("http.host_responds", call -> new Value.Bool(true));
     return natives;
   }
 

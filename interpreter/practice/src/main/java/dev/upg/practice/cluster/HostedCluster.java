@@ -44,7 +44,7 @@ public abstract class HostedCluster implements PracticeCluster {
     return hosts;
   }
 
-  protected final SshHosts sshHosts() {
+  public final SshHosts sshHosts() {
     return hosts;
   }
 

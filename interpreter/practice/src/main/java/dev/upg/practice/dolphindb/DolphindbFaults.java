@@ -98,6 +98,10 @@ public final class DolphindbFaults {
     if (member.mode() == Mode.DATANODE && faults.strikes(Fault.RECOVERY_FAILS, faults.has(Fault.RECOVERY_FAILS))) {
       chunkOf(member, model).ifPresent(model.storage()::giveUp);
     }
+    if (member.mode() == Mode.DATANODE && !faults.hasStruck(Fault.CONTROLLER_BEHIND)
+        && faults.strikes(Fault.CONTROLLER_BEHIND, faults.has(Fault.CONTROLLER_BEHIND))) {
+      chunkOf(member, model).ifPresent(chunk -> chunk.setVersion(chunk.version() - 1));
+    }
   }
 
   private static Optional<Chunk> chunkOf(Member member, DolphindbModel model) {

@@ -22,7 +22,10 @@ enum Fault implements FaultKind {
                                   "restarts-data-nodes", Takes.NOTHING,
                                   "the leader restarts any data node that is down for 2 s, even one stopped on purpose"), ELECTION(
                                       "election",
-                                      Takes.NOTHING, "the leader steps down while the first data node is stopped");
+                                      Takes.NOTHING,
+                                      "the leader steps down while the first data node is stopped"), CONTROLLER_BEHIND(
+                                          "controller-behind", Takes.NOTHING,
+                                          "after the first data node restarts, all replicas of a chunk are ahead of the controller");
 
   private enum Takes {
     NOTHING, NODE, CONTROLLER, STORE
@@ -53,7 +56,7 @@ enum Fault implements FaultKind {
     return switch (this) {
       case NEVER_STARTS, STAYS_OUT -> "its node was never started with the new version";
       case SLOW_DATA_NODE -> "its node was never restarted";
-      case STUCK_CHUNK, RECOVERY_FAILS -> "no data node was restarted";
+      case STUCK_CHUNK, RECOVERY_FAILS, CONTROLLER_BEHIND -> "no data node was restarted";
       case ELECTION -> "no data node was stopped while there was a leader";
       case OLD_LICENSE -> "the license was never checked";
       case CORRUPT_PACKAGE, OLD_PLUGINS, RESTARTS_DATA_NODES -> "";
@@ -79,7 +82,7 @@ enum Fault implements FaultKind {
   private boolean suits(Form form) {
     return switch (this) {
       case ELECTION -> form == Form.HIGH_AVAILABILITY;
-      case STAYS_OUT, STUCK_CHUNK, RECOVERY_FAILS, RESTARTS_DATA_NODES -> form.isCluster();
+      case STAYS_OUT, STUCK_CHUNK, RECOVERY_FAILS, CONTROLLER_BEHIND, RESTARTS_DATA_NODES -> form.isCluster();
       default -> true;
     };
   }

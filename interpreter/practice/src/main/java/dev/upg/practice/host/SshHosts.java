@@ -14,12 +14,17 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.sshd.common.NamedFactory;
+import org.apache.sshd.common.channel.Channel;
+import org.apache.sshd.common.channel.ChannelListener;
 import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.kex.BuiltinDHFactories;
@@ -43,6 +48,7 @@ public final class SshHosts implements AutoCloseable {
   private final List<DirectHost> direct = new ArrayList<>();
   private final ExecutorService threads = Executors
       .newCachedThreadPool(Thread.ofPlatform().daemon().name("practice-command-", 1).factory());
+  private final Map<String, CompletableFuture<Void>> hanging = new ConcurrentHashMap<>();
   private final Path config;
 
   /** A host to start: its loopback address, and extra variables for its commands. */
@@ -119,6 +125,13 @@ public final class SshHosts implements AutoCloseable {
     CoreModuleProperties.IDLE_TIMEOUT.set(server, Duration.ZERO);
     CoreModuleProperties.NIO_WORKERS.set(server, 1);
     CoreModuleProperties.MAX_CONCURRENT_CHANNELS.set(server, 200);
+    server.addChannelListener(new ChannelListener() {
+      @Override
+      public void channelInitialized(Channel channel) {
+        // This blocks the only thread that reads the host's connections.
+        Optional.ofNullable(hanging.get(spec.name())).ifPresent(CompletableFuture::join);
+      }
+    });
     var folders = new SshHost(spec.name(), folder, spec.address(), 0);
     server.setCommandFactory(
         (channel, text) -> new HostCommand(folders, spec.environment(), List.of("sh", "-c", text), watcher,
@@ -131,6 +144,12 @@ public final class SshHosts implements AutoCloseable {
       return server;
     });
     return new SshHost(spec.name(), folder, spec.address(), port);
+  }
+
+  /** Makes a host stop responding at its next command or tunnel, without closing a connection. Returns what ends that. */
+  public Runnable hang(String host) {
+    var end = hanging.compute(host, (name, earlier) -> new CompletableFuture<>());
+    return () -> end.complete(null);
   }
 
   public List<SshHost> hosts() {
@@ -156,6 +175,7 @@ public final class SshHosts implements AutoCloseable {
   /** Cuts all connections and ends their commands. */
   @Override
   public void close() {
+    hanging.values().forEach(end -> end.complete(null));
     direct.forEach(DirectHost::close);
     try {
       for (var server : servers) {

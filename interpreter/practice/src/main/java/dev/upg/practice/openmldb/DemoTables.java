@@ -38,6 +38,11 @@ final class DemoTables {
     return tables;
   }
 
+  /** Shares only one tablet with its base table. */
+  static Table aggregatesOfOrders(List<String> tablets) {
+    return internal(11, "__PRE_AGG_DB", "pre_orders", 40, 90, 0, 8646, tablets.get(2) + "*", tablets.get(0));
+  }
+
   private static Table internal(int tid, String db, String name, long offset, long rowBytes, long overwritten,
       long diskUsed, String... endpoints) {
     return new Table(tid, db, name, false, 2, rowBytes, overwritten,

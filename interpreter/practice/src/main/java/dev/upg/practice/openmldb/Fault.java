@@ -63,7 +63,15 @@ enum Fault implements FaultKind {
                                                                                   ""), WRITES_PAUSED("writes-paused",
                                                                                       Takes.NOTHING, "",
                                                                                       "the application has stopped writing, as `writes=stopped` asks",
-                                                                                      "");
+                                                                                      ""), OPS_FAIL("ops-fail",
+                                                                                          Takes.OPERATION,
+                                                                                          "kRecoverTableOP",
+                                                                                          "the first three operations of this type fail",
+                                                                                          "fewer than three ran"), AGGREGATES_APART(
+                                                                                              "aggregates-apart",
+                                                                                              Takes.NOTHING, "",
+                                                                                              "a pre-aggregation table isn't on the tablets of its base table",
+                                                                                              "");
 
   private enum Takes { NOTHING, TABLET, COMPONENT, OPERATION }
 

@@ -53,6 +53,8 @@ public final class OpenmldbFaults {
 
   private void begin() {
     faults.argument(Fault.OP_FAILS).flatMap(OpType::of).ifPresent(model::failNext);
+    faults.argument(Fault.OPS_FAIL).flatMap(OpType::of)
+        .ifPresent(type -> List.of(type, type, type).forEach(model::failNext));
     faults.argument(Fault.OP_HANGS).flatMap(OpType::of).ifPresent(model::hangNext);
     faults.argument(Fault.TIGHT_MEMORY).ifPresent(name -> model.fill(model.component(name).endpoint()));
     if (has(Fault.WRITES_PAUSED)) {
@@ -153,8 +155,8 @@ public final class OpenmldbFaults {
   /** A line for each fault that was asked for and hasn't struck, with why. */
   List<String> idle() {
     synchronized (model) {
-      faults.strikes(Fault.OP_FAILS, has(Fault.OP_FAILS) && model.hasSabotagedOp());
-      faults.strikes(Fault.OP_HANGS, has(Fault.OP_HANGS) && model.hasSabotagedOp());
+      List.of(Fault.OP_FAILS, Fault.OPS_FAIL, Fault.OP_HANGS)
+          .forEach(fault -> faults.strikes(fault, has(fault) && model.hasSabotagedOp()));
       return faults.idle();
     }
   }

@@ -81,9 +81,13 @@ public record OpenmldbLayout(Release from, Release to) {
   }
 
   /** The cluster at rest, once its processes are started. */
-  OpenmldbModel model(List<Component> components, Instant now) {
+  OpenmldbModel model(List<Component> components, boolean aggregates, Instant now) {
     var tablets = components.stream().filter(one -> one.role() == Role.TABLET).map(Component::endpoint).toList();
-    return new OpenmldbModel(components, DemoTables.of(from.build(), tablets, true), true, FIRST_OP, now);
+    var tables = DemoTables.of(from.build(), tablets, true);
+    if (aggregates) {
+      tables.add(DemoTables.aggregatesOfOrders(tablets));
+    }
+    return new OpenmldbModel(components, tables, true, FIRST_OP, now);
   }
 
   String description() {

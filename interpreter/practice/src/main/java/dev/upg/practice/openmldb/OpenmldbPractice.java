@@ -53,7 +53,8 @@ public final class OpenmldbPractice extends HostedCluster {
     this.layout = layout;
     this.options = options;
     try {
-      model = layout.model(layout.components(), options.clock().now());
+      model = layout.model(layout.components(), options.faults().contains(Fault.AGGREGATES_APART.told().name()),
+          options.clock().now());
       faults = OpenmldbFaults.of(options.faults(), layout.from().build(), model);
       var zookeeper = keep(new ZookeeperPort()).hosts();
       var hosts = bringUpHosts(OpenmldbLayout.hosts(), options.watcher(), options.rehearsal());

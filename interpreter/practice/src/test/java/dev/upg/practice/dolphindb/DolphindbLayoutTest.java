@@ -44,7 +44,7 @@ class DolphindbLayoutTest {
       "1 | stays-out | The fault `stays-out` doesn't apply to the practice DolphinDB 2.00.7.4: 1 single node",
       "2 | never-starts=node43 | Invalid value `node43` for the fault `never-starts`: expected one of controller1, node1, node2; did you mean `node1`?",
       "3 | stuck-chunk=node43 | Invalid value `node43` for the fault `stuck-chunk`: expected no value",
-      "3 | thin-table | Unknown fault `thin-table`; the practice DolphinDB cluster has: never-starts, stays-out, slow-data-node, stuck-chunk, recovery-fails, corrupt-package, old-plugins, old-license, restarts-data-nodes, election"})
+      "3 | thin-table | Unknown fault `thin-table`; the practice DolphinDB cluster has: never-starts, stays-out, slow-data-node, stuck-chunk, recovery-fails, corrupt-package, old-plugins, old-license, restarts-data-nodes, election, controller-behind"})
   void aFaultThatThereIsNothingForIsRefused(int hosts, String fault, String message) {
     var layout = DolphindbLayout.of(hosts(hosts));
     assertEquals(message,

@@ -40,6 +40,11 @@ public final class Chunk {
     replicas.put(node, version);
   }
 
+  /** Sets the controller's version only. */
+  public void setVersion(int controllerVersion) {
+    version = controllerVersion;
+  }
+
   public String id() {
     return id;
   }

@@ -173,7 +173,8 @@ public final class Storage {
   }
 
   public boolean isRecovering(Chunk chunk) {
-    return tasks.stream().anyMatch(task -> (task.isOpen() || task.isAborted()) && task.chunk() == chunk);
+    return !chunk.replicas().containsValue(chunk.version())
+        || tasks.stream().anyMatch(task -> (task.isOpen() || task.isAborted()) && task.chunk() == chunk);
   }
 
   public List<Chunk> chunks() {

@@ -83,6 +83,12 @@ public final class Functions {
         model.storage().reported(dataNode(arguments).alias());
         yield null;
       }
+      case "forceCorrectVersionByReplica" -> {
+        leader(on);
+        model.storage().chunks().stream().filter(chunk -> chunk.id().equals(arguments.getFirst()))
+            .forEach(chunk -> chunk.setVersion(chunk.replicas().get(arguments.getLast().toString())));
+        yield null;
+      }
       case "getLoadedPlugins" -> plugins(on);
       case "suspendRecovery", "resumeRecovery" -> {
         model.suspendRecovery(controller(on), name.equals("suspendRecovery"));

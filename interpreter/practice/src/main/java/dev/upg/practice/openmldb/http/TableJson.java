@@ -24,6 +24,10 @@ final class TableJson {
     one.put("column_desc", List.of(column("uid", "kString"), column("ts", "kTimestamp")));
     one.put("column_key", List.of(key()));
     one.put("db", table.db());
+    if (table.db().equals("__PRE_AGG_DB")) {
+      // In the model, a pre-aggregation table comes right after its base table.
+      one.put("base_table_tid", table.tid() - 1);
+    }
     if (table.onDisk()) {
       one.put("storage_mode", "kHDD");
     }

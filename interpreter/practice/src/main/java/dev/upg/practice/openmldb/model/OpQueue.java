@@ -22,7 +22,7 @@ final class OpQueue {
   private final Set<Op> following = new HashSet<>();
   private final OpWork work;
   private int nextId;
-  private Optional<OpType> failing = Optional.empty();
+  private final List<OpType> failing = new ArrayList<>();
   private Optional<OpType> hanging = Optional.empty();
   private Optional<Op> hung = Optional.empty();
 
@@ -96,8 +96,7 @@ final class OpQueue {
     if (!op.step(step, work.extra(op))) {
       return;
     }
-    if (failing.filter(op.type()::equals).isPresent()) {
-      failing = Optional.empty();
+    if (failing.remove(op.type())) {
       op.stepBack();
       op.end(OpStatus.FAILED, now);
       return;
@@ -134,7 +133,7 @@ final class OpQueue {
 
   /** The next operation of this type fails at its first task. */
   void failNext(OpType type) {
-    failing = Optional.of(type);
+    failing.add(type);
   }
 
   /** The next operation of this type never ends; OpenMLDB doesn't end it either. */
