@@ -107,6 +107,10 @@ final class LiveRun {
     return started.isPresent();
   }
 
+  boolean isInStep() {
+    return !steps.isEmpty();
+  }
+
   Duration elapsed(Instant now) {
     return Duration.between(started.orElse(now), now);
   }

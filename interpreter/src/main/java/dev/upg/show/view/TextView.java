@@ -266,8 +266,8 @@ public final class TextView implements EventListener {
   }
 
   private void loop(RunEvent.LoopStarted e) {
-    if (e.nodes().isEmpty() && live.loop().filter(LiveLoop::isAtWork).isPresent()) {
-      // A list that is empty for one node says nothing of the run.
+    if (e.nodes().isEmpty() && (live.isInStep() || live.loop().filter(LiveLoop::isAtWork).isPresent())) {
+      // A list that is empty for one node or one step says nothing of the run.
       return;
     }
     e.nodes().forEach(

@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Golden;
 import dev.upg.machines.host.OutputListener.Stream;
 import dev.upg.run.event.RunEvent;
-import org.junit.jupiter.api.Test;
-
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class TextViewTest {
   private static final Path EXPECTED = Path.of("src/test/resources/view");
@@ -29,6 +28,17 @@ class TextViewTest {
   void aLogShowsOneLineForEachThing() throws IOException {
     show(Recorded.failing(), Screen.plain(true), 0);
     Golden.compare(EXPECTED.resolve("plain.txt"), written.toString());
+  }
+
+  /** An abort runs a scope's steps outside their node's loop. */
+  @Test
+  void anEmptyLoopInAStepIsNotShown() {
+    var view = view(Screen.plain(true), 0);
+    var empty = new RunEvent.LoopStarted(Recorded.at(0), "foreach tablet in copies", List.of(), List.of());
+    view.on(empty);
+    view.on(new RunEvent.StepStarted(Recorded.at(1), Optional.of("tablet-2"), "move leaders back"));
+    view.on(empty);
+    assertEquals(1, written.toString().lines().filter(line -> line.contains("nothing to do")).count());
   }
 
   @Test
