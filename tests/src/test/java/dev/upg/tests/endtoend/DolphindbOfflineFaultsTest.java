@@ -54,6 +54,18 @@ class DolphindbOfflineFaultsTest {
   }
 
   @Test
+  void aLimitIsRefusedBeforeAnythingIsStopped() throws IOException {
+    try (var upgrade = new DolphindbUpgrade(2)) {
+      var limited = upgrade.run("offline.upg", Map.of(), "host-1");
+      assertEquals(Outcome.FAILED, limited.outcome(), limited::toString);
+      assertTrue(limited.toString().contains("run it without `--limit`"), limited::toString);
+      assertTrue(upgrade.now().nodes().stream().allMatch(node -> node.serves() && node.starts() == 1));
+      var run = upgrade.run("offline.upg", Map.of());
+      assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
+    }
+  }
+
+  @Test
   void aDataNodeThatReplaysForLongIsWaitedFor() throws IOException {
     try (var upgrade = new DolphindbUpgrade(2, "slow-data-node")) {
       // Of the usual 30 minutes the replay leaves ten, which are seconds here: too little on a busy machine.

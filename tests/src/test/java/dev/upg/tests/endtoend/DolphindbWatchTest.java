@@ -123,7 +123,9 @@ class DolphindbWatchTest {
       "host-2, start the agent", "host-3, cluster.initialized(site)"})
   void recoveryIsResumedWithin30SecondsOfAPowerLoss(String host, String trigger) throws Exception {
     // Without a slow start, the scope would end before the last of these probes.
-    try (var upgrade = trigger.contains("initialized") ? new DolphindbUpgrade("slow-data-node") : new DolphindbUpgrade()) {
+    try (var upgrade = trigger.contains("initialized")
+        ? new DolphindbUpgrade("slow-data-node")
+        : new DolphindbUpgrade()) {
       var journal = new ListJournal();
       var death = new Death(upgrade, host, trigger);
       var run = upgrade.run("gray-scale.upg", Map.of("heal_timeout", "1m"), journal, death, "host-1");
