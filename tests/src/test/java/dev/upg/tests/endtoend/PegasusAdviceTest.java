@@ -38,7 +38,8 @@ final class PegasusAdviceTest extends PegasusAdvice {
 
     Files.writeString(file,
         original.replace("ports = 34802", "ports = 34802,34803") + BAD.replace("/data", "ssd:/data"));
-    succeeds(follow(again, "on this machine and run"));
+    var resumed = succeeds(follow(again, "on this machine and run"));
+    assertFalse(resumed.contains("keeps a config.ini"), resumed);
     assertEquals(Files.readString(file), Files.readString(config(NODE)));
     assertEquals(Files.readString(file), Files.readString(config("replica-3")));
     assertEquals(original, Files.readString(config(NODE).resolveSibling("config.ini.before")));

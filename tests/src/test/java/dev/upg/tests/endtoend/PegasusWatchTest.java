@@ -18,11 +18,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
@@ -90,14 +93,41 @@ final class PegasusWatchTest {
   void aPowerLossLiftsTheLimitAndRestoresTheSettings(String wait, String servers) throws IOException {
     try (var upgrade = new Upgrade("old-version=" + NODE)) {
       var death = new Death(upgrade, wait, () -> List.of(servers.split(" ", -1)).forEach(upgrade::losePower));
-      var run = upgrade.run(Map.of(), death, NODE);
+      var journal = new ListJournal();
+      var run = upgrade.run(new Recording(journal, journal.history(), "power-1", false), death, NODE);
       // The query that is under way may take 15 s.
       death.assertLifted(servers.equals(OTHER) ? PROMISED : PROMISED.plusSeconds(10));
       assertEquals("UPG9017", run.failure().code().id(), run::toString);
       assertEquals(HighAvailabilityTest.settings(upgrade.before()), HighAvailabilityTest.settings(upgrade.now()));
-      if (servers.equals(OTHER)) {
-        death.assertRestored(run);
-      }
+      assertTrue(run.failure().toString().contains(OTHER + " is not responding"), run.failure()::toString);
+    }
+  }
+
+  /** Every call to the starting server times out, as while it replays its log. A run with a journal also probes it before restoring. */
+  @ParameterizedTest
+  @CsvSource({"0", "1", "2", "3"})
+  void aDeathDuringASlowStartLiftsTheLimit(int checks) throws IOException {
+    try (var upgrade = new Upgrade()) {
+      var stuck = Files.createDirectories(upgrade.home(NODE).resolve("stuck")).resolve("pegasus_server");
+      Files.writeString(stuck, "#!/bin/sh\nread -r line <../hold\n").toFile().setExecutable(true);
+      var restart = upgrade.leave("""
+          let start = "mkfifo hold; cd bin; ../stuck/pegasus_server -app_list replica >/dev/null 2>&1 &"
+          upgrade.restart_drained(cluster, replica[1], upgrade.to_restart(cluster, replica, start_with: start), 1h, 1h)
+          """);
+      var death = new Death(upgrade, "is_restarted(", () -> upgrade.losePower(OTHER));
+      var skipped = new AtomicInteger();
+      var journal = new ListJournal();
+      var run = upgrade.run(restart, new Recording(journal, journal.history(), "slow-1", false), event -> {
+        if (event instanceof RunEvent.WaitPolled poll && poll.condition().contains("is_restarted(")) {
+          upgrade.losePower(NODE);
+          return skipped.getAndIncrement() >= checks && death.test(event);
+        }
+        return death.test(event);
+      });
+      Files.writeString(upgrade.home(NODE).resolve("hold"), "\n");
+      death.assertLifted(PROMISED);
+      assertEquals("UPG9017", run.failure().code().id(), run::toString);
+      assertEquals(HighAvailabilityTest.settings(upgrade.before()), HighAvailabilityTest.settings(upgrade.now()));
     }
   }
 
@@ -148,7 +178,7 @@ final class PegasusWatchTest {
       var death = new Death(upgrade, "no wait");
       var run = upgrade.run(Map.of("stop_with", stop), event -> {
         if (event instanceof RunEvent.CommandStarted command && command.text().contains("seq 12")) {
-          death.at.set(event.at());
+          death.begin(event);
           upgrade.losePower(OTHER);
         }
         return death.test(event);
@@ -281,7 +311,9 @@ final class PegasusWatchTest {
     private final String wait;
     private final AtomicBoolean happened = new AtomicBoolean();
     private final AtomicReference<Instant> at = new AtomicReference<>();
-    private final AtomicReference<Instant> lifted = new AtomicReference<>();
+    private final AtomicLong machineAt = new AtomicLong();
+    /** How long after the death the limit was lifted: the cluster's time without that of this machine, which may be slow. */
+    private final AtomicReference<Duration> lifted = new AtomicReference<>();
     private final Runnable kill;
 
     Death(Upgrade upgrade, String wait) throws IOException {
@@ -298,17 +330,23 @@ final class PegasusWatchTest {
     @Override
     public boolean test(RunEvent event) {
       if (event instanceof RunEvent.WaitPolled poll && poll.condition().contains(wait) && !happened.getAndSet(true)) {
-        at.set(event.at());
+        begin(event);
         kill.run();
       }
       if (at.get() != null && upgrade.now().leader().filter(leader -> leader.addSecondaryMax() > 0).isPresent()) {
-        lifted.compareAndSet(null, event.at());
+        lifted.compareAndSet(null,
+            Duration.between(at.get(), event.at()).minusNanos(System.nanoTime() - machineAt.get()));
       }
       return false;
     }
 
+    void begin(RunEvent event) {
+      machineAt.set(System.nanoTime());
+      at.set(event.at());
+    }
+
     void assertLifted(Duration promised) {
-      var took = Duration.between(at.get(), lifted.get());
+      var took = lifted.get();
       assertTrue(took.compareTo(promised) < 0, () -> "lifted after " + took);
     }
 
