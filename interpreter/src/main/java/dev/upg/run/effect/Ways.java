@@ -25,7 +25,7 @@ final class Ways {
   private final Set<HostAddress> tried = ConcurrentHashMap.newKeySet();
   /**
    * Attempts that timed out. They continue, so that a slow SSH login still completes. Meanwhile, their time counts against the next request's
-   * limit, so a host that hangs doesn't delay each request anew.
+   * limit, so a host that hangs doesn't delay each request again.
    */
   private final Map<Route, Pending> overdue = new ConcurrentHashMap<>();
 
