@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
-import dev.upg.practice.host.Waiting;
+import dev.upg.Waiting;
 import dev.upg.practice.script.ScriptFiles;
 
 import org.junit.jupiter.api.BeforeEach;

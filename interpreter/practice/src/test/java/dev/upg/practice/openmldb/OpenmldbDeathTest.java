@@ -3,7 +3,7 @@ package dev.upg.practice.openmldb;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Thorough;
-import dev.upg.practice.host.Waiting;
+import dev.upg.Waiting;
 import dev.upg.practice.pegasus.PracticeProcess;
 import dev.upg.practice.script.Processes;
 import org.junit.jupiter.api.Test;

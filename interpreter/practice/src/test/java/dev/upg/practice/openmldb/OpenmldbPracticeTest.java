@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
+import dev.upg.Waiting;
 import dev.upg.machines.clock.Clock;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
 import dev.upg.practice.host.PracticeClient;
-import dev.upg.practice.host.Waiting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

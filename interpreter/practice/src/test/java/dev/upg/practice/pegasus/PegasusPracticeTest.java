@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
+import dev.upg.Waiting;
 import dev.upg.machines.clock.Clock;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
 import dev.upg.practice.host.PracticeClient;
-import dev.upg.practice.host.Waiting;
 import dev.upg.practice.script.Processes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

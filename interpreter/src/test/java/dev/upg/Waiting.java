@@ -1,4 +1,4 @@
-package dev.upg.practice.host;
+package dev.upg;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
