@@ -44,6 +44,21 @@ final class CheckOverridesTest extends ServersInFolders {
   }
 
   @Test
+  void everyCommandThatIsDueIsNamed() throws IOException {
+    failing("""
+        let node = db[0]
+        try {
+          %s
+          remote node in node.home on resume rerun "touch drained"
+          remote node in node.home on resume rerun "./db stop"
+          remote node in node.home "test ! -e broken-2"
+        } always { remote node in node.home "true" }
+        """.formatted(UP));
+    var out = run("resume", "--rerun").out().replaceAll("\\s+", " ");
+    assertTrue(out.contains("possible cause: a: touch drained; a: ./db stop"), out);
+  }
+
+  @Test
   void theCheckPassesOnceTheServerIsStarted() throws IOException {
     failsAfterTheStop(UP);
     Files.delete(folder.resolve("a/broken-2"));

@@ -12,10 +12,12 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Entry.Gate.Verdict;
 import dev.upg.run.journal.Place;
 import dev.upg.run.state.Ledger;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * A command that is repeated has the checks before it repeated too. Its first attempt can make them fail: the server is already stopped. Only the
@@ -24,7 +26,7 @@ import java.util.function.Supplier;
 final class CheckOverrides {
   private final Ledger ledger;
   private final Questions questions;
-  private final Map<Place, Entry.Intent> declined = new ConcurrentHashMap<>();
+  private final Map<Place, List<Entry.Intent>> declined = new ConcurrentHashMap<>();
 
   CheckOverrides(Ledger ledger, Questions questions) {
     this.ledger = ledger;
@@ -61,16 +63,16 @@ final class CheckOverrides {
     if (!check.position().recorded() || (check.looks() && !check.attended())) {
       return false;
     }
-    var change = ledger.history().repeatAfter(check.place())
-        .filter(any -> LookingParts.looks(condition, check.module()));
+    var changes = ledger.history().repeatsAfter(check.place());
     // A check inside one of its probes was asked about already.
-    if (change.isEmpty() || declined.keySet().stream().anyMatch(inner -> inner.isUnder(check.place()))) {
+    if (changes.isEmpty() || !LookingParts.looks(condition, check.module())
+        || declined.keySet().stream().anyMatch(inner -> inner.isUnder(check.place()))) {
       return false;
     }
     var shown = Lines.oneLine(condition.span().text());
-    if (!questions.override(failure.get() + "\nPossible cause: " + cause(change.get()),
+    if (!questions.override(failure.get() + "\nPossible cause: " + cause(changes),
         "Override the check `" + shown + "`?", check.node())) {
-      declined.put(check.place(), change.get());
+      declined.put(check.place(), changes);
       return false;
     }
     ledger.verdicts().gate(check.position(), shown, Verdict.OVERRIDDEN);
@@ -81,12 +83,12 @@ final class CheckOverrides {
   Optional<Diagnostic> explain(Diagnostic failure, Place statement) {
     return declined.keySet().stream().filter(check -> check.isUnder(statement) || statement.isUnder(check)).findFirst()
         .map(declined::remove)
-        .map(change -> failure.with(new Note("possible cause", cause(change))).help(
-            "If that command is the cause, undo its effect, or run `upg resume` in a terminal to override the check."));
+        .map(changes -> failure.with(new Note("possible cause", cause(changes))).help(
+            "If an earlier command is the cause, undo its effect, or run `upg resume` in a terminal to override the check."));
   }
 
-  private static String cause(Entry.Intent change) {
-    return change.node().map(node -> node + ": ").orElse("") + change.title()
-        + " (sent earlier, and due to be repeated)";
+  private static String cause(List<Entry.Intent> changes) {
+    return changes.stream().map(change -> change.node().map(node -> node + ": ").orElse("") + change.title())
+        .collect(Collectors.joining("; ", "", " (sent earlier, and due to be repeated)"));
   }
 }

@@ -174,10 +174,11 @@ public final class History {
     return completed().anyMatch(change -> follows(change, gate));
   }
 
-  /** The change that follows a check and is to be repeated, unless a completed one follows it too. */
-  public synchronized Optional<Intent> repeatAfter(Place gate) {
-    return intents.values().stream().filter(change -> pendingRepeats.contains(change.key()) && follows(change, gate))
-        .findFirst().filter(change -> !isActedOn(gate));
+  /** The changes that follow a check and are to be repeated; none if a completed one follows it too. */
+  public synchronized List<Intent> repeatsAfter(Place gate) {
+    var repeats = intents.values().stream()
+        .filter(change -> pendingRepeats.contains(change.key()) && follows(change, gate)).toList();
+    return repeats.isEmpty() || isActedOn(gate) ? List.of() : repeats;
   }
 
   private static boolean follows(Intent change, Place gate) {
