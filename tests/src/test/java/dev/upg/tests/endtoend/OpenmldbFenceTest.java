@@ -10,14 +10,17 @@ import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leaders move without a lost write, and no tablet is left refusing writes. */
 @Thorough
@@ -103,14 +106,51 @@ class OpenmldbFenceTest {
     }
   }
 
-  @Test
-  void aFenceThatANewNameserverLiftsIsReported() throws Exception {
-    try (var run = new OpenmldbRun(Map.of("single", "accept"), "nameserver-failover")) {
-      var failed = run.resume();
+  /** The nameserver crashes after the first or the last change of a batch is queued. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4})
+  void aFenceThatANewNameserverLiftsIsReported(int queued) throws Exception {
+    try (var run = new OpenmldbRun(Map.of("single", "accept"))) {
+      var failed = run.resume(crashAfter(queued, run, false, "nameserver-1"));
+      assertFalse(run.cluster().now().lost().isEmpty());
       assertTrue(failed.failure().title().contains("may be lost"), failed::toString);
       run.assertSettingsRestored();
+      run.cluster().start("nameserver-1");
       run.assertRestored(run.resume());
     }
+  }
+
+  @Test
+  void aChangeThatCannotBeCanceledIsReported() throws Exception {
+    try (var run = new OpenmldbRun(Map.of("single", "accept"))) {
+      var stopped = run.resume(crashAfter(1, run, true, "nameserver-1"));
+      assertEquals(Outcome.STOPPED, stopped.outcome(), stopped::toString);
+      assertTrue(stopped.said().stream().anyMatch(note -> note.contains("may be lost")), stopped::toString);
+      run.assertSettingsRestored();
+    }
+  }
+
+  @Test
+  void aChangeWithoutAnyNameserverIsReported() throws Exception {
+    try (var run = new OpenmldbRun(Map.of("single", "accept"))) {
+      var failed = run.resume(crashAfter(1, run, false, "nameserver-1", "nameserver-2"));
+      assertTrue(failed.failure().title().contains("may be lost"), failed::toString);
+      assertEquals(Map.of("auto_failover", "false"), run.cluster().state().settings());
+    }
+  }
+
+  /** Crashes nameservers once this many leader changes are queued. */
+  private static Predicate<RunEvent> crashAfter(int queued, OpenmldbRun run, boolean ctrlC, String... nameservers) {
+    var sent = new AtomicInteger();
+    var crashed = new AtomicBoolean();
+    return event -> {
+      sent.addAndGet(sends(event, "ChangeLeader") ? 1 : 0);
+      if (sent.get() == queued && event instanceof RunEvent.CommandEnded && crashed.compareAndSet(false, true)) {
+        List.of(nameservers).forEach(run.cluster()::crash);
+        return ctrlC;
+      }
+      return false;
+    };
   }
 
   @Test
