@@ -30,6 +30,11 @@ final class Question implements Confirmation {
     return isYes(person.get().ask(question + " [y/N] "));
   }
 
+  @Override
+  public boolean prompts() {
+    return !yes && person.isPresent();
+  }
+
   private static boolean isYes(Optional<String> answer) {
     var text = answer.orElse("").strip().toLowerCase(Locale.ROOT);
     return text.equals("y") || text.equals("yes");

@@ -115,16 +115,25 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
     public Operator operator() {
       var onFailure = options.policy().onFailure()
           .failurePolicy(() -> display.failurePolicy(bound, target.sshConfig(), target.practice().isPresent()));
-      return new Operator(System.getProperty("user.name") + "@" + ThisProcess.machine(), this::confirm,
+      return new Operator(System.getProperty("user.name") + "@" + ThisProcess.machine(),
+          noticed(display.confirmation()),
           options.policy().yes(), display.person(), onFailure);
     }
 
     /** A question that {@code --yes} answers waits for nobody, so it needs no notice. */
-    private boolean confirm(String question) throws Confirmation.CannotAsk, InterruptedException {
-      if (!options.policy().yes()) {
-        notices.asked(clock.now(), question);
-      }
-      return display.confirmation().confirm(question);
+    private Confirmation noticed(Confirmation confirmation) {
+      return options.policy().yes() ? confirmation : new Confirmation() {
+        @Override
+        public boolean confirm(String question) throws CannotAsk, InterruptedException {
+          notices.asked(clock.now(), question);
+          return confirmation.confirm(question);
+        }
+
+        @Override
+        public boolean prompts() {
+          return confirmation.prompts();
+        }
+      };
     }
 
     /** What a practice cluster has measured comes right before the end. */

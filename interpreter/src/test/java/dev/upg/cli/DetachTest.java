@@ -1,11 +1,13 @@
 package dev.upg.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.Golden;
 import dev.upg.Thorough;
+import dev.upg.run.journal.Entry;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,6 +59,7 @@ final class DetachTest {
       var followed = new Session(folder).run("show", "--follow");
       assertEquals(Exit.STOPPED, followed.code());
       assertEquals("enter begun second leave", log());
+      assertFalse(runFile("journal").contains(Entry.Moment.QUESTION), "nobody was prompted");
       Golden.compare(EXPECTED, Scrubbed.text(parent.seen() + "\n" + followed.shown("show --follow"), folder).replaceAll(
           "(, as process|kill) \\d+", "$1 1"));
     }
@@ -82,7 +85,7 @@ final class DetachTest {
       }
       terminal.signal("KILL");
       terminal.end();
-      while (!runLog().contains("stop requested: the terminal was closed")) {
+      while (!runFile("run.log").contains("stop requested: the terminal was closed")) {
         TimeUnit.MILLISECONDS.sleep(20);
       }
       Files.createFile(folder.resolve("go"));
@@ -93,9 +96,9 @@ final class DetachTest {
     assertTrue(shown.contains("state        stopped"), shown);
   }
 
-  private String runLog() throws IOException {
+  private String runFile(String name) throws IOException {
     try (var files = Files.walk(folder.resolve(".upg"))) {
-      return Files.readString(files.filter(file -> file.endsWith("run.log")).findFirst().orElseThrow());
+      return Files.readString(files.filter(file -> file.endsWith(name)).findFirst().orElseThrow());
     }
   }
 

@@ -10,6 +10,11 @@ public interface Confirmation {
    */
   boolean confirm(String question) throws CannotAsk, InterruptedException;
 
+  /** False if {@link #confirm} returns or throws at once. */
+  default boolean prompts() {
+    return true;
+  }
+
   /** There is no terminal and no {@code --yes}. */
   final class CannotAsk extends Exception {
     public CannotAsk(String message) {

@@ -67,7 +67,7 @@ final class Questions {
   private boolean inTurn(String question, Confirmation who) throws Confirmation.CannotAsk, InterruptedException {
     oneAtATime.lockInterruptibly();
     try {
-      return waiting(question, () -> who.confirm(question));
+      return who.prompts() ? waiting(question, () -> who.confirm(question)) : who.confirm(question);
     } finally {
       oneAtATime.unlock();
     }
