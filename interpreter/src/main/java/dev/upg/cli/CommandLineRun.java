@@ -3,6 +3,7 @@ package dev.upg.cli;
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.RunFiles;
+import dev.upg.run.journal.RunKey;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.LockNode;
@@ -67,6 +68,7 @@ final class CommandLineRun {
               ? StoredOptions.portableFacts(options, bound, environment)
               : StoredOptions.facts(options, bound);
           rollout.ifPresent(id -> facts.put(RunRecord.ROLLOUT, id));
+          parts.hashRounds().ifPresent(rounds -> facts.put(RunKey.ROUNDS, rounds.toString()));
           stored.filter(run -> !run.aborting()).ifPresent(
               run -> StoredOptions.missingFiles(run.contents().opened().facts(), facts).forEach(display::hint));
           return run(bound, target, signals, facts, store);

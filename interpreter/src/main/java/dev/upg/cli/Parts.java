@@ -32,4 +32,9 @@ interface Parts {
 
   /** What a run writes its entries to; they end up in the file. */
   Journal journal(Journal file);
+
+  /** Overrides the number of rounds of a new run's slow hashes. */
+  default Optional<Integer> hashRounds() {
+    return Optional.empty();
+  }
 }

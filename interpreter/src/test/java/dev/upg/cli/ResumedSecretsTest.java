@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -77,6 +78,21 @@ final class ResumedSecretsTest extends CommandsInFolder {
     assertEquals(Exit.FINE, run("abort").code());
     fail("param plain: string", "plain: open-sesame\n");
     assertEquals(Optional.empty(), opened().secrets());
+  }
+
+  @Test
+  void theHashesOfARealRunAreSlow() throws IOException {
+    write("hosts.ini", "[web]\nweb-1 ansible_connection=local\n");
+    write("a.upg", playbook(TOKEN));
+    write("secrets.yml", "token: open-sesame\n");
+    var session = new Session(folder).withSlowHashes();
+    assertEquals(Exit.STOPPED,
+        session.run("run", "a.upg", "-i", "hosts.ini", "--set-file", "secrets.yml", "--set", "folder=" + folder)
+            .code());
+    assertTrue(opened().secrets().orElseThrow().startsWith("PBKDF2WithHmacSHA256 40000 "));
+    assertFalse(opened().facts().containsKey(RunKey.ROUNDS));
+    write("mended", "");
+    assertEquals(Exit.FINE, session.run("resume").code());
   }
 
   /** As upg wrote them before it looked at secrets. */

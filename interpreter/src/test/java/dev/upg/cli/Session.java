@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 public final class Session {
   private final Path folder;
   private final Map<String, String> variables = new HashMap<>();
-  private Supplier<Parts> parts = StandardParts::new;
+  private Supplier<Parts> parts = QuickHashes::new;
   private byte[] input = {};
   private Optional<Iterator<String>> answers = Optional.empty();
 
@@ -25,6 +25,14 @@ public final class Session {
     this.folder = folder;
     variables.put("TMPDIR", folder.toString());
     variables.put("UPG_LOCK_DIR", folder.toString());
+  }
+
+  /** Deriving a run's key takes over a second of CPU time in each command. */
+  private static class QuickHashes extends StandardParts {
+    @Override
+    public Optional<Integer> hashRounds() {
+      return Optional.of(1);
+    }
   }
 
   /** What came of a command. */
@@ -62,9 +70,14 @@ public final class Session {
     return this;
   }
 
+  Session withSlowHashes() {
+    parts = StandardParts::new;
+    return this;
+  }
+
   /** Shares the clock of a practice cluster that the test started. */
   public Session on(Clock shared) {
-    parts = () -> new StandardParts() {
+    parts = () -> new QuickHashes() {
       @Override
       public Clock clock(Optional<RunOptions.Practice> practice) {
         return shared;
