@@ -17,6 +17,7 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
+import dev.upg.run.journal.RunKey;
 import dev.upg.run.journal.Sources;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.RunRequest;
@@ -114,8 +115,10 @@ final class ControlMachine implements AutoCloseable {
         ? Optional.of(Continuation.of(run.orElseThrow(), mode == Mode.ABORT,
             false, mode == Mode.RERUN).deciding(Entry.Edited.Choice.DEFAULT, givenUp))
         : Optional.<Continuation>empty();
+    // The journal is deleted with the cluster, so its key needn't be slow to derive.
     var request = new RunRequest(bound, directory, playbook.file(), List.of(stage.cluster().inventory()),
-        Map.of("title", bound.program().title(), "playbook", playbook.file().toString(), "practice", "yes"),
+        Map.of("title", bound.program().title(), "playbook", playbook.file().toString(), "practice", "yes",
+            RunKey.ROUNDS, "1"),
         Optional.of(stage.cluster().description()), Optional.empty(), List.of(), continuation, Optional.empty(),
         stage.store());
     var process = new KillSwitch();
