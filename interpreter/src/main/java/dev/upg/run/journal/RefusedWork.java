@@ -1,5 +1,6 @@
 package dev.upg.run.journal;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,7 +19,7 @@ public record RefusedWork(List<String> probes, List<Place> checks) {
     var checks = new LinkedHashSet<Place>();
     boolean isConfirmed = false;
     boolean isRefused = false;
-    for (var entry : entries) {
+    for (var entry : withoutUnstarted(entries)) {
       switch (entry) {
         case Entry.Intent intent when intent.key().isUnder(item) -> {
           // Putting back the scopes around the check that refused it is no further work there.
@@ -42,5 +43,19 @@ public record RefusedWork(List<String> probes, List<Place> checks) {
       }
     }
     return isRefused ? Optional.of(new RefusedWork(probes, List.copyOf(checks))) : Optional.empty();
+  }
+
+  private static List<Entry> withoutUnstarted(List<Entry> entries) {
+    var unstarted = new HashSet<Place>();
+    var left = new ArrayList<Entry>();
+    for (var entry : entries.reversed()) {
+      if (entry instanceof Entry.Dropped dropped
+          && (dropped.is(Entry.Dropped.NEVER_STARTED) || dropped.is(Entry.Dropped.NEVER_TOLD))) {
+        unstarted.add(dropped.place());
+      } else if (!(entry instanceof Entry.Intent intent && unstarted.remove(intent.key()))) {
+        left.add(entry);
+      }
+    }
+    return left.reversed();
   }
 }
