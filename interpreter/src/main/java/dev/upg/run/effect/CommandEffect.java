@@ -219,7 +219,7 @@ public final class CommandEffect extends Effect<Failure> {
       var told = facts(Diagnostic.failed(error.code(), error.title(), at, label), request, site)
           .with(new Note("why", failure.getMessage())).help(failure.remedy());
       return switch (failure) {
-        case HostFailure.Unreachable e -> Failure.ofTransport(told);
+        case HostFailure.Unreachable e -> Failure.ofUnreachable(told, request.node().name());
         case HostFailure.ConnectionLost e -> Failure.ofTransport(told);
         case HostFailure.EndUnknown e -> Failure.ofTransport(told);
         case HostFailure.TimedOut e -> Failure.ofTransport(told);

@@ -25,7 +25,7 @@ public final class Failure extends RuntimeException {
   private sealed interface Kind {
     record Ordinary() implements Kind {}
 
-    record Transport() implements Kind {}
+    record Transport(Optional<String> unreachable) implements Kind {}
 
     record Guard(Site.Guard guarding) implements Kind {}
 
@@ -51,7 +51,12 @@ public final class Failure extends RuntimeException {
 
   /** A host or connection that may be back at the next try: a wait keeps on asking, up to its limit. */
   public static Failure ofTransport(Diagnostic diagnostic) {
-    return new Failure(diagnostic, List.of(), new Kind.Transport());
+    return new Failure(diagnostic, List.of(), new Kind.Transport(Optional.empty()));
+  }
+
+  /** A transport failure of a node that accepts no connection. */
+  public static Failure ofUnreachable(Diagnostic diagnostic, String node) {
+    return new Failure(diagnostic, List.of(), new Kind.Transport(Optional.of(node)));
   }
 
   /** A guard's breach: nothing in its block may go on. */
@@ -70,6 +75,10 @@ public final class Failure extends RuntimeException {
 
   public Optional<String> goneNode() {
     return kind instanceof Kind.Gone(var node) ? Optional.of(node) : Optional.empty();
+  }
+
+  public Optional<String> unreachableNode() {
+    return kind instanceof Kind.Transport(var node) ? node : Optional.empty();
   }
 
   public boolean isTransport() {

@@ -93,24 +93,35 @@ final class RepeatPolicy {
     }
   }
 
-  /** What keeps a check from passing that failed before; empty where that isn't known. */
-  private Optional<Watch> seen(Frame gate, Optional<Expression> condition) {
+  /**
+   * Why a check that failed before still fails.
+   *
+   * @param watch its evaluation, if that ended with false
+   * @param unreachable the node that one of its probes couldn't reach
+   */
+  private record Finding(Optional<Watch> watch, Optional<String> unreachable) {
+    static final Finding NONE = new Finding(Optional.empty(), Optional.empty());
+  }
+
+  private Finding seen(Frame gate, Optional<Expression> condition) {
     if (condition.isEmpty() || !ledger.verdicts().hasFailed(gate.position())
         || !LookingParts.looks(condition.get(), gate.module())) {
-      return Optional.empty();
+      return Finding.NONE;
     }
     var watch = Watch.of(condition.get(), gate.unrecorded());
     try {
-      return Evaluator.truth(condition.get(), watch.frame()) ? Optional.empty() : Optional.of(watch);
+      return Evaluator.truth(condition.get(), watch.frame())
+          ? Finding.NONE
+          : new Finding(Optional.of(watch), Optional.empty());
     } catch (Failure failure) {
-      return Optional.empty();
+      return new Finding(Optional.empty(), failure.unreachableNode());
     }
   }
 
   /** Whether it is other nodes that keep a check from passing: what was done on this one needn't be done again then. */
-  private boolean isAboutOthers(Frame gate, Optional<Watch> seen) {
+  private boolean isAboutOthers(Frame gate, Finding seen) {
     return gate.node().isPresent() && !ledger.instructions().rerun()
-        && seen.filter(watch -> watch.isAboutOthers(gate.node()
+        && seen.watch().filter(watch -> watch.isAboutOthers(gate.node()
             .get())).isPresent();
   }
 
@@ -130,7 +141,7 @@ final class RepeatPolicy {
   }
 
   /** So that a gate which fails again is no dead end. */
-  private Diagnostic withKept(Diagnostic diagnostic, Frame gate, Optional<Watch> seen) {
+  private Diagnostic withKept(Diagnostic diagnostic, Frame gate, Finding seen) {
     var verdicts = ledger.verdicts();
     var told = diagnostic;
     var kept = verdicts.kept(gate.position());
@@ -168,8 +179,13 @@ final class RepeatPolicy {
    * A change is made again only with all that was made after it on the same node: whoever stops a server again, and doesn't start it, leaves it
    * down. So the last one comes first.
    */
-  private void reconsider(Frame gate, String condition, Optional<Watch> seen) {
+  private void reconsider(Frame gate, String condition, Finding seen) {
     var doubtful = inDoubt(gate, named(seen));
+    // A repeat that can't be sent now would be sent by a later resume, when the cluster may not need or tolerate it.
+    if (seen.unreachable().isPresent()
+        && doubtful.stream().anyMatch(change -> change.intent().node().equals(seen.unreachable()))) {
+      return;
+    }
     if (ledger.instructions().rerun()
         || doubtful.stream().anyMatch(change -> !gate.place().isBefore(change.intent().key()))) {
       rerun(decide(doubtful, "This check still fails: " + condition, change -> false));
@@ -219,8 +235,8 @@ final class RepeatPolicy {
   }
 
   /** The nodes that a check names. */
-  private static Set<String> named(Optional<Watch> seen) {
-    return seen.map(Watch::named).orElse(Set.of());
+  private static Set<String> named(Finding seen) {
+    return seen.watch().map(Watch::named).orElse(Set.of());
   }
 
   private List<Unconfirmed.Change> inDoubt(Frame gate, Set<String> named) {
