@@ -116,12 +116,12 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
       var onFailure = options.policy().onFailure()
           .failurePolicy(() -> display.failurePolicy(bound, target.sshConfig(), target.practice().isPresent()));
       return new Operator(System.getProperty("user.name") + "@" + ThisProcess.machine(),
-          noticed(display.confirmation()),
+          withNotice(display.confirmation()),
           options.policy().yes(), display.person(), onFailure);
     }
 
     /** A question that {@code --yes} answers waits for nobody, so it needs no notice. */
-    private Confirmation noticed(Confirmation confirmation) {
+    private Confirmation withNotice(Confirmation confirmation) {
       return options.policy().yes() ? confirmation : new Confirmation() {
         @Override
         public boolean confirm(String question) throws CannotAsk, InterruptedException {

@@ -49,7 +49,7 @@ final class KeptProbes {
     // Only the changes of its own function can use a value that a repeat there gets afresh.
     boolean isFresh = !look.is(Entry.Look.Use.CHECK)
         && attempts.repeated.stream().anyMatch(key -> key.isUnder(owner) && isProbedAgain(look, owner, key));
-    var branch = isFresh ? owner : continuation(owner.branch());
+    var branch = isFresh ? owner : followingBranch(owner.branch());
     if (!outdated.contains(look.key()) && ((closed.contains(look.key()) && !isFresh)
         || attempts.changes.stream()
             .anyMatch(change -> change.getValue() > index && change.getKey().isUnder(branch)))) {
@@ -70,9 +70,9 @@ final class KeptProbes {
     return !users.isEmpty();
   }
 
-  /** The branch in which the work continues after an item. One that ends its loop with {@code return} is entered again for its value. */
-  private Place continuation(Place item) {
-    return item.depth() > 0 && history.isDone(item.parent()) ? continuation(item.parent().branch()) : item;
+  /** The item itself, or the branch around its loop if {@code return} ended that loop. A resume enters such an item again for its value. */
+  private Place followingBranch(Place item) {
+    return item.depth() > 0 && history.isDone(item.parent()) ? followingBranch(item.parent().branch()) : item;
   }
 
   /** A change that is safe to repeat, or that the operator wants repeated, gets fresh values in its own function: a process ID, say. An interrupted one stays in its branch. */
