@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -112,6 +113,20 @@ class OpenmldbCrashTest {
               curl -d '{"name":"trans","db":"demo_db","pid":1,"endpoint":"%s","is_alive":false}' %s/NameServer/UpdateTableAliveStatus"""
               .formatted(leader, request.get().split("[ /]")[1]));
       OpenmldbRun.shell(advice(night.resume()).replace("ENDPOINT", leader));
+      night.assertRestored(night.resume());
+    }
+  }
+
+  @Test
+  void theRecoveryThatThePreflightAdvisesMakesTheClusterHealthy() throws Exception {
+    try (var night = new OpenmldbRun(Map.of("single", "accept"), "auto-failover-off")) {
+      night.cluster().crash("tablet-3");
+      night.cluster().start("tablet-3");
+      night.cluster().sleep(Duration.ofSeconds(30));
+      var recovery = advice(night.resume());
+      assertTrue(recovery.endsWith("--cmd=recoverdata"), recovery);
+      OpenmldbRun.shell(recovery);
+      night.startOver(Map.of());
       night.assertRestored(night.resume());
     }
   }
