@@ -7,7 +7,10 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.GZIPInputStream;
@@ -15,9 +18,11 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
-/** Reads an archive to its end, to see whether it is whole. */
+/** Reads an archive to its end, to see whether it is whole and what it contains. */
 final class Archive {
   private static final int BLOCK = 512;
+  private static final int MAX_EXTENSION = 1 << 20;
+  private static final Pattern PAX_PATH = Pattern.compile("(?m)^\\d+ path=(.*)$");
   private static final String TRUNCATED = "it is truncated";
 
   private Archive() {}
@@ -29,6 +34,23 @@ final class Archive {
    * @throws IOException when the file can't be read
    */
   static Optional<String> damage(Path file) throws IOException {
+    return read(file, new ArrayList<>());
+  }
+
+  /** The paths in an intact tar archive, without its single top-level directory. Empty for any other file. */
+  static Optional<List<String>> contents(Path file) throws IOException {
+    var stored = new ArrayList<String>();
+    if (read(file, stored).isPresent() || stored.isEmpty()) {
+      return Optional.empty();
+    }
+    var paths = stored.stream().map(path -> path.replaceAll("^(\\.?/)+|/$", ""))
+        .filter(path -> !path.isEmpty() && !path.equals(".")).toList();
+    boolean wrapped = paths.stream().map(path -> path.split("/", 2)[0]).distinct().count() == 1;
+    var inner = paths.stream().filter(path -> path.contains("/")).map(path -> path.split("/", 2)[1]).toList();
+    return Optional.of(wrapped && !inner.isEmpty() ? inner : paths);
+  }
+
+  private static Optional<String> read(Path file, List<String> paths) throws IOException {
     var name = file.getFileName().toString();
     try {
       if (name.endsWith(".zip")) {
@@ -36,12 +58,12 @@ final class Archive {
       }
       if (name.endsWith(".tar.gz") || name.endsWith(".tgz")) {
         try (var in = new GZIPInputStream(Files.newInputStream(file), 1 << 16)) {
-          return tar(in);
+          return tar(in, paths);
         }
       }
       if (name.endsWith(".tar")) {
         try (var in = Files.newInputStream(file)) {
-          return tar(in);
+          return tar(in, paths);
         }
       }
       return Optional.empty();
@@ -71,7 +93,8 @@ final class Archive {
   }
 
   /** Headers of 512 bytes, each with its sum and the size of what follows; two blocks of zeros at the end (POSIX.1-2017, pax, ustar). */
-  private static Optional<String> tar(InputStream in) throws IOException {
+  private static Optional<String> tar(InputStream in, List<String> paths) throws IOException {
+    var longName = Optional.<String>empty();
     while (true) {
       var header = in.readNBytes(BLOCK);
       if (header.length < BLOCK) {
@@ -90,8 +113,27 @@ final class Archive {
         return Optional.empty();
       }
       long size = number(header, 124, 12);
-      in.skipNBytes((size + BLOCK - 1) / BLOCK * BLOCK);
+      long padded = (size + BLOCK - 1) / BLOCK * BLOCK;
+      if ((header[156] == 'L' || header[156] == 'x') && size < MAX_EXTENSION) {
+        // GNU tar and pax put a long name into an entry of its own, before the file's.
+        var extension = in.readNBytes((int) padded);
+        var text = text(extension, 0, extension.length);
+        longName = header[156] == 'L'
+            ? Optional.of(text)
+            : PAX_PATH.matcher(text).results().findFirst().map(found -> found.group(1));
+        continue;
+      }
+      if (header[156] != 'g' && header[156] != 'K') {
+        var prefix = text(header, 257, 6).equals("ustar") ? text(header, 345, 155) : "";
+        paths.add(longName.orElse(prefix + "/" + text(header, 0, 100)));
+        longName = Optional.empty();
+      }
+      in.skipNBytes(padded);
     }
+  }
+
+  private static String text(byte[] bytes, int from, int length) {
+    return new String(bytes, from, length, StandardCharsets.UTF_8).split("\0", 2)[0];
   }
 
   private static boolean isZero(byte[] header) {

@@ -20,7 +20,7 @@ final class PackageNatives {
   static Map<String, NativeFunction> all() {
     var sums = new FileSums();
     return Map.of("package.sha256", call -> Value.text(sha256(call, 0, sums)), "package.damage", PackageNatives::damage,
-        "package.upload",
+        "package.contents", PackageNatives::contents, "package.upload",
         call -> upload(call, sums), "pegasus_server._upload", call -> upload(call, sums));
   }
 
@@ -53,6 +53,15 @@ final class PackageNatives {
     var file = localFile(call, 0);
     try {
       return Value.text(Archive.damage(file).orElse(""));
+    } catch (IOException e) {
+      throw new NativeFailure("`" + file + "` can't be read: " + e.getMessage());
+    }
+  }
+
+  private static Value contents(NativeCall call) throws NativeFailure {
+    var file = localFile(call, 0);
+    try {
+      return Archive.contents(file).<Value>map(Value.Items::ofTexts).orElse(Value.NONE);
     } catch (IOException e) {
       throw new NativeFailure("`" + file + "` can't be read: " + e.getMessage());
     }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.zip.ZipEntry;
@@ -52,6 +53,20 @@ class ArchiveTest {
   @ValueSource(strings = {"a.tar", "a.tar.gz", "a.tgz", "a.zip"})
   void oneThatIsWholeIsFine(String name) throws Exception {
     assertEquals(Optional.empty(), Archive.damage(archive(name)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"gnu, top", "pax, ./top", "gnu, ."})
+  void contentsAreListedAsTheyAreInstalled(String format, String top) throws Exception {
+    var file = folder.resolve("a.tgz");
+    var from = top.equals(".") ? folder.resolve("top") : folder;
+    assertEquals(0,
+        new ProcessBuilder("tar", "--format", format, "--sort=name", "-czf", file.toString(), "-C", from.toString(),
+            top)
+            .inheritIO().start().waitFor());
+    var directory = "long-name-".repeat(20);
+    assertEquals(Optional.of(List.of("empty", directory, directory + "/program")), Archive.contents(file));
+    assertEquals(Optional.empty(), Archive.contents(archive("a.zip")));
   }
 
   @ParameterizedTest
