@@ -1,3 +1,6 @@
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Properties;
@@ -12,11 +15,17 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** Writes keys and prints each one that is acknowledged, or prints all keys in the topic. */
 public class Client {
     private static final String TOPIC = "ledger";
+    private static final int BROKERS = 3;
 
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws InterruptedException, IOException {
         var settings = new Properties();
+        if (System.getenv("SASL") != null) {
+            try (var in = Files.newInputStream(Path.of(System.getenv("SHARED"), "admin.properties"))) {
+                settings.load(in);
+            }
+        }
         settings.put("bootstrap.servers",
-            Arrays.stream(System.getenv("ADDRESSES").split(" ")).map(address -> address + ":" + System.getenv("BROKER_PORT")).toList());
+            Arrays.stream(System.getenv("ADDRESSES").split(" ")).limit(BROKERS).map(address -> address + ":" + System.getenv("BROKER_PORT")).toList());
         if (arguments[0].equals("write")) {
             write(settings);
         } else {

@@ -23,7 +23,7 @@ final class PracticeArguments {
   static final String ON = "true";
   private static final String OFF = "false";
 
-  @Option(names = "--practice", arity = "0..1", paramLabel = "DIR", fallbackValue = ON, preprocessor = PlaybookFollows.class, description = "Run on a temporary cluster on this machine: the one described in DIR, or in practice/ next to the playbook, or a built-in simulation.")
+  @Option(names = "--practice", arity = "0..1", paramLabel = "DIR", fallbackValue = ON, preprocessor = PlaybookFollows.class, description = "Run on a temporary cluster on this machine: the one described in DIR or in one of its .yml files, or in practice/ next to the playbook, or a built-in simulation.")
   private String practice = OFF;
 
   @Option(names = "--fault", paramLabel = "FAULT", description = "With --practice: inject a fault, such as never-starts=replica-3; `--fault list` lists them.")
@@ -54,7 +54,7 @@ final class PracticeArguments {
 
     /** A misspelled directory is recognized by the playbook after it. */
     private static boolean isDirectory(Stack<String> rest) {
-      return new File(rest.peek()).isDirectory()
+      return new File(rest.peek()).isDirectory() || rest.peek().matches(".*\\.ya?ml")
           || rest.size() > 1 && rest.get(rest.size() - 2).matches("[^-].*\\.upg");
     }
   }

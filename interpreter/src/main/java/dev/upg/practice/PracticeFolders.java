@@ -1,6 +1,7 @@
 package dev.upg.practice;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -9,6 +10,11 @@ import java.util.function.Function;
 /** Reads practice clusters that a directory describes. The implementation is found by {@link ServiceLoader}. */
 public interface PracticeFolders {
   String FILE = "cluster.yml";
+
+  /** Whether the path is a file that stands in for {@link #FILE}: another cluster that uses the scripts next to it. */
+  static boolean isShape(Path path) {
+    return Files.isRegularFile(path) && path.toString().matches(".*\\.ya?ml");
+  }
 
   /**
    * @param directory what relative paths are relative to

@@ -67,6 +67,15 @@ final class PracticeFolderTest {
   }
 
   @Test
+  void anotherShapeSharesTheScripts() throws IOException {
+    Files.writeString(folder.resolve("practice/single.yml"), "name: Single\ngroups: {db: [only-1]}\n");
+    script("install", "echo $HOSTS > \"$TEST/hosts\"");
+    expect(session().run("run", "--practice", "practice/single.yml", "p.upg"), Exit.FINE);
+    assertEquals("only-1\n", Files.readString(folder.resolve("hosts")));
+    expect(run("practice/double.yml"), Exit.REFUSED, "`practice/double.yml` is not a practice directory");
+  }
+
+  @Test
   void optionsAreCheckedAgainstTheDirectory() throws IOException {
     cluster(SOFTWARE);
     expect(run("nowhere"), Exit.REFUSED, "`nowhere` is not a practice directory");

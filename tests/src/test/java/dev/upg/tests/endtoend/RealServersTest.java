@@ -100,6 +100,8 @@ class RealServersTest {
       long start = System.nanoTime();
       var output = switch (test.scenario()) {
         case "undisturbed" -> upg(0, run);
+        case "down" -> repair(run, cluster);
+        case "refused" -> refuseAndFix(run, cluster, test.option("says").orElseThrow()) + upg(0, run);
         case "never-starts" -> failAndFix(run, cluster) + upg(0, List.of("resume", "--yes"));
         case "killed" -> kill(run, test.option("kill-at")) + upg(0, List.of("resume", "--yes"));
         default -> throw new AssertionError("unknown scenario: " + test);
@@ -121,9 +123,11 @@ class RealServersTest {
   private ScriptedCluster start(Case test) throws IOException {
     var context = new PracticeFolders.Context(folder, name -> Optional.ofNullable(System.getenv(name)),
         System.out::println);
-    var faults = Stream.of(test.scenario()).filter("never-starts"::equals).toList();
+    var faults = test.option("fault")
+        .or(() -> Optional.of(test.scenario()).filter(Set.of("never-starts", "down")::contains)).stream().toList();
     var shape = new PracticeShape(test.option("from"), test.option("to"), Optional.empty(), Optional.empty());
-    var plan = PracticeClusters.in(test.playbook().resolveSibling("practice"), context)
+    var plan = PracticeClusters
+        .in(test.playbook().resolveSibling("practice").resolve(test.option("shape").orElse("")), context)
         .plan(new PracticeOptions(Clock.system(), faults, shape));
     try {
       return (ScriptedCluster) plan.start();
@@ -139,7 +143,7 @@ class RealServersTest {
     parameters.keySet()
         .retainAll(Programs.compile(test.playbook()).program().orElseThrow().declaredParameters().keySet());
     parameters.putAll(test.options());
-    parameters.keySet().removeAll(Set.of("from", "to", "kill-at"));
+    parameters.keySet().removeAll(Set.of("from", "to", "kill-at", "shape", "fault", "says"));
     return parameters;
   }
 
@@ -153,6 +157,21 @@ class RealServersTest {
         cluster.awaitHealthy(host);
       }
     }
+    cluster.undoFaults();
+    return output;
+  }
+
+  /** The fault has stopped the second host's server. */
+  private String repair(List<String> run, ScriptedCluster cluster) throws Exception {
+    var output = upg(0, run);
+    var first = Pattern.compile("▸ (\\S+) +1 of ").matcher(output).results().map(match -> match.group(1)).findFirst();
+    assertEquals(cluster.homes().keySet().stream().sorted().skip(1).findFirst(), first, output);
+    return output;
+  }
+
+  private String refuseAndFix(List<String> run, ScriptedCluster cluster, String reason) throws Exception {
+    var output = upg(3, run);
+    assertTrue(Pattern.compile("(?s)preflight\\s+failed.*" + reason).matcher(output).find(), output);
     cluster.undoFaults();
     return output;
   }

@@ -18,16 +18,19 @@ import java.util.List;
 /** Reads and checks a practice directory. */
 public final class FolderReader implements PracticeFolders {
   @Override
-  public PracticeDatabase read(Path folder, Context context) throws IOException {
+  public PracticeDatabase read(Path given, Context context) throws IOException {
+    boolean isShape = PracticeFolders.isShape(context.directory().resolve(given));
+    var description = isShape ? given : given.resolve(FILE);
+    var folder = isShape ? given.resolveSibling("") : given;
     var path = context.directory().resolve(folder).toAbsolutePath();
-    if (!Files.isRegularFile(path.resolve(FILE))) {
+    if (!Files.isRegularFile(context.directory().resolve(description))) {
       throw new PracticeException("`" + folder + "` is not a practice directory: " + FILE + " not found",
           "Pass the directory that contains " + FILE + ". See playbooks/PRACTICE.md.");
     }
     var diagnostics = new Diagnostics();
     ClusterFile file;
-    try (var in = Files.newInputStream(path.resolve(FILE))) {
-      file = ClusterFile.of(Setting.parse(SourceReader.read(in, folder.resolve(FILE), diagnostics)
+    try (var in = Files.newInputStream(context.directory().resolve(description))) {
+      file = ClusterFile.of(Setting.parse(SourceReader.read(in, description, diagnostics)
           .orElseThrow(() -> new PracticeException(diagnostics.sorted().getFirst()))));
     }
     var required = new ArrayList<>(List.of("install", "start", "check"));
