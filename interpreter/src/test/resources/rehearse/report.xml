@@ -4,6 +4,8 @@
     <properties>
       <property name="cluster" value="kv"/>
       <property name="seed" value="7"/>
+      <property name="tried" value="6"/>
+      <property name="available" value="20"/>
     </properties>
     <testcase classname="a&amp;b.upg" name="undisturbed" time="2.000">
     </testcase>
@@ -66,6 +68,12 @@ violation[settings-restored]: weight on kv-1 is off, expected on
     <testcase classname="a&amp;b.upg" name="remaining disasters">
       <error type="interrupted" message="The rehearsal was interrupted"/>
     </testcase>
-    <system-out>Writes aren't checked.</system-out>
+    <system-out>Tried 6 of 20 disasters (30%) in 1m 24s (--seed 7); 1 didn't trigger.
+Never hit (1 of 2 statements):
+  a&amp;b.upg:2:1: restart(
+
+Note: Writes aren't checked.
+Down at once: 1 of 3 servers in the undisturbed run, and 2 (a majority) with slow:1.
+Interrupted. Tried 30% and found 3 violations. The remaining 14 disasters would take about 3m.</system-out>
   </testsuite>
 </testsuites>

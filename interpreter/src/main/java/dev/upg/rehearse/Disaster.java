@@ -55,6 +55,11 @@ public record Disaster(String id, Kind kind, String description, Optional<Span> 
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** Such a run costs several others. */
+    public boolean isRepeated() {
+      return this == KILLS || this == DROPS;
+    }
+
     public String title() {
       return title;
     }

@@ -11,6 +11,7 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
+import dev.upg.rehearse.plan.SourceMap;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
@@ -59,8 +60,7 @@ public final class Marks {
   private static List<Node> changes(CheckedFunction function) {
     var changes = new ArrayList<Node>();
     Children.walk(function.declaration(), node -> {
-      if (node instanceof Expression.RemoteCommand command && command.changes()
-          || node instanceof Expression.Call call && function.module().resolution(call).effect() == Effect.ACTION) {
+      if (SourceMap.isChange(node, function.module())) {
         changes.add(node);
       }
     });

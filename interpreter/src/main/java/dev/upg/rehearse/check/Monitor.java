@@ -4,6 +4,7 @@ import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeState;
+import dev.upg.rehearse.Outage;
 import dev.upg.rehearse.Violation;
 import dev.upg.rehearse.plan.SourceMap;
 import dev.upg.rehearse.plan.Takedown;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -51,11 +53,15 @@ public final class Monitor {
   /** Nodes that were confirmed as stopped, with their last change at that time. */
   private final Map<String, Entry.Intent> retired = new HashMap<>();
   private final List<Violation> broken = new ArrayList<>();
+  private final Outages outages;
+  private final boolean checksAll;
   private boolean disturbed;
   /** Whether a server that was down may be healthy by now. Checking one that is down can take long. */
   private boolean stale;
 
-  public Monitor(ClusterControl cluster, Bound bound, SourceMap sources, Marks marks, PracticeState before) {
+  /** @param checksAll whether to check every server after each change, to see what it does to other nodes */
+  public Monitor(ClusterControl cluster, Bound bound, SourceMap sources, Marks marks, PracticeState before,
+      boolean checksAll) {
     this.cluster = cluster;
     this.bound = bound;
     this.sources = sources;
@@ -63,6 +69,9 @@ public final class Monitor {
     this.simulated = cluster.features().contains(ClusterControl.Feature.SIMULATION);
     this.nodes = cluster.nodes();
     before.servers().forEach(server -> servers.put(server.name(), server));
+    this.checksAll = checksAll && !simulated;
+    this.outages = new Outages(nodes, bound.groups());
+    outages.record(outOfService(), Optional.empty());
   }
 
   public synchronized void on(Entry entry) throws IOException {
@@ -118,6 +127,15 @@ public final class Monitor {
     } else {
       observe(node -> !down.contains(node) && (node.equals(subject) || intent.node().equals(Optional.of(node))));
     }
+    if (checksAll) {
+      var out = outOfService();
+      for (var server : nodes.keySet()) {
+        if (!out.contains(server) && !nodes.get(server).equals(subject) && !cluster.server(server).running()) {
+          out.add(server);
+        }
+      }
+      outages.record(out, sources.statement(intent.key()));
+    }
     if (!disturbed && broken.isEmpty()) {
       cluster.brokenInvariants().forEach((title, text) -> broken.add(
           new Violation(Violation.Invariant.CUSTOM, title, "after " + Trace.title(intent) + ", " + text,
@@ -154,16 +172,16 @@ public final class Monitor {
   }
 
   private void update(List<PracticeState.Server> seen) {
-    var taken = new TreeSet<String>();
+    var taken = new TreeMap<String, String>();
     for (var now : seen) {
       var before = servers.put(now.name(), now);
       var node = nodes.get(now.name());
       if (before.running() && (!now.running() || now.starts() > before.starts()) && lastChange.containsKey(node)) {
         stops.merge(now.name(), 1, Integer::sum);
-        taken.add(node);
+        taken.put(node, now.name());
       }
     }
-    for (var node : taken) {
+    for (var node : taken.keySet()) {
       var others = down();
       others.addAll(unchecked);
       others.removeIf(other -> other.equals(node) || !arePeers(node, other) || excused.contains(node));
@@ -174,7 +192,21 @@ public final class Monitor {
       if (!simulated && marks.isDisruptive(lastChange.get(node))) {
         unchecked.add(node);
       }
+      // A quick restart is over by now, but it added to the servers that were down.
+      var out = outOfService();
+      out.add(taken.get(node));
+      outages.record(out, sources.statement(lastChange.get(node).key()));
     }
+    outages.record(outOfService(), Optional.empty());
+  }
+
+  private Set<String> outOfService() {
+    return servers.values().stream().filter(server -> !server.running() || unchecked.contains(nodes.get(server.name())))
+        .map(PracticeState.Server::name).collect(Collectors.toCollection(HashSet::new));
+  }
+
+  public synchronized Outage outage() {
+    return outages.peak();
   }
 
   private Set<String> down() {
@@ -190,6 +222,7 @@ public final class Monitor {
       servers.put(name, cluster.server(name));
       unchecked.remove(nodes.get(name));
     }
+    outages.record(outOfService(), Optional.empty());
   }
 
   public boolean arePeers(String node, String other) {

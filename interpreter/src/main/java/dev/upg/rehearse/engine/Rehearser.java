@@ -2,9 +2,11 @@ package dev.upg.rehearse.engine;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.source.Span;
 import dev.upg.machines.clock.Clock;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.ClusterControl.Feature;
+import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.RehearsalListener;
 import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.RehearsalRequest;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +31,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,14 +43,18 @@ public final class Rehearser implements Stoppable {
   private final Clock wall = Clock.system();
   private final KillSwitch cancellation = new KillSwitch();
   private final Map<Integer, TrialResult> results = new TreeMap<>();
+  /** The time that a worker spent on each trial, with the start or reset of its cluster. */
+  private final Map<Disaster, Duration> costs = new HashMap<>();
+  private final Activity activity;
   private final AtomicInteger next = new AtomicInteger();
 
-  private record Plan(String cluster, TrialResult undisturbed, Baseline baseline, int available,
-      List<Scenario> scenarios, List<String> unsupported) {}
+  private record Plan(String cluster, TrialResult undisturbed, Baseline baseline, List<Disaster> available,
+      List<Span> statements, List<Scenario> scenarios, List<String> unsupported, Duration cost) {}
 
   public Rehearser(RehearsalRequest request, RehearsalListener listener) {
     this.request = request;
     this.listener = listener;
+    this.activity = new Activity(listener);
   }
 
   /**
@@ -58,33 +67,61 @@ public final class Rehearser implements Stoppable {
     var plan = inParallel(1, this::plan).stream().findAny().orElseThrow(() -> new InterruptedIOException("stopped"));
     if (plan.undisturbed.violations().isEmpty()) {
       listener.planned(plan.cluster, plan.undisturbed, plan.scenarios.stream().map(Scenario::disaster).toList(),
-          plan.available);
+          plan.available.size());
       var start = wall.now();
       inParallel(Math.min(request.jobs(), plan.scenarios.size()), () -> work(plan, start));
     }
-    return new RehearsalResult(plan.cluster, plan.undisturbed, plan.available, List.copyOf(results.values()),
-        plan.unsupported, cancellation.isKilled());
+    return new RehearsalResult(plan.cluster, plan.undisturbed, plan.available.size(), List.copyOf(results.values()),
+        plan.statements, estimate(plan.available, plan), plan.unsupported, cancellation.isKilled());
+  }
+
+  /** The time for those of these disasters that haven't been tried. Each takes the average of its kind, of the single strikes, or the undisturbed run's. */
+  private Duration estimate(List<Disaster> disasters, Plan plan) {
+    var usual = averageCost(kind -> !kind.isRepeated()).orElse(plan.cost);
+    var left = disasters.stream().filter(disaster -> !costs.containsKey(disaster))
+        .collect(Collectors.groupingBy(Disaster::kind, Collectors.counting()));
+    return left.entrySet().stream()
+        .map(kind -> averageCost(kind.getKey()::equals).orElse(usual).multipliedBy(kind.getValue()))
+        .reduce(Duration.ZERO, Duration::plus).dividedBy(request.jobs());
+  }
+
+  private Optional<Duration> averageCost(Predicate<Disaster.Kind> kinds) {
+    var known = costs.keySet().stream().filter(disaster -> kinds.test(disaster.kind())).map(costs::get).toList();
+    return known.stream().reduce(Duration::plus).map(sum -> sum.dividedBy(known.size()));
+  }
+
+  private Stage stage() throws IOException {
+    activity.startingCluster(Thread.currentThread());
+    try {
+      return new Stage(request);
+    } finally {
+      activity.ended(Thread.currentThread());
+    }
   }
 
   private Plan plan() throws IOException, InterruptedException {
-    try (var stage = new Stage(request); var trial = trial(stage, Optional.empty(), Optional.empty())) {
+    var start = wall.now();
+    try (var stage = stage(); var trial = trial(stage, Optional.empty(), Optional.empty())) {
       var result = trial.run(request.keepIn());
       var catalog = trial.catalog();
       boolean passed = result.violations().isEmpty();
-      return new Plan(stage.cluster().description(), result, trial.baseline(), catalog.size(),
+      return new Plan(stage.cluster().description(), result, trial.baseline(), catalog.disasters(),
+          passed ? catalog.statements() : List.of(),
           passed ? catalog.select(request.selection()) : List.of(),
-          passed ? unsupported(stage.control(), trial.baseline()) : List.of());
+          passed ? unsupported(stage.control(), trial.baseline()) : List.of(), wall.since(start));
     }
   }
 
   private Void work(Plan plan, Instant start) throws IOException, InterruptedException {
     var index = take(plan, start);
+    var last = start;
     while (index.isPresent()) {
-      try (var stage = new Stage(request)) {
+      try (var stage = stage()) {
         do {
           try (
               var trial = trial(stage, Optional.of(plan.scenarios.get(index.getAsInt())), Optional.of(plan.baseline))) {
-            finished(index.getAsInt(), trial.run(request.keepIn()), plan, wall.since(start));
+            finished(index.getAsInt(), trial.run(request.keepIn()), plan, wall.since(start), wall.since(last));
+            last = wall.now();
           }
           index = take(plan, start);
         } while (index.isPresent() && stage.control().reset());
@@ -106,7 +143,7 @@ public final class Rehearser implements Stoppable {
       throws IOException, InterruptedException {
     for (var playbook : request.setup()) {
       ControlMachine.Exit exit;
-      try (var setup = new Trial(stage, playbook, Optional.empty(), Optional.empty(), cancellation)) {
+      try (var setup = new Trial(stage, playbook, Optional.empty(), Optional.empty(), cancellation, activity)) {
         exit = setup.operate();
       }
       if (!exit.finished()) {
@@ -116,16 +153,17 @@ public final class Rehearser implements Stoppable {
             .toList());
       }
     }
-    return new Trial(stage, request.playbook(), scenario, baseline, cancellation);
+    return new Trial(stage, request.playbook(), scenario, baseline, cancellation, activity);
   }
 
-  private synchronized void finished(int index, TrialResult result, Plan plan, Duration elapsed) {
+  private synchronized void finished(int index, TrialResult result, Plan plan, Duration elapsed, Duration cost) {
     // A stop can cut a trial's checks short.
     if (cancellation.isKilled()) {
       return;
     }
     results.put(index, result);
-    var forAll = elapsed.dividedBy(results.size()).multipliedBy(plan.scenarios.size() - results.size());
+    costs.put(result.disaster().orElseThrow(), cost);
+    var forAll = estimate(plan.scenarios.stream().map(Scenario::disaster).toList(), plan);
     var remaining = request.selection().time().map(time -> time.minus(elapsed))
         .filter(left -> left.compareTo(forAll) < 0).orElse(forAll);
     listener.finished(result, remaining.isNegative() ? Duration.ZERO : remaining);

@@ -1,6 +1,8 @@
 package dev.upg.rehearse.engine;
 
+import dev.upg.language.source.Span;
 import dev.upg.rehearse.Disaster;
+import dev.upg.rehearse.Outage;
 import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.Violation;
 import java.nio.file.Path;
@@ -8,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What happened in a trial, for the reader of a violation. Thread-safe. */
 final class Story {
@@ -33,8 +36,9 @@ final class Story {
     return strikes;
   }
 
-  synchronized TrialResult result(Optional<Disaster> disaster, boolean triggered, List<Violation> violations,
-      Optional<Path> run, Duration took) {
-    return new TrialResult(disaster, triggered ? strikes : 0, interventions, List.copyOf(lines), violations, run, took);
+  synchronized TrialResult result(Optional<Disaster> disaster, boolean triggered, Set<Span> hit, Outage outage,
+      List<Violation> violations, Optional<Path> run, Duration took) {
+    return new TrialResult(disaster, triggered ? strikes : 0, interventions, List.copyOf(lines),
+        triggered && strikes > 0 ? hit : Set.of(), outage, violations, run, took);
   }
 }

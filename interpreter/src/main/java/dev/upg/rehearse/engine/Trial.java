@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** One run of a playbook with at most one disaster, and an operator who sees it through to the end. */
 final class Trial implements AutoCloseable {
@@ -61,6 +62,7 @@ final class Trial implements AutoCloseable {
   private final Optional<Disaster> disaster;
   private final PracticeState before;
   private final SkippingClock clock;
+  private final Activity activity;
   private final Monitor monitor;
   private final Servers servers;
   private final Injector injector;
@@ -74,7 +76,8 @@ final class Trial implements AutoCloseable {
 
   /** The undisturbed run has neither a scenario nor a baseline. */
   Trial(Stage stage, RehearsalRequest.Playbook playbook, Optional<Scenario> scenario, Optional<Baseline> baseline,
-      KillSwitch cancellation) throws IOException {
+      KillSwitch cancellation, Activity activity) throws IOException {
+    this.activity = activity;
     this.cluster = stage.control();
     this.sources = new SourceMap(playbook.program());
     this.disaster = scenario.map(Scenario::disaster);
@@ -83,7 +86,8 @@ final class Trial implements AutoCloseable {
     this.isModel = stage.isModel();
     this.before = baseline.isPresent() ? baseline.get().before() : cluster.state();
     this.clock = new SkippingClock(stage.clock());
-    this.monitor = new Monitor(cluster, stage.bound(playbook), sources, stage.marks(playbook), before);
+    this.monitor = new Monitor(cluster, stage.bound(playbook), sources, stage.marks(playbook), before,
+        isModel && scenario.isEmpty());
     this.servers = new Servers(cluster, monitor, story, scenario.flatMap(Scenario::event));
     this.injector = new Injector(scenario.map(one -> one.schedule().get()).orElse(Scenario.Schedule.NEVER),
         cluster.hosts(), cluster.scratch(), clock, servers);
@@ -108,7 +112,9 @@ final class Trial implements AutoCloseable {
           injector.trace().changes()));
     }
     var violations = inspect(exit, state).stream().map(upg::withoutSecrets).toList();
-    return story.result(disaster, servers.isTriggered(state), violations,
+    var hit = disaster.flatMap(Disaster::at).map(Set::of).orElseGet(() -> injector.struck().stream()
+        .flatMap(point -> sources.statement(point.place()).stream()).collect(Collectors.toSet()));
+    return story.result(disaster, servers.isTriggered(state), hit, monitor.outage(), violations,
         violations.isEmpty() ? Optional.empty() : upg.keep(keepIn), wall.since(start));
   }
 
@@ -121,8 +127,10 @@ final class Trial implements AutoCloseable {
       var waits = new ConcurrentHashMap<Long, Integer>();
       var exit = upg.invoke(mode, event -> {
         monitor.on(event);
+        activity.on(this, event);
         followWaits(event, waits);
       }, question -> story.intervened("the operator answers yes: " + question.replace('\n', ' ')));
+      activity.ended(this);
       servers.throwFailure();
       if (exit.finished()) {
         story.add(command + " succeeds");

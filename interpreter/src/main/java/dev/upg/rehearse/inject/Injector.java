@@ -13,8 +13,10 @@ import dev.upg.run.journal.Journal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Strikes at the scheduled points of one trial, across all its processes. Thread-safe. */
@@ -34,6 +36,7 @@ public final class Injector {
   }
 
   private final Trace trace = new Trace();
+  private final Set<String> struck = new HashSet<>();
   private final Scenario.Schedule schedule;
   private final List<DirectHost> hosts;
   private final HeldJobs held;
@@ -54,7 +57,13 @@ public final class Injector {
   }
 
   synchronized Optional<Strike> strike(Point point) {
-    return schedule.at(point);
+    var strike = schedule.at(point);
+    strike.ifPresent(any -> struck.add(point.name()));
+    return strike;
+  }
+
+  public synchronized List<Point> struck() {
+    return trace.points().stream().filter(point -> struck.contains(point.name())).toList();
   }
 
   /** @param durable whether to wait for the disk as a real run does. A file survives a simulated kill without that */

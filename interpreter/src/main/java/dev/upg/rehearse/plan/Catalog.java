@@ -11,6 +11,7 @@ import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.run.journal.Place;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -37,27 +38,29 @@ public final class Catalog {
   /** A run with repeated strikes costs several others, so its kind gets fewer turns. */
   private static final int REPEATED_COST = 8;
 
-  /** Within a kind, these are tried in order. */
+  /** Each kind is tried once at each statement of the playbook, then once at each statement of the functions that it calls, then everywhere else. */
+  private enum Round {
+    PLAYBOOK, FUNCTIONS, REST
+  }
+
+  /** Within a round and a kind, these are tried in order. */
   private enum Priority { TAKEDOWN, CHANGE, OTHER }
+
+  private record Target(Place place, Priority priority) {
+    static final Target EVERYWHERE = new Target(Place.ROOT, Priority.OTHER);
+  }
 
   private final Baseline baseline;
   private final ClusterControl cluster;
   private final SourceMap sources;
-  private final Map<Scenario, Priority> scenarios = new LinkedHashMap<>();
+  private final Map<Scenario, Target> scenarios = new LinkedHashMap<>();
 
   /** @param peers whether two nodes share a group */
   public Catalog(Baseline baseline, ClusterControl cluster, SourceMap sources, BiPredicate<String, String> peers) {
     this.baseline = baseline;
     this.cluster = cluster;
     this.sources = sources;
-    // A probe belongs to the statement that writes the next entry.
-    var next = Place.ROOT;
-    for (var point : baseline.points().reversed()) {
-      next = point.type().isEntry() ? point.place() : next;
-      addStrikes(point.type() == Point.Type.PROBE || point.type() == Point.Type.CALL
-          ? new Point(point.type(), point.name(), next, point.text())
-          : point);
-    }
+    baseline.points().forEach(this::addStrikes);
     baseline.points().stream().dropWhile(point -> point.type() != Point.Type.INTENT)
         .filter(point -> point.type().isEntry() && !point.place().equals(Place.ROOT)).forEach(this::addDrifts);
     if (cluster.features().contains(Feature.LEADERS)) {
@@ -75,11 +78,16 @@ public final class Catalog {
     addKillsWithDrops();
   }
 
-  public int size() {
-    return scenarios.size();
+  public List<Disaster> disasters() {
+    return scenarios.keySet().stream().map(Scenario::disaster).toList();
   }
 
-  /** The kinds take turns, so that even a short rehearsal tries each of them. */
+  /** The statements that have a disaster, and the changes that the undisturbed run didn't reach. */
+  public List<Span> statements() {
+    return Stream.concat(disasters().stream().flatMap(disaster -> disaster.at().stream()), sources.changes()).distinct()
+        .sorted(Comparator.comparingInt(Span::start)).toList();
+  }
+
   public List<Scenario> select(RehearsalRequest.Selection selection) throws RehearsalRefused {
     for (var name : selection.only()) {
       if (Stream.of(Kind.values()).map(Kind::id).noneMatch(name::equals)
@@ -92,20 +100,34 @@ public final class Catalog {
     }
     var chosen = scenarios.keySet().stream()
         .filter(one -> selection.only().isEmpty() || selection.only().stream().anyMatch(name -> matches(one, name)))
-        .sorted(Comparator.<Scenario, Priority>comparing(scenarios::get).thenComparingLong(
+        .sorted(Comparator.<Scenario, Priority>comparing(one -> scenarios.get(one).priority()).thenComparingLong(
             one -> new SplittableRandom(selection.seed() ^ (long) one.disaster().id().hashCode() << Integer.SIZE)
                 .nextLong()))
         .toList();
-    var turns = new EnumMap<Kind, Integer>(Kind.class);
-    var turn = new IdentityHashMap<Scenario, Integer>();
+    var seen = new HashSet<List<Object>>();
+    var rounds = new EnumMap<Round, List<Scenario>>(Round.class);
     for (var one : chosen) {
       var kind = one.disaster().kind();
-      turn.put(one, turns.getOrDefault(kind, 0));
-      turns.merge(kind, kind == Kind.KILLS || kind == Kind.DROPS ? REPEATED_COST : 1, Integer::sum);
+      boolean first = seen.add(List.of(kind, one.disaster().at()));
+      boolean firstInFunction = seen.add(List.of(kind, scenarios.get(one).place().pattern()));
+      rounds.computeIfAbsent(first ? Round.PLAYBOOK : firstInFunction ? Round.FUNCTIONS : Round.REST,
+          round -> new ArrayList<>()).add(one);
     }
-    return chosen.stream()
-        .sorted(Comparator.<Scenario, Integer>comparing(turn::get).thenComparing(one -> one.disaster().kind()))
-        .limit(selection.points().orElse(Integer.MAX_VALUE)).toList();
+    return rounds.values().stream().flatMap(Catalog::inTurns).limit(selection.points().orElse(Integer.MAX_VALUE))
+        .toList();
+  }
+
+  /** The kinds take turns, so that even a short rehearsal tries each of them. */
+  private static Stream<Scenario> inTurns(List<Scenario> round) {
+    var turns = new EnumMap<Kind, Integer>(Kind.class);
+    var turn = new IdentityHashMap<Scenario, Integer>();
+    for (var one : round) {
+      var kind = one.disaster().kind();
+      turn.put(one, turns.getOrDefault(kind, 0));
+      turns.merge(kind, kind.isRepeated() ? REPEATED_COST : 1, Integer::sum);
+    }
+    return round.stream()
+        .sorted(Comparator.<Scenario, Integer>comparing(turn::get).thenComparing(one -> one.disaster().kind()));
   }
 
   private static boolean matches(Scenario scenario, String name) {
@@ -175,7 +197,8 @@ public final class Catalog {
       default -> Priority.OTHER;
     };
     scenarios.put(new Scenario(disaster(kind, sources.statement(point.place()).map(Span::line).orElse(0) + ":" + digest,
-        strike.at(point) + then, point.place()), () -> onceAt(List.of(point), strike), event), priority);
+        strike.at(point) + then, point.place()), () -> onceAt(List.of(point), strike), event),
+        new Target(point.place(), priority));
   }
 
   private void addServerEvents(Takedown takedown, BiPredicate<String, String> peers) {
@@ -187,22 +210,22 @@ public final class Catalog {
             case ClusterControl.NEVER_STARTS -> disaster(Kind.NEVER_STARTS, server, server + " doesn't start", place);
             case ClusterControl.SLOW -> disaster(Kind.SLOW, server, server + " is slow to recover", place);
             default -> disaster(Kind.FAULT, fault + ":" + server, server + " has the fault `" + fault + "`", place);
-          }, new Scenario.Fault(fault, server));
+          }, place, new Scenario.Fault(fault, server));
         }
       } else if (!node.equals(takedown.node()) && !takedown.others().contains(node) && peers.test(node, takedown.node())
           && cluster.features().contains(Feature.CRASHES)) {
         add(disaster(Kind.CRASH, server + ":" + takedown.node(),
             server + " crashes while " + takedown.node() + " is down", place),
-            new Scenario.Crash(server, takedown.node()));
+            place, new Scenario.Crash(server, takedown.node()));
       }
     });
   }
 
-  private void add(Disaster disaster, Scenario.ServerEvent event) {
+  private void add(Disaster disaster, Place place, Scenario.ServerEvent event) {
     // A gate that passes too early does the most harm when another node follows.
     boolean last = baseline.takedowns().getLast().node().equals(cluster.nodes().get(event.server()));
     scenarios.put(new Scenario(disaster, () -> Scenario.Schedule.NEVER, Optional.of(event)),
-        last ? Priority.CHANGE : Priority.TAKEDOWN);
+        new Target(place, last ? Priority.CHANGE : Priority.TAKEDOWN));
   }
 
   private void addRepeated(Kind kind, String what, List<Strike> strikes) {
@@ -212,11 +235,11 @@ public final class Catalog {
           what + " " + when + " one in " + STRIDE
               + (points.getFirst().type().isEntry() ? " journal entries" : " commands"),
           Place.ROOT),
-          () -> onceAt(points, strike), Optional.empty()), Priority.OTHER));
+          () -> onceAt(points, strike), Optional.empty()), Target.EVERYWHERE));
     }
     IntStream.rangeClosed(1, RANDOM_RUNS).forEach(number -> scenarios.put(new Scenario(
         disaster(kind, "random-" + number, what + " at random points, also during recovery", Place.ROOT),
-        () -> atRandom(number, strikes), Optional.empty()), Priority.OTHER));
+        () -> atRandom(number, strikes), Optional.empty()), Target.EVERYWHERE));
   }
 
   /** Recovery from one disaster must survive another. */
@@ -230,7 +253,7 @@ public final class Catalog {
               var kills = onceAt(entries, share % 2 == 0 ? Strike.KILL_BEFORE : Strike.KILL_AFTER);
               var drops = onceAt(changes, share <= STRIDE / 2 ? Strike.DROP_BEFORE : Strike.DROP_AFTER);
               return point -> kills.at(point).or(() -> drops.at(point));
-            }, Optional.empty()), Priority.OTHER));
+            }, Optional.empty()), Target.EVERYWHERE));
   }
 
   /** Deals out the points that can have this strike to runs numbered from 1. */

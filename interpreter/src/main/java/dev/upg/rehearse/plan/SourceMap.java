@@ -1,15 +1,22 @@
 package dev.upg.rehearse.plan;
 
+import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Block;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
+import dev.upg.language.type.Effect;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds what the journal refers to in the sources. */
 public final class SourceMap {
@@ -38,6 +45,23 @@ public final class SourceMap {
       part = step;
     }
     return found.map(Statement::span);
+  }
+
+  /** The statements of the playbook itself that make a change, whether or not a run reaches them. Those with a block are left out. */
+  Stream<Span> changes() {
+    var found = new ArrayList<Statement>();
+    program.unit().statements().forEach(top -> Children.walk(top, node -> {
+      if (node instanceof Statement statement && !Children.any(node, Block.class::isInstance)
+          && Children.any(node, part -> isChange(part, program.module()))) {
+        found.add(statement);
+      }
+    }));
+    return found.stream().map(Statement::span);
+  }
+
+  public static boolean isChange(Node node, CheckedModule module) {
+    return node instanceof Expression.RemoteCommand command && command.changes()
+        || node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION;
   }
 
   private static Optional<Block> block(Statement statement, Step part) {

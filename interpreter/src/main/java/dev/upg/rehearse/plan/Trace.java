@@ -6,6 +6,7 @@ import dev.upg.machines.host.CommandResult;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -36,8 +37,17 @@ public final class Trace {
   /** A command that changes a node, as that node received it. */
   public record Change(Entry.Intent intent, String host, Command command) {}
 
+  /** A probe gets the place of the next entry, which its statement writes. */
   public synchronized List<Point> points() {
-    return List.copyOf(points.values());
+    var placed = new ArrayList<Point>();
+    var next = Place.ROOT;
+    for (var point : List.copyOf(points.values()).reversed()) {
+      next = point.type().isEntry() ? point.place() : next;
+      placed.add(point.type() == Point.Type.PROBE || point.type() == Point.Type.CALL
+          ? new Point(point.type(), point.name(), next, point.text())
+          : point);
+    }
+    return List.copyOf(placed.reversed());
   }
 
   public synchronized Point entry(Entry entry) {

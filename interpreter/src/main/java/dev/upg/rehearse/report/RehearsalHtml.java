@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 
-/** The usual HTML report of a failing run, with its violations on top. */
+/** The usual HTML report of a failing run, with its violations and the rehearsal's summary on top. */
 public final class RehearsalHtml {
   private RehearsalHtml() {}
 
@@ -29,7 +29,7 @@ public final class RehearsalHtml {
     var violations = Finding.in(List.of(trial)).stream()
         .map(finding -> new HtmlReport.Violation(finding.violation().message(), report.details(finding))).toList();
     var page = new StringWriter();
-    HtmlReport.write(run, violations, ZoneId.systemDefault(), new PrintWriter(page));
+    HtmlReport.write(run, violations, RehearsalText.summary(report), ZoneId.systemDefault(), new PrintWriter(page));
     return Files.writeString(folder.report("rehearsal.html"), page.toString());
   }
 }

@@ -21,6 +21,14 @@ public final class RehearsalJson {
         .put("playbook", report.playbook().toString()).put("cluster", result.cluster()).put("seed", report.seed())
         .put("tookMs", report.took().toMillis()).put("stopped", result.stopped()).put("available", result.available());
     result.unsupported().forEach(json.putArray("unsupported")::add);
+    var coverage = new Coverage(report);
+    json.put("tried", result.trials().size()).put("restMs", result.rest().toMillis());
+    var neverHit = json.putArray("neverHit");
+    coverage.neverHit().forEach(at -> place(Optional.of(at),
+        neverHit.addObject().put("statement", at.text().lines().findFirst().orElse(""))));
+    json.put("servers", result.undisturbed().outage().total()).put("mostDown",
+        coverage.worst().outage().servers().size());
+    coverage.warnings().forEach(json.putArray("warnings")::add);
     var kinds = json.putObject("kinds");
     report.byKind().forEach((kind, trials) -> kinds.putObject(kind.id())
         .put("passed", RehearsalReport.count(trials, Verdict.PASSED))
@@ -50,6 +58,8 @@ public final class RehearsalJson {
     });
     json.put("triggered", trial.strikes()).put("interventions", trial.interventions())
         .put("tookMs", trial.took().toMillis());
+    trial.outage().servers().forEach(json.putArray("downAtOnce")::add);
+    json.put("majorityDown", !trial.outage().majorities().isEmpty());
     trial.story().forEach(json.putArray("steps")::add);
     var violations = json.putArray("violations");
     trial.violations().forEach(violation -> violation(violation, violations.addObject()));

@@ -24,6 +24,8 @@ public final class RehearsalJunit {
     xml.open("properties");
     xml.empty("property", "name", "cluster", "value", report.result().cluster());
     xml.empty("property", "name", "seed", "value", report.seed());
+    xml.empty("property", "name", "tried", "value", report.result().trials().size());
+    xml.empty("property", "name", "available", "value", report.result().available());
     xml.close("properties");
     runs.forEach(trial -> testCase(report, trial, xml));
     // Without this, a CI server would show a rehearsal that was cut short as passed.
@@ -32,9 +34,7 @@ public final class RehearsalJunit {
       xml.empty("error", "type", "interrupted", "message", "The rehearsal was interrupted");
       xml.close("testcase");
     }
-    if (!report.result().unsupported().isEmpty()) {
-      xml.text("system-out", String.join("\n", report.result().unsupported()));
-    }
+    xml.text("system-out", RehearsalText.summary(report));
     xml.close("testsuite");
     xml.close("testsuites");
   }

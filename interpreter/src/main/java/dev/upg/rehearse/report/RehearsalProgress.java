@@ -21,6 +21,8 @@ import java.util.function.Supplier;
 /** One line that a terminal rewrites in place. A log gets it after the first disaster, then twice a minute. */
 public final class RehearsalProgress implements RehearsalListener, AutoCloseable {
   private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
+  /** After this long without a result, the wait matters more than the estimate. */
+  private static final Duration STALLED = Duration.ofSeconds(5);
   private static final String ERASE_LINE = "\r\u001b[K";
 
   private final PrintWriter out;
@@ -32,6 +34,8 @@ public final class RehearsalProgress implements RehearsalListener, AutoCloseable
   private Instant logged;
   private OptionalInt planned = OptionalInt.empty();
   private Optional<Instant> end = Optional.empty();
+  private Optional<String> waiting = Optional.empty();
+  private Instant lastResult;
   private int done;
   private int failed;
   private boolean closed;
@@ -44,6 +48,7 @@ public final class RehearsalProgress implements RehearsalListener, AutoCloseable
     this.selection = selection;
     this.start = time.get();
     this.logged = start;
+    this.lastResult = start;
   }
 
   /** Prints a line only once, because every cluster reports the same steps when it starts. */
@@ -67,12 +72,18 @@ public final class RehearsalProgress implements RehearsalListener, AutoCloseable
   @Override
   public synchronized void finished(TrialResult trial, Duration remaining) {
     done++;
+    lastResult = time.get();
     failed += trial.violations().isEmpty() ? 0 : 1;
     end = Optional.of(time.get().plus(remaining));
     if (done == 1 && planned.orElse(0) > 1) {
       logged = Instant.MIN;
     }
     tick();
+  }
+
+  @Override
+  public synchronized void waiting(Optional<String> what) {
+    waiting = what;
   }
 
   public synchronized void tick() {
@@ -87,11 +98,15 @@ public final class RehearsalProgress implements RehearsalListener, AutoCloseable
 
   private String status(Instant now) {
     var elapsed = "[" + TimeText.whole(Duration.between(start, now)) + "] ";
+    var wait = waiting.map(what -> "; " + Cells.oneLine(what)).orElse("");
     if (planned.isEmpty()) {
-      return elapsed + "undisturbed run";
+      return elapsed + "undisturbed run" + wait;
     }
-    return elapsed + done + " of " + planned.getAsInt() + " done, " + failed + " failed" + end.filter(now::isBefore)
-        .map(at -> ", about " + TimeText.whole(Duration.between(now, at)) + " left").orElse("");
+    var counts = elapsed + done + " of " + planned.getAsInt() + " done, " + failed + " failed";
+    var full = counts + end.filter(now::isBefore)
+        .map(at -> ", about " + TimeText.whole(Duration.between(now, at)) + " left").orElse("") + wait;
+    boolean fits = !screen.live() || Cells.width(full) < screen.width().getAsInt();
+    return fits || wait.isEmpty() || now.isBefore(lastResult.plus(STALLED)) ? full : counts + wait;
   }
 
   private void print(String text) {

@@ -81,7 +81,7 @@ public record RehearsalReport(Path playbook, RehearsalResult result, long seed, 
     return details;
   }
 
-  private static String statement(Span at) {
+  static String statement(Span at) {
     return at + ": " + at.text().lines().findFirst().orElse("");
   }
 }

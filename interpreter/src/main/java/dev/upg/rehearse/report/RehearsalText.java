@@ -2,7 +2,6 @@ package dev.upg.rehearse.report;
 
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.source.Span;
-import dev.upg.machines.clock.TimeText;
 import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.TrialResult.Verdict;
@@ -12,6 +11,7 @@ import dev.upg.show.view.Screen.Style;
 import dev.upg.show.view.Table;
 import dev.upg.show.view.Table.Cell;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,12 +24,40 @@ public final class RehearsalText {
     for (var finding : report.findings()) {
       out.println(finding(report, finding, screen));
     }
+    var coverage = new Coverage(report);
+    if (coverage.isPlanned()) {
+      out.println(coverage.tried() + "\n");
+    }
     if (!report.result().trials().isEmpty()) {
       counts(report).lines(screen, Integer.MAX_VALUE).forEach(out::println);
       out.println();
     }
-    report.result().unsupported().forEach(sentence -> out.println("Note: " + Cells.visible(sentence)));
-    out.println(screen.paint(Style.BOLD, conclusion(report)));
+    ending(report, screen).forEach(out::println);
+  }
+
+  /** The text without its violations and its table, for the other formats. */
+  static String summary(RehearsalReport report) {
+    var coverage = new Coverage(report);
+    return (coverage.isPlanned() ? coverage.tried() + "\n" : "")
+        + String.join("\n", ending(report, Screen.plain(true)));
+  }
+
+  /** What wasn't tested, how many servers were down, and the conclusion. */
+  private static List<String> ending(RehearsalReport report, Screen screen) {
+    var coverage = new Coverage(report);
+    var lines = new ArrayList<String>();
+    var neverHit = coverage.neverHit();
+    if (!neverHit.isEmpty()) {
+      lines.add("Never hit (" + neverHit.size() + " of "
+          + RunReport.count(report.result().statements().size(), "statement") + "):");
+      neverHit.forEach(at -> lines.add("  " + Cells.visible(RehearsalReport.statement(at))));
+      lines.add("");
+    }
+    report.result().unsupported().forEach(sentence -> lines.add("Note: " + Cells.visible(sentence)));
+    lines.add(coverage.downAtOnce());
+    coverage.warnings().forEach(text -> lines.add(screen.paint(Style.YELLOW, "Warning:") + " " + indented(text, 9)));
+    lines.add(screen.paint(Style.BOLD, coverage.conclusion()));
+    return lines;
   }
 
   /** For {@code --list}. */
@@ -68,18 +96,5 @@ public final class RehearsalText {
   private static Cell count(List<TrialResult> trials, Verdict verdict, Style style) {
     long count = RehearsalReport.count(trials, verdict);
     return Cell.of(Long.toString(count), count == 0 ? Style.DIM : style);
-  }
-
-  private static String conclusion(RehearsalReport report) {
-    var result = report.result();
-    if (result.undisturbed().verdict() == Verdict.VIOLATED) {
-      return "The undisturbed run failed, so no disaster was tried.";
-    }
-    int found = report.findings().size();
-    long missed = RehearsalReport.count(result.trials(), Verdict.NOT_TRIGGERED);
-    return (result.stopped() ? "Interrupted. " : "")
-        + (found == 0 ? "No violations" : RunReport.count(found, "violation")) + ". Tried " + result.trials().size()
-        + " of " + RunReport.count(result.available(), "disaster") + " in " + TimeText.of(report.took()) + " (--seed "
-        + report.seed() + ")" + (missed == 0 ? "." : "; " + missed + " didn't trigger.");
   }
 }

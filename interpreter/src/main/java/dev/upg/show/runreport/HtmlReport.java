@@ -27,10 +27,12 @@ public final class HtmlReport {
 
   /** @param zone in which times are told */
   public static void write(RunReport report, ZoneId zone, PrintWriter out) {
-    write(report, List.of(), zone, out);
+    write(report, List.of(), "", zone, out);
   }
 
-  public static void write(RunReport report, List<Violation> violations, ZoneId zone, PrintWriter out) {
+  /** @param rehearsal the summary of the rehearsal that found the violations */
+  public static void write(RunReport report, List<Violation> violations, String rehearsal, ZoneId zone,
+      PrintWriter out) {
     var html = new Html();
     var times = new Times(zone);
     html.open("html", "lang", "en").open("head").empty("meta", "charset", "utf-8").empty("meta", "name", "viewport",
@@ -43,7 +45,7 @@ public final class HtmlReport {
         .style(css()).close().open("body");
     header(report, !violations.isEmpty(), times, html);
     html.open("main");
-    violations(violations, html);
+    violations(violations, rehearsal, html);
     Failures.write(report, times, html);
     var facts = new Facts(report, times, html);
     facts.summary();
@@ -60,7 +62,7 @@ public final class HtmlReport {
     out.print("<!doctype html>\n" + html);
   }
 
-  private static void violations(List<Violation> violations, Html html) {
+  private static void violations(List<Violation> violations, String rehearsal, Html html) {
     if (violations.isEmpty()) {
       return;
     }
@@ -71,7 +73,7 @@ public final class HtmlReport {
           .text("code", text, "style", "white-space:pre-wrap").close());
       html.close().close();
     }
-    html.close();
+    html.text("h3", "The whole rehearsal").text("pre", rehearsal, "style", "white-space:pre-wrap").close();
   }
 
   private static String label(NodeRecord.Fate fate) {

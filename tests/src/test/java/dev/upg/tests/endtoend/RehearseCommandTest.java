@@ -49,7 +49,9 @@ final class RehearseCommandTest {
         .findFirst().orElseThrow();
 
     var page = Files.readString(folder.resolve(run.get("report").asText()));
-    for (var part : List.of("rehearsal failed", "&lt;b&gt;$HOME", "class=\"chart\"", "mine.upg:")) {
+    for (var part : List.of("rehearsal failed", "&lt;b&gt;$HOME", "class=\"chart\"", "mine.upg:",
+        "Down at once: 0 of 3",
+        "would take about")) {
       assertTrue(page.contains(part), part);
     }
 
@@ -102,7 +104,7 @@ final class RehearseCommandTest {
     try (var upg = UpgProcess.start(folder, "-Djava.io.tmpdir=" + folder, "rehearse", "a.upg", "--practice", PRACTICE,
         "--only", "kill,drop", "--jobs", "1")) {
       assertEquals(3, upg.readUntil("] 1 of ").signal("TERM").end(), upg::seen);
-      assertTrue(upg.seen().contains("Interrupted. No violations. Tried "), upg::seen);
+      assertTrue(upg.seen().matches("(?s).*\nInterrupted\\. Tried [0-9.]+% and found no violations\\..*"), upg::seen);
     }
     try (var left = Files.list(folder)) {
       assertEquals(List.of(folder.resolve("a.upg")), left.toList());

@@ -147,7 +147,10 @@ class TutorialTest {
 
   /** What two runs of the same commands have in common. */
   private static String anyTime(String text) {
-    return text.replaceAll("\\d+ acknowledged", "N acknowledged").replaceAll("of \\d+ disasters", "of N disasters")
+    return text.replaceAll("\\d+ acknowledged", "N acknowledged")
+        .replaceAll("\\b(of|remaining) \\d+ disasters", "$1 N disasters")
+        .replaceAll("(disasters \\(|Tried )[\\d.]+%", "$1SHARE")
+        .replaceAll("would take about [^\\n]*", "would take about SPAN")
         .replaceAll("\\d\\d:\\d\\d:\\d\\d", "TIME")
         .replaceAll("\\d{8}-\\d{6}-[0-9a-f]{4}", "RUN")
         .replaceAll("\\d{4}-\\d\\d-\\d\\d( \\d\\d:\\d\\d)?", "DAY").replaceAll("\\S+@\\S+, process \\d+", "WHO")

@@ -9,10 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
+import dev.upg.language.source.Span;
 import dev.upg.practice.PracticeException;
 import dev.upg.practice.script.Processes;
 import dev.upg.practice.script.ScriptFiles;
 import dev.upg.rehearse.Disaster;
+import dev.upg.rehearse.Outage;
 import dev.upg.rehearse.RehearsalListener;
 import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.TrialResult;
@@ -26,12 +28,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RehearserTest {
   @TempDir
@@ -89,6 +95,73 @@ final class RehearserTest {
   }
 
   @Test
+  void eachKindIsTriedAtEachStatementBeforeAnyOfThemTwice() throws IOException {
+    var order = planned(CAREFUL, 1).stream().map(one -> List.of(one.kind(), one.at())).toList();
+    var distinct = order.stream().distinct().toList();
+    assertTrue(distinct.size() > 2 * Disaster.Kind.values().length && order.size() > distinct.size(), order::toString);
+    assertEquals(distinct, order.subList(0, distinct.size()));
+  }
+
+  @Test
+  void theStatementsOfAFunctionAreDistinctToo() throws IOException {
+    var order = planned("""
+        action work(node: node) { remote node "echo 1"; remote node "echo 2"; remote node "echo 3" }
+        foreach node in kv { work(node) }""", 1).stream().filter(one -> one.kind() == Disaster.Kind.REBOOT)
+        .map(one -> one.description().replaceAll(".*`(.*)`.*", "$1")).toList();
+    assertEquals(Set.of("echo 1", "echo 2", "echo 3"), Set.copyOf(order.subList(0, 3)));
+  }
+
+  @Test
+  void aChangeThatNoRunReachesIsAmongTheStatements() throws IOException {
+    var result = toy.run("remote kv[0] \"true\"\nif not healthy(kv) { restart(kv[1]) }", 1, "fail:24");
+    assertEquals(List.of("remote kv[0] \"true\"", "if not healthy(kv) { restart(kv[1]) }", "restart(kv[1])"),
+        result.statements().stream().map(Span::text).toList());
+    assertEquals(Set.of(result.statements().getFirst()), result.trials().getFirst().hit());
+    assertTrue(result.rest().isPositive());
+  }
+
+  @Thorough
+  @Test
+  void aRunWithManyStrikesHitsTheirStatements() throws IOException {
+    var statements = "remote kv[0] \"true\"\nremote kv[1] \"true\"";
+    var result = toy.run(statements, 4, planned(statements, 1).stream().map(Disaster::id)
+        .filter(id -> id.startsWith("drops:during")).toArray(String[]::new));
+    assertEquals(Set.copyOf(result.statements()),
+        result.trials().stream().flatMap(trial -> trial.hit().stream()).collect(Collectors.toSet()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      0 | remote kv[0] "true"
+      1 | foreach node in kv { restart(node); wait until healthy(kv) timeout 1m }
+      2 | foreach node in kv batch 2 { restart(node); pause 1m; wait until healthy([node]) timeout 1m }
+      3 | foreach node in kv { remote node "./kv stop" }; foreach node in kv { remote node "./kv start" }; wait until healthy(kv) timeout 1m
+      3 | remote kv[0] "rm ../*/running"; remote kv[0] "for d in ../kv-?; do echo 1.0 > $d/running; done"
+      """)
+  void serversDownOnPurposeAreCountedToo(int down, String statements) throws IOException {
+    var run = toy.run(statements, 0).undisturbed();
+    assertEquals(List.of(), run.violations());
+    assertEquals(down, run.outage().servers().size());
+    assertEquals(down < 2 ? List.of() : List.of(run.outage().servers()),
+        run.outage().majorities().stream().map(Outage.Majority::nodes).toList());
+  }
+
+  @Test
+  void theListenerLearnsWhatTheRunIsWaitingFor() throws IOException {
+    var seen = new ArrayList<String>();
+    new Rehearser(toy.request("foreach node in [kv[1]] { restart(node); wait until healthy(kv) timeout 1m }", 1, 0),
+        new RehearsalListener() {
+          @Override
+          public void waiting(Optional<String> what) {
+            seen.add(what.orElse(""));
+          }
+        }).execute();
+    assertEquals(List.of("starting the practice cluster", "kv-2: running `./kv restart`",
+        "kv-2: waiting until healthy(kv)"), seen.stream().filter(text -> !text.isEmpty()).distinct().toList());
+    assertEquals("", seen.getLast());
+  }
+
+  @Test
   void aCrashThatDoesNotHappenDoesNotPass() throws IOException {
     Files.writeString(toy.file("stop"), "#!/bin/sh\n");
     assertEquals(TrialResult.Verdict.NOT_TRIGGERED, toy.run(ROLL, 1, "crash").trials().getFirst().verdict());
@@ -102,6 +175,7 @@ final class RehearserTest {
     var trial = toy.run(ROLL, 1, "crash:kv-3:kv-1").trials().getFirst();
     assertEquals(TrialResult.Verdict.PASSED, trial.verdict(), trial::toString);
     assertEquals("kv-3 crashes while kv-1 is down", trial.story().getFirst());
+    assertEquals(List.of("kv-1", "kv-3"), trial.outage().servers());
   }
 
   @Test
