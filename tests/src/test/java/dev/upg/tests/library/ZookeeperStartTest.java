@@ -1,0 +1,102 @@
+package dev.upg.tests.library;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.Thorough;
+import dev.upg.practice.script.ScriptFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A ZooKeeper server comes back with its configuration. The server's process is a shell, and the test responds to {@code srvr}. */
+@Thorough
+class ZookeeperStartTest {
+  @TempDir
+  private Path home;
+
+  private static OnThisMachine machine(int port, String config, String startCommand) {
+    return new OnThisMachine("""
+        playbook "ZooKeeper"
+        use service
+        use zookeeper
+        inventory {
+          group host {
+            nodes 1; home: path; port: int = %d; address: string = "127.0.0.1"; config: path = "%s"
+            unit: string?; start_command: %s; stop_command: string?; log: path?
+          }
+        }
+        %%s
+        """.formatted(port, config, startCommand));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+      zoo.cfg              | HOME/zoo.cfg
+      /etc/it's zk/zoo.cfg | /etc/it's zk/zoo.cfg
+      """)
+  void theDefaultStartPassesTheConfiguration(String config, String passed) throws IOException {
+    ScriptFiles.run("sh", "-ec",
+        "cd \"$0\"; mkdir bin; echo 'printf %s \"$2\" > passed' > bin/zkServer.sh; chmod +x bin/*", home.toString());
+    assertEquals(List.of(), machine(1, config, "string?").said(home, "zookeeper.server(host[0]).start()"));
+    assertEquals(passed.replace("HOME", home.toString()), Files.readString(home.resolve("passed")));
+  }
+
+  @Test
+  void anArchiveMustNotReplaceTheConfiguration() throws IOException {
+    ScriptFiles.run("sh", "-ec",
+        "cd \"$0\"; mkdir -p zk/bin bin; touch zk/bin/zkServer.sh bin/zoo.cfg; tar czf zk.tgz zk", home.toString());
+    var said = upgrade("bin/zoo.cfg", "archive: \"" + home + "/zk.tgz\"", "");
+    assertTrue(said.contains("host-1 was not stopped: the archive would replace bin/zoo.cfg"), said);
+    assertEquals("3.8.4", StandInServer.starts(home));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      echo forceSync = no >> zoo.cfg |           | forceSync was yes, is no
+      echo forceSync = no >> zoo.cfg | forceSync | upgraded
+      echo dataDir:/tmp >> zoo.cfg   |           | dataDir was data, is /tmp
+      rm zoo.cfg                     |           | forceSync is gone
+      """)
+  void aChangedSettingIsReported(String edit, String expected, String outcome) throws IOException {
+    Files.writeString(home.resolve("zoo.cfg"), "dataDir=data\r\n#forceSync=no\r\n");
+    var said = upgrade("zoo.cfg", "command: \"echo $VERSION > installed; " + edit + "\"", String.valueOf(expected));
+    assertTrue(said.contains(outcome), said);
+  }
+
+  private String upgrade(String config, String source, String expected) throws IOException {
+    StandInServer.install(home, "3.8.4", "zookeeper.QuorumPeerMain " + config);
+    try (var port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      Thread.ofPlatform().daemon().start(() -> respond(port));
+      return machine(port.getLocalPort(), config, "string = \"sh start\"").said(home,
+          """
+              zookeeper.server(host[0]).start()
+              zookeeper.upgrade(host, host[0], service.Release(version: version("3.9.3"), %s), limit: 1m, expected_changes: ["%s"])
+              say "upgraded"
+              """
+              .formatted(source, expected))
+          .getLast();
+    }
+  }
+
+  private void respond(ServerSocket port) {
+    while (true) {
+      try (var client = port.accept()) {
+        client.getInputStream().readNBytes("srvr".length());
+        var response = "Zookeeper version: " + Files.readAllLines(home.resolve("starts")).getLast()
+            + "\nMode: leader\n";
+        client.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
+      } catch (IOException closed) {
+        return;
+      }
+    }
+  }
+}
