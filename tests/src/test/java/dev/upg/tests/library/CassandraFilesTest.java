@@ -1,0 +1,155 @@
+package dev.upg.tests.library;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.Thorough;
+import dev.upg.practice.script.ScriptFiles;
+import dev.upg.tests.check.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What module {@code cassandra} reads from a node's files, in a real shell. The server's process is a shell, and so is each Java. */
+@Thorough
+class CassandraFilesTest {
+  private static final OnThisMachine MACHINE = new OnThisMachine("""
+      playbook "Cassandra"
+      use cassandra
+      use service
+      inventory {
+        group host {
+          nodes 1; home: path; jmx_port: int = 7199; nodetool: string = "sh nodetool"
+          unit: string?; start_command: string = "sh start"; stop_command: string?; log: path?
+        }
+      }
+      let node = host[0]
+      let ring = host + host
+      let release = service.Release(version: version("5.0.2"), archive: "${node.home}/new.tgz")
+      %s
+      """);
+
+  @TempDir
+  private Path home;
+
+  @BeforeEach
+  void install() throws IOException {
+    StandInServer.install(home, "4.1.7", "service.CassandraDaemon");
+    Files.copy(Programs.RESOURCES.resolve("stdlib/cassandra/mixed-4.1.7.txt"), home.resolve("output"));
+    Files.writeString(home.resolve("nodetool"), """
+        echo "$3" >> calls
+        case $3 in
+          version) echo ReleaseVersion: 4.1.7 ;;
+          statusbinary) cat cql 2>/dev/null || echo running ;;
+          statusgossip) echo running ;;
+          info) echo 'Native Transport active: true' ;;
+          tpstats) echo 'ReadStage 0 0' ;;
+          describecluster) cat output ;;
+        esac
+        """);
+    shell(
+        """
+            mkdir -p new/conf new/lib conf conf-5.0.2 lib
+            touch new/conf/cassandra-rackdc.properties new/conf/logback.xml new/lib/guava-32.jar conf/cassandra.yaml conf-5.0.2/cassandra.yaml
+            tar czf new.tgz new
+            for major in 1.8 17; do
+              mkdir -p jdk$major/bin
+              printf '#!/bin/sh\\necho openjdk version \\\\"%s.0\\\\" >&2\\n' $major > jdk$major/bin/java
+              chmod +x jdk$major/bin/java
+            done
+            """);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      touch conf/logback.xml conf/jvm8-server.options lib/guava-27.jar lib/json-simple-1.1.jar | []
+      printf 'dc=dc1\\nrack=rack1\\n' > conf/cassandra-rackdc.properties                       | []
+      printf 'dc=dc1\\nrack=b\\n' > conf/cassandra-rackdc.properties                           | would lose conf/cassandra-rackdc.properties on
+      touch conf/.keystore conf/kept conf-5.0.2/kept                                           | would lose conf/.keystore on
+      touch lib/cassandra-ldap-4.1.jar                                                         | would remove lib/cassandra-ldap-4.1.jar on
+      echo "# export JAVA_HOME=$PWD/jdk1.8" >> start                                           | []
+      echo "export JAVA_HOME='$PWD/jdk1.8'" >> start                                           | jdk1.8/bin/java`, which is Java 8
+      echo "JAVA_HOME=$PWD/removed true" >> start                                              | removed/bin/java`, which doesn't run
+      echo '[ -z cassandra.in.sh ]; exit 0' >> nodetool; echo "JAVA_HOME=$PWD/jdk17" >> start  | nodetool on host-1 uses
+      """)
+  void thePreflightFindsWhatAnUpgradeWouldBreak(String change, String expected) throws IOException {
+    shell(change);
+    var login = "export JAVA_HOME=" + home.resolve(change.contains("nodetool") ? "jdk1.8" : "jdk17") + "\n";
+    var said = MACHINE.said(home, login, """
+        cassandra.process(node).start()
+        say "${cassandra.upgrade_findings(ring, release, 1B, [])}"
+        """).getLast();
+    assertTrue(said.contains(expected), said);
+  }
+
+  @Test
+  void settingsAreReadFromBlockAndFlowStyleYaml() throws IOException {
+    Files.writeString(home.resolve("conf/cassandra.yaml"), """
+        authenticator:
+          class_name: org.apache.cassandra.auth.PasswordAuthenticator
+        data_file_directories:
+        - /a  # first
+        # - /unused
+        - "/b"
+        commitlog_sync: 'batch'
+        server_encryption_options:
+          internode_encryption: all
+          keystore_password: hunter2
+        """);
+    var print = """
+        cassandra.process(node).start()
+        say cassandra.settings(host).where(it -> it.name matches "^authent|^data_|_sync$|internode").map(it -> it.value).join(";")
+        """;
+    assertEquals(List.of("batch;/a /b;PasswordAuthenticator;all"), MACHINE.said(home, print));
+    Files.writeString(home.resolve("conf/cassandra.yaml"), "data_file_directories: [/a, /b]\r\n");
+    assertEquals(List.of("periodic;/a /b;AllowAllAuthenticator;none"), MACHINE.said(home, print));
+  }
+
+  @Test
+  void aRestartReportsAnEditThatTheNodeHadNotLoaded() throws IOException {
+    shell("""
+        echo 'INFO Node configuration:[auto_snapshot=true; commitlog_sync=batch; x=y]' > system.log
+        echo 'commitlog_sync: periodic' > conf/cassandra.yaml
+        sed -i 's,2>&1,2>> system.log,' start
+        """);
+    var said = MACHINE.said(home, """
+        cassandra.process(node).start()
+        remote node in node.home "mv system.log system.log.1 && mkdir old && mv system.log.1 old/system.log"
+        cassandra.restart(ring, node, 1m)
+        """).getLast();
+    assertTrue(said.contains("commitlog_sync was batch, is periodic"), said);
+  }
+
+  @Test
+  void cqlIsEnabledAgainOnANodeThatStartsWithoutIt() throws IOException {
+    shell("echo 'start_native_transport: false' > conf/cassandra.yaml; echo 'not running' > cql");
+    assertEquals(List.of(), MACHINE.said(home, "cassandra.process(node).start()\ncassandra.restart(ring, node, 1m)"));
+    assertTrue(Files.readAllLines(home.resolve("calls")).contains("enablebinary"));
+  }
+
+  @Test
+  void aNodeIsNotStartedAfterTheGracePeriod() throws IOException {
+    shell("mkdir -p data/commitlog; touch -d '11 days ago' data/commitlog/CommitLog-7-1.log data/commitlog");
+    var said = MACHINE.said(home, "cassandra.start(node, 1m)").getLast();
+    assertTrue(said.contains("down for more than 10 days"), said);
+    assertFalse(Files.exists(home.resolve("starts")));
+  }
+
+  @Test
+  void theSnapshotOfANodeThatIsDownLinksItsFiles() throws IOException {
+    shell("mkdir -p data/data/shop/orders-1; touch data/data/shop/orders-1/nb-1-big-Data.db");
+    assertEquals(List.of(), MACHINE.said(home, "cassandra.snapshot(node, \"before\", down: true)"));
+    assertEquals(2, Files.getAttribute(home.resolve("data/data/shop/orders-1/nb-1-big-Data.db"), "unix:nlink"));
+  }
+
+  private void shell(String script) throws IOException {
+    ScriptFiles.run("sh", "-ec", "cd \"$0\"\n" + script, home.toString());
+  }
+}
