@@ -66,6 +66,7 @@ final class DolphindbUpgrade implements AutoCloseable {
         """
             playbook "Statements"
             use dolphindb
+            use dolphindb_upgrade as upgrade
             param password: secret
             inventory { group server { nodes 3..; home: path } }
             let cluster = dolphindb.cluster(server, dolphindb.Access(user: "admin", password: password, way: "tunnel", tls: false))

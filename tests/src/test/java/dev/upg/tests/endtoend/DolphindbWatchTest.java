@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
+import dev.upg.run.state.Recording;
 import dev.upg.tests.run.ListJournal;
 import java.io.IOException;
 import java.time.Duration;
@@ -76,6 +77,36 @@ class DolphindbWatchTest {
   private static boolean begins(RunEvent event, String text) {
     return (event instanceof RunEvent.CommandStarted command && command.text().contains(text))
         || (event instanceof RunEvent.WaitStarted wait && wait.condition().contains(text));
+  }
+
+  @Test
+  void aRunningNodeThatTheLeaderDoesNotListIsAFinding() throws Exception {
+    try (var upgrade = new DolphindbUpgrade()) {
+      var playbook = upgrade.statements("""
+          let listed = cluster.members().where(member -> member.site.alias != "node43")
+          let plan = upgrade.Plan(version: version("2.00.8.12"), archive: "")
+          say "${upgrade.host_findings(cluster, listed, cluster.hosts[0], plan, 1KiB)}"
+          """);
+      var run = upgrade.run(playbook, Recording.none(), event -> false);
+      assertTrue(run.said().getLast().contains("on host-1, but the leader lists only [HActl43, agent43]"),
+          run::toString);
+    }
+  }
+
+  @Test
+  void noDataNodeIsStoppedIfTheLeaderListsNoneOnAnotherHost() throws Exception {
+    try (var upgrade = new DolphindbUpgrade()) {
+      var run = upgrade.run(
+          upgrade.statements(
+              """
+                  let all = dolphindb.Host(node: server[0], controllers: [], agents: cluster.hosts.flat_map(host -> host.agents))
+                  let workers = upgrade.rollback_part(cluster, server[0]).workers
+                  upgrade.stop_host(cluster, upgrade.Part(host: all, workers: workers, folders: [], needed: [], before: none, tasks: []), 1m)
+                  """),
+          Recording.none(), event -> false);
+      assertTrue(run.failure().title().contains("the leader lists no data node on another host"), run::toString);
+      assertTrue(upgrade.now().healthy());
+    }
   }
 
   /** With {@code restarts-data-nodes}, the agent is stopped first. The message advises starting the node, then a resume. */

@@ -55,6 +55,19 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
   }
 
   @Test
+  void aRestartIsRefusedIfAStartTimeIsUnknown() throws Exception {
+    cluster = new Upgrade();
+    var said = succeeds(statements(
+        """
+            let unknown = upgrade.Change(kind: "restart", file: "", version: none, since: [upgrade.Start(node: "meta-1", started: none)])
+            say "first ${upgrade.findings(cluster, meta, unknown, 1MiB)}"
+            say "then ${upgrade.findings(cluster, meta, upgrade.to_restart(cluster, meta), 1MiB)}"
+            """));
+    assertTrue(said.contains("first [meta-1 didn't report its start time: try again]") && said.contains("then []"),
+        said);
+  }
+
+  @Test
   void theAdvisedShellCommandsWork() throws Exception {
     cluster = new Upgrade();
     succeeds(statements("cluster.set_usage_scenario(\"temp\", \"bulk_load\")"));

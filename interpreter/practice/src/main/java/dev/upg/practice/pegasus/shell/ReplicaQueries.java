@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-/** Remote commands that a replica server answers with a line for each replica of a table: the form up to 2.5, and an object later (derived). */
+/** Remote commands that a replica server answers with a line for each replica of a table, or of all tables. After 2.5, the line ends with an object (derived). */
 final class ReplicaQueries {
   private ReplicaQueries() {}
 
@@ -42,16 +42,12 @@ final class ReplicaQueries {
   private static String each(PegasusModel model, ReplicaServer server, List<String> arguments,
       BiFunction<Integer, Boolean, String> text) {
     var wanted = List.of(String.join(",", arguments).split(","));
-    var partitions = model.tables().stream().filter(table -> wanted.contains(String.valueOf(table.id())))
+    var partitions = model.tables().stream()
+        .filter(table -> arguments.isEmpty() || wanted.contains(String.valueOf(table.id())))
         .flatMap(table -> table.partitions().stream()).filter(partition -> partition.has(server.address())).toList();
-    if (server.process().version().speaksJson()) {
-      return partitions.stream()
-          .map(partition -> "\"" + partition.id() + "\":" + text.apply(partition.id().table(), true))
-          .collect(Collectors.joining(",", "{", "}"));
-    }
     return partitions.size() + " processed, 0 not found" + partitions.stream()
         .map(partition -> "\n    " + partition.id() + "@" + server.address() + "@" + role(partition, server) + " : "
-            + text.apply(partition.id().table(), false))
+            + text.apply(partition.id().table(), server.process().version().speaksJson()))
         .collect(Collectors.joining());
   }
 
