@@ -10,6 +10,7 @@ import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.tests.check.Programs;
 
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,12 @@ class KafkaTest {
   @TempDir
   private Path home;
 
+  @BeforeEach
+  void installTheOtherTools() throws IOException {
+    tool("log-dirs", "");
+    tool("configs", "echo '  min.insync.replicas=2 sensitive=false synonyms={}'");
+  }
+
   private String run(String statements) throws IOException {
     return String.join("\n", MACHINE.said(home, statements));
   }
@@ -68,7 +75,7 @@ class KafkaTest {
     assertEquals("partition ledger-0 and 3 more are under-replicated (out of sync: broker 3)", run(UNREADY));
     tool("topics", replay("at-min-isr-3.9.1"));
     assertContains("host-1 was not stopped: partition thin-0 is at or below min.insync.replicas",
-        run("of(via, \"1 2 3\").stop(via, 1m)"));
+        run("of(via, \"1 2 3\").stop(via, 1ms)"));
   }
 
   @Test
@@ -83,13 +90,13 @@ class KafkaTest {
   @Test
   void everyServerMustBeInTheInventoryAndCaughtUp() throws IOException {
     tool("topics", "");
-    tool("metadata-quorum", replay("quorum-3.9.1"));
+    tool("metadata-quorum", replay("answers/quorum-3.9.1"));
     assertEquals("\nfalse true\nthe server with node.id 3 is not in the inventory: add it", run(UNREADY + """
 
         say "${of(via, "1").leads(via)} ${of(via, "2").leads(via)}"
         say of(via, "1 2").unready(via).join("; ")
         """));
-    tool("metadata-quorum", replay("quorum-one-down-4.1.0"));
+    tool("metadata-quorum", replay("answers/quorum-one-down-4.1.0"));
     assertEquals("host-1 has not caught up with the metadata log", run(UNREADY));
   }
 
@@ -103,7 +110,7 @@ class KafkaTest {
   void aServerThatComesBackWithTheOldVersionIsRestartedOnce(String name, String install, String starts, String outcome)
       throws IOException {
     tool("topics", "");
-    tool("metadata-quorum", replay("quorum-3.9.1"));
+    tool("metadata-quorum", replay("answers/quorum-3.9.1"));
     StandInServer.install(home, "3.9.1", "libs/kafka_2.13-$(cat installed).jar kafka.Kafka");
     try (var port = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
       var machine = new OnThisMachine(MACHINE.playbook().replace("9092", String.valueOf(port.getLocalPort()))
@@ -128,7 +135,9 @@ class KafkaTest {
           *) echo "$@" > sent ;;
         esac
         """.formatted(replay("features-4.1.0"), replay("version-mapping-4.1.0")));
-    assertEquals("", run("of(via, \"1\").finalize(via, version(\"4.1.0\"))"));
+    assertEquals(
+        "min.insync.replicas=2 is now a cluster-wide dynamic setting: from now on, change it with kafka-configs.sh",
+        run("of(via, \"1\").finalize(via, version(\"4.1.0\"))"));
     assertEquals("upgrade --feature metadata.version=27 --feature transaction.version=2 --feature group.version=1"
         + " --feature eligible.leader.replicas.version=1\n", Files.readString(home.resolve("sent")));
   }

@@ -1,0 +1,243 @@
+package dev.upg.tests.library;
+
+import static dev.upg.tests.library.KafkaStandIns.assertContains;
+import static dev.upg.tests.library.KafkaStandIns.recorded;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.upg.Thorough;
+import dev.upg.practice.script.ScriptFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What module {@code kafka} must not lose or change: settings, start options, files and the way back. */
+class KafkaChangesTest {
+  private static final String FINALIZE = "cluster.finalize(n1, version(\"4.1.0\"))";
+
+  @TempDir
+  private Path home;
+  private KafkaStandIns kafka;
+
+  @BeforeEach
+  void install() throws IOException {
+    kafka = new KafkaStandIns(home);
+  }
+
+  private String read(String file) throws IOException {
+    return Files.readString(home.resolve(file));
+  }
+
+  /** Enabling eligible leader replicas stores a default of 1 unless there is one, and the default then applies to all. */
+  private void brokersWithMinIsr(String values) throws IOException {
+    kafka.file("features", recorded("features-4.1.0"));
+    kafka.file("mapping", recorded("version-mapping-4.1.0"));
+    kafka.tool("features",
+        """
+            case $* in
+              *describe) cat features ;;
+              *version-mapping*) cat mapping ;;
+              *) echo "$@" > sent; sed -i s/3.9-IV0/4.1-IV1/ features; if grep -q eligible sent && [ ! -f default ]; then echo 1 > default; fi ;;
+            esac""");
+    kafka.tool("configs",
+        """
+            case $* in
+              *--alter*--entity-default*) echo "$@" | sed 's/.*=//' > default ;;
+              *) echo "  min.insync.replicas=$(cat default 2>/dev/null || echo %s | cut -d ' ' -f $(($8 - 3))) sensitive=false synonyms={}" ;;
+            esac"""
+            .formatted(values));
+  }
+
+  @Test
+  void finalizingKeepsTheMinIsrOfTheBrokers() throws IOException {
+    brokersWithMinIsr("2 2 2");
+    assertContains("min.insync.replicas=2 is now a cluster-wide dynamic setting", kafka.run(FINALIZE));
+    assertContains("eligible.leader.replicas.version=1", read("sent"));
+    assertEquals("2\n", read("default"));
+  }
+
+  @Test
+  void finalizingLeavesEligibleLeaderReplicasOffIfTheBrokersDisagree() throws IOException {
+    brokersWithMinIsr("2 3 2");
+    assertContains("one min.insync.replicas for all brokers: 2 on n4, n6 and 3 on n5", kafka.run(FINALIZE));
+    assertContains("metadata.version=27", read("sent"));
+    assertFalse(Files.exists(home.resolve("default")));
+  }
+
+  @Test
+  void finalizingFailsIfTheMinIsrIsUnreadableOrHasChanged() throws IOException {
+    brokersWithMinIsr("2 2 2");
+    kafka.tool("configs", "echo ClusterAuthorizationException >&2; exit 1");
+    assertContains("kafka-configs.sh failed on n4: ClusterAuthorizationException", kafka.run(FINALIZE));
+    assertFalse(Files.exists(home.resolve("sent")));
+    kafka.tool("configs", "echo \"  min.insync.replicas=$(cat default 2>/dev/null || echo 2) sensitive=false\"");
+    assertContains("min.insync.replicas was 2 on n4, n5, n6, and is 1 on n4, n5, n6", kafka.run(FINALIZE));
+  }
+
+  /** A change that gets past the check fails at the next one, because the topics are hidden. */
+  @Thorough
+  @ParameterizedTest(name = "{0} against {1}")
+  @CsvSource(delimiter = '|', textBlock = """
+      min.insync.replicas = 3 | DYNAMIC_DEFAULT_BROKER_CONFIG:min.insync.replicas=2, DEFAULT_CONFIG:min.insync.replicas=3 | n4: min.insync.replicas.
+      log.retention.hours=1   | DYNAMIC_BROKER_CONFIG:log.retention.ms=5                                                  | n4: log.retention.ms.
+      max.connections=9       | DYNAMIC_BROKER_CONFIG:listener.name.client.max.connections=5                              | n4: listener.name.client.max
+      num.io.threads=3        | DYNAMIC_BROKER_CONFIG:num.io.threads=2, DYNAMIC_DEFAULT_BROKER_CONFIG:num.io.threads=3    | n4: num.io.threads.
+      log.cleanup.policy=a,b  | DYNAMIC_BROKER_CONFIG:log.cleanup.policy=a,b, DEFAULT_CONFIG:log.cleanup.policy=delete    | n4 was not stopped
+      num.io.threads=3        | DYNAMIC_BROKER_CONFIG:min.insync.replicas=2                                               | n4 was not stopped
+      """)
+  void aChangeThatADynamicSettingOverridesIsRefused(String change, String synonyms, String outcome) throws IOException {
+    kafka.prints("topics", "");
+    kafka.prints("configs", "All configs for broker 4 are:\n  key=value sensitive=false synonyms={" + synonyms + "}\n");
+    assertContains(outcome, kafka.run("cluster.reconfigure(n4, \"" + kafka.file("changes", change) + "\", 1s)"));
+    assertEquals(outcome.contains("not stopped"), read("config/server.properties").contains(change));
+  }
+
+  @Thorough
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(delimiter = '|', textBlock = """
+      start_command=JAVA_HOME=@/17 bin/kafka-server-start.sh             | 11 |
+      start_command=JAVA_HOME=@/11 bin/kafka-server-start.sh             | 17 | 11
+      start_command=PATH=@/11/bin:$PATH bin/kafka-server-start.sh        |    | 11
+      start_command=bin/kafka-server-start.sh                            | 17 |
+      start_command=sh wrapper                                           | 17 | 11
+      unit=Environment=A=b JAVA_HOME=@/17                                | 11 |
+      unit=EnvironmentFiles=@/defaults (ignore_errors=no)                | 17 | 11
+      unit=ExecStart={ path=@/wrapper ; argv[]=@/wrapper }               | 17 | 11
+      log=none                                                           | 11 | 11
+      """)
+  void javaIsThatOfTheNextStart(String variable, String login, String refused) throws IOException {
+    for (var major : new String[]{"11", "17"}) {
+      kafka.script(major + "/bin/java", "echo 'openjdk version \"" + major + ".0.2\"' >&2");
+    }
+    kafka.file("defaults", "#JAVA_HOME=/old\nJAVA_HOME=\"" + home + "/11\"\n");
+    kafka.file("wrapper", ". " + home + "/defaults\nexec bin/kafka-server-start.sh\n");
+    // The unit's name is what `systemctl show` prints about it.
+    kafka.script("path/systemctl", "[ \"$1\" = show ] && case $5 in \"$3\"=*) echo \"$5\" ;; esac; true");
+    kafka.profile("export JAVA_HOME=" + (login == null ? "" : home + "/" + login) + " PATH=" + home + "/path:$PATH");
+    kafka.inventory("port=0\n" + variable.replace("@", home.toString()));
+    var found = kafka.findings("kafka.java_findings(n4, version(\"4.1.0\"), kafka.cluster([n4]).members[0].java_home)");
+    assertEquals(refused == null ? "" : "Kafka 4.1.0 requires Java 17, found " + refused,
+        found.replaceAll(" on n4.*", ""));
+  }
+
+  @Thorough
+  @Test
+  void behindASupervisorJavaIsThatOfTheRunningProcess() throws IOException {
+    kafka.script("11/bin/java", "echo 'openjdk version \"11.0.2\"' >&2");
+    try (var port = start("JAVA_HOME=" + home + "/11", "")) {
+      kafka.inventory("port=" + port.getLocalPort() + "\nstart_command=supervisorctl start kafka");
+      assertContains("requires Java 17, found 11 on n4",
+          kafka.findings("kafka.cluster([n4]).upgrade_findings(" + release("4.1.0") + ", 1B)"));
+    }
+  }
+
+  private String release(String version) throws IOException {
+    for (var file : new String[]{"bin/kafka-topics.sh", "config/server.properties",
+        "libs/kafka_2.13-" + version + ".jar",
+        "libs/zstd-jni-1.5.6-10.jar"}) {
+      kafka.file("new/" + file, "");
+    }
+    ScriptFiles.run("tar", "-cf", home + "/kafka.tar", "-C", home.toString(), "new");
+    return "service.Release(version: version(\"" + version + "\"), archive: \"" + home + "/kafka.tar\")";
+  }
+
+  @Test
+  void anArchiveDoesNotRemoveOwnFiles() throws IOException {
+    for (var file : ("libs/kafka_2.13-3.9.1.jar libs/kafka-raft-3.9.1.jar libs/zookeeper-3.8.4.jar libs/zstd-jni-1.5.6-4.jar libs/kept-1.0.jar"
+        + " libs/kafka-oauth-0.15.0.jar libs/agent/jmx.yml bin/zookeeper-shell.sh bin/kafka-topics.sh.bak bin/start.sh")
+        .split(" ", -1)) {
+      kafka.file(file, "");
+    }
+    var carry = "[\"libs/kept-1.0.jar\", \"bin/kafka-configs.sh\", \"bin/kafka-log-dirs.sh\", \"bin/kafka-metadata-quorum.sh\"]";
+    assertContains(
+        "n4 was not stopped: the archive would remove bin/start.sh, config/server.properties, libs/agent/jmx.yml, "
+            + "libs/kafka-oauth-0.15.0.jar from n4",
+        kafka.run("cluster.upgrade(n4, " + release("4.1.0") + ", " + carry + ")"));
+  }
+
+  /** Starts one process that stands for all servers. The caller owns its port. */
+  private ServerSocket start(String environment, String options) throws IOException {
+    StandInServer.install(home, "4.1.0", options + " libs/kafka_2.13-4.1.0.jar kafka.Kafka config/server.properties");
+    var port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    kafka.inventory("port=" + port.getLocalPort());
+    ScriptFiles.run("sh", "-c", "cd \"$0\" && " + environment + " sh start", home.toString());
+    return port;
+  }
+
+  @Thorough
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource(delimiter = '|', textBlock = """
+      KAFKA_HEAP_OPTS='-Xmx1G -Xms1G' KAFKA_LOG4J_OPTS=y | -Dlog4j.configuration=file:/opt/kafka/bin/../config/log4j.properties |
+      KAFKA_LOG4J_OPTS=custom                            | -Dlog4j.configuration=file:/etc/log4j.properties | with KAFKA_LOG4J_OPTS
+      KAFKA_HEAP_OPTS=-Xmx24G                            | -Xmx24G                                          | with KAFKA_HEAP_OPTS
+      A=b                                                | --override broker.rack=a                         | with --override
+      """)
+  void theDefaultStartDoesNotLoseOptions(String environment, String options, String refusal) throws IOException {
+    try (var port = start(environment, options)) {
+      var found = kafka.findings("cluster.findings()").replaceAll(", which.*", "");
+      assertEquals(refusal == null ? "" : "Kafka on n1 was started " + refusal, found, port::toString);
+    }
+  }
+
+  @Thorough
+  @ParameterizedTest(name = "{1}")
+  @CsvSource(delimiter = '|', textBlock = """
+      Epoch                                      | Epoch                                      |
+      3.9-IV0                                    | 4.0-IV3                                    | metadata.version is finalized at 4.0-IV3
+      2\\tFinalizedVersionLevel: 0               | '2 FinalizedVersionLevel: 2'               | transaction.version is finalized at 2
+      metadata                                   | other                                      | kafka-features.sh reports no metadata.version
+      """)
+  void aDowngradeIsPossibleUntilAFeatureIsFinalized(String pattern, String replacement, String refusal)
+      throws IOException {
+    kafka.prints("features", recorded("features-4.1.0").replaceAll(pattern, replacement));
+    try (var port = start("", "")) {
+      assertEquals(refusal == null ? "" : "can't downgrade from 4.1.0 to 3.9.1: " + refusal,
+          kafka.findings("cluster.upgrade_findings(" + release("3.9.1") + ", 1B)"), port::toString);
+    }
+  }
+
+  @Thorough
+  @Test
+  void aMigrationMustEndBeforeKafka4() throws IOException {
+    kafka.file("config/server.properties", "zookeeper.metadata.migration.enable = true\n");
+    try (var port = start("", "")) {
+      assertContains("finalize the migration from ZooKeeper before upgrading to 4.1.0",
+          kafka.findings("cluster.upgrade_findings(" + release("4.1.0") + ", 1B)") + port);
+    }
+  }
+
+  @Thorough
+  @Test
+  void aRestartThatChangesASettingOrAnOptionFails() throws IOException {
+    kafka.tool("configs",
+        "sed -n '1,/broker 5/p' configs.out | if [ $(wc -l < starts) = 2 ]; then sed s/replicas=2/replicas=1/; else cat; fi");
+    try (var port = start("HEAP=-Xmx2g", "$HEAP -Xlog:gc:file=$$ -Dkafka.logs.dir=$$")) {
+      kafka.inventory("port=" + port.getLocalPort() + "\nstart_command=HEAP=-Xmx1g sh start");
+      assertContains("settings have changed: n4: min.insync.replicas was 2, is 1; -Xmx was 2048m, is 1024m.",
+          kafka.run("cluster.restart(n4)"));
+      assertEquals("changed: n4: min.insync.replicas was 1, is 2",
+          kafka.run("cluster.restart(n4, 1m, [\"min.insync.replicas\"])"));
+    }
+  }
+
+  @Thorough
+  @Test
+  void brokersReportTheirOwnSettingsAndControllersThoseInTheirFile() throws IOException {
+    kafka.file("config/server.properties", "min.insync.replicas : 7\nssl.key.password=x\n");
+    kafka.prints("configs",
+        recorded("configs-excerpt-3.9.1").replaceFirst("replicas=2", "replicas=3") + "  min.insync.replicas=9\n");
+    try (var port = start("", "")) {
+      assertEquals("n4=3; n5=2; n6=2; n1=7; n2=7; n3=7",
+          kafka.findings(
+              "cluster.settings().where(one -> one.name matches \"insync|password|jaas\").map(one -> \"${one.owner}=${one.value}\")"),
+          port::toString);
+    }
+  }
+}
