@@ -2,6 +2,7 @@ package dev.upg.cli;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.FileErrors;
+import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.effect.Stoppable;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Connects a run to the terminal, signals, its log, its evidence and webhooks.
@@ -85,6 +87,7 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
     private final EvidenceFile evidence;
     private final Notices notices;
     private final EventListener shown;
+    private UnaryOperator<String> mask = UnaryOperator.identity();
 
     Outputs(RunFiles folder) throws IOException {
       this.folder = folder;
@@ -151,6 +154,9 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
 
     @Override
     public RunEvent.Outcome execute(Run run) {
+      options.policy().targets().stream().flatMap(webhook -> webhook.secrets().stream())
+          .filter(secret -> !plainInputs().contains(secret)).forEach(run::mask);
+      mask = run::hideSecrets;
       var ticker = display.ticker();
       var keyboard = display.keyboard(run, signals);
       try {
@@ -159,6 +165,12 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
         keyboard.ifPresent(Keyboard::stop);
         ticker.stop();
       }
+    }
+
+    /** A webhook that the playbook itself uses in plain text isn't masked: its commands must match on a resume without `--notify`. */
+    private String plainInputs() {
+      return RunIdentity.files(bound).values() + " " + RunFacts.parameters(bound) + bound.groups().values().stream()
+          .flatMap(List::stream).map(Value.NodeRef::variables).toList();
     }
 
     @Override
@@ -170,7 +182,7 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
       evidence.failure().ifPresent(e -> error("The event log is incomplete: " + FileErrors.reason(e)
           + ". `upg report` will have gaps; the run wasn't affected."));
       notices.close();
-      notices.complaints().forEach(complaint -> error(complaint + ". The run wasn't affected."));
+      notices.complaints().forEach(complaint -> error(mask.apply(complaint) + ". The run wasn't affected."));
     }
 
     @Override

@@ -26,9 +26,9 @@ final class UsageErrors implements IParameterExceptionHandler {
     return Exit.REFUSED;
   }
 
-  /** A misplaced store URL may contain a password. */
+  /** A misplaced URL of a store or a webhook may contain a password or a token. */
   private static String withoutUrls(String message) {
-    return message.replaceAll("(postgres(?:ql)?://)[^`]*", "$1…");
+    return message.replaceAll("://[^\\s`][^`]*", "://…");
   }
 
   private static String words(ParameterException problem, CommandLine command) {

@@ -3,6 +3,9 @@ package dev.upg.machines.host;
 /** Hears a command's output line by line while it runs; called from one thread at a time. */
 @FunctionalInterface
 public interface OutputListener {
+  /** A longer line arrives in pieces of about this many characters, and no fewer. */
+  int LONGEST_PIECE = 64 * 1024;
+
   /** @param line without its end; a last line without newline counts as a line */
   void line(Stream stream, String line);
 

@@ -108,7 +108,8 @@ final class ReplProcess {
       var end = Optional.ofNullable(ends.get(line.stream)).map(pattern -> pattern.matcher(line.text))
           .filter(Matcher::find);
       // A response may lack its last newline.
-      output.get(line.stream).append(end.map(found -> line.text.substring(0, found.start())).orElse(line.text + "\n"));
+      output.get(line.stream).append(end.map(found -> line.text.substring(0, found.start()))
+          .orElse(line.text + (line.text.length() < StreamText.LONGEST_PIECE ? "\n" : "")));
       end.ifPresent(found -> ends.remove(line.stream));
     }
     return Optional.of(new Output(output.get(Stream.STDOUT).toString(), output.get(Stream.STDERR).toString()));

@@ -1,5 +1,6 @@
 package dev.upg.machines.shell;
 
+import dev.upg.machines.host.OutputListener;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -12,7 +13,7 @@ import java.nio.charset.StandardCharsets;
  * ignored.
  */
 final class StreamText {
-  static final int LONGEST_PIECE = 64 * 1024;
+  static final int LONGEST_PIECE = OutputListener.LONGEST_PIECE;
   /** So many lines of each piece are told to who has heard enough. */
   private static final int LAST_LINES = 12;
 

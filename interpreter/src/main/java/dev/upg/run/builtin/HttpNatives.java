@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -58,7 +59,7 @@ final class HttpNatives {
   /** @param authorization a secret that replaces the server's own header */
   private record Request(String method, String path, String body, Optional<Value> authorization) {}
 
-  private interface Reader { Value read(HttpReply reply) throws NativeFailure; }
+  private interface Reader { Value read(HttpReply reply) throws NativeFailure, InterruptedException; }
 
   private static NativeEffect get(NativeCall call) {
     var request = new Request("GET", call.text(1), "", Optional.empty());
@@ -68,7 +69,7 @@ final class HttpNatives {
   private static NativeEffect post(NativeCall call) {
     var request = new Request("POST", call.text(1), call.text(2), Optional.empty());
     return effect(call, request, call.duration(3),
-        reply -> json(site(call) + request.path, successful(call, request, reply).body()));
+        reply -> json(call, site(call) + request.path, successful(call, request, reply).body()));
   }
 
   private static NativeEffect query(NativeCall call) {
@@ -123,11 +124,11 @@ final class HttpNatives {
     return new Value.Fields("Response", fields);
   }
 
-  private static Value json(String what, String body) throws NativeFailure {
+  private static Value json(NativeCall call, String what, String body) throws NativeFailure, InterruptedException {
     try {
-      return JsonNatives.parse(body);
+      return call.compute(text -> JsonNatives.parse(text.text(0)), List.of(Value.text(body)));
     } catch (NativeFailure e) {
-      throw new NativeFailure(what + ": expected JSON, found " + shortened(body),
+      throw new NativeFailure(what + ": expected JSON, found " + shortened(call, body),
           "Check the port, or use `http.query` or `http.send`, which accept any response. " + e.getMessage() + ".");
     }
   }
@@ -137,7 +138,7 @@ final class HttpNatives {
       return reply;
     }
     var message = site(call) + request.path + " returned HTTP status " + reply.status() + ": "
-        + shortened(reply.body());
+        + shortened(call, reply.body());
     throw reply.status() / 100 == 5
         ? NativeFailure.endUnknown(message, "The request may have been partly applied: check before you continue.")
         : new NativeFailure(message);
@@ -186,9 +187,8 @@ final class HttpNatives {
     }
   }
 
-  private static String shortened(String body) {
-    var line = body.strip().replaceAll("\\s+", " ");
-    return line.isEmpty() ? "nothing" : line.length() > 120 ? line.substring(0, 119) + "…" : line;
+  private static String shortened(NativeCall call, String body) {
+    return body.isBlank() ? "nothing" : call.excerpt(body, 120);
   }
 
   private static Value field(NativeCall call, String name) {

@@ -159,11 +159,14 @@ public final class CommandEffect extends Effect<Failure> {
         request.environment(), request.stdin(), request.upload(), dispatch.limit(request.timeout()),
         attempt.flatMap(Attempt::job), request.repl(), dispatch.site().shielded());
     var told = new ReportedOutput((stream, line) -> dispatch.output(node().name(), stream, line));
+    var lines = new LongLines(run.reporter(), (stream, line) -> {
+      tail.add(stream, line);
+      told.add(stream, line);
+    });
     var listener = new OutputListener() {
       @Override
       public void line(Stream stream, String line) {
-        tail.add(stream, line);
-        told.add(stream, line);
+        lines.line(stream, line);
       }
 
       @Override
@@ -183,7 +186,7 @@ public final class CommandEffect extends Effect<Failure> {
       }
     };
     var reconnection = new Reconnection(run, node().name(), pause -> run.stopping().sleep(pause, dispatch.site()));
-    try {
+    try (lines) {
       var result = command.job().isPresent()
           ? reconnection.execute(host, command, attempt.get(), listener)
           : attempt.isPresent() ? host.execute(command, listener) : reconnection.ask(host, command, listener);

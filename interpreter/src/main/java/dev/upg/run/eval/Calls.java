@@ -177,6 +177,9 @@ public final class Calls {
         return overList(function, java, arguments, call, lambda.get(), frame);
       }
       var nativeCall = new NativeCall(arguments, at, call.span(), onResume);
+      if (function.signature().kind().effect() == Effect.PURE) {
+        return nativeCall.compute(java, arguments);
+      }
       return function.signature().kind() == Signature.Kind.PROBE && at.position().recorded()
           ? look(function, java, arguments, nativeCall, at, call.span())
           : java.call(nativeCall);

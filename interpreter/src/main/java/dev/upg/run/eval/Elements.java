@@ -1,7 +1,6 @@
 package dev.upg.run.eval;
 
 import dev.upg.language.diagnostic.Names;
-import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.value.Value;
@@ -84,7 +83,7 @@ public final class Elements {
     var watched = frame.watched().orElseThrow();
     var elements = new Elements(watched, call, lambda);
     var value = java.call(new NativeCall(List.of(arguments.getFirst(), elements.heard((Value.Function) arguments.get(
-        1))), frame, call.span(), OnResume.ASK));
+        1), frame)), frame, call.span(), OnResume.ASK));
     if (watched.isAgainst(call, value)) {
       elements.askRest(((Value.Items) arguments.getFirst()).values(), ahead, frame);
     }
@@ -92,9 +91,9 @@ public final class Elements {
     return value;
   }
 
-  private Value.Function heard(Value.Function function) {
+  private Value.Function heard(Value.Function function, Frame frame) {
     return arguments -> watched.element(call, lambda.body(), () -> function.apply(arguments),
-        (isTrue, inside) -> (isTrue ? yes : no).add(name(arguments.getFirst(), inside)));
+        (isTrue, inside) -> (isTrue ? yes : no).add(name(arguments.getFirst(), inside, frame)));
   }
 
   /** One that can't be asked is as bad as the one that decided. */
@@ -104,7 +103,7 @@ public final class Elements {
     var bad = yes.count > 0 && no.count == 0 ? yes : no;
     var rest = frame.unrecorded().until(end);
     var heard = heard(ahead.map(asked -> asked.inOrder(lambda, rest))
-        .orElseGet(() -> (Value.Function) Evaluator.evaluate(lambda, rest)));
+        .orElseGet(() -> (Value.Function) Evaluator.evaluate(lambda, rest)), frame);
     for (var item : items.subList(yes.count + no.count, items.size())) {
       if (!hasName(item) || !clock.awake().isBefore(end) || ahead.filter(asked -> !asked.isNextKnownBefore(end))
           .isPresent()) {
@@ -114,7 +113,7 @@ public final class Elements {
         heard.apply(List.of(item));
       } catch (Failure failure) {
         frame.stopping().checkpoint(frame);
-        bad.add(name(item, "can't be checked"));
+        bad.add(name(item, "can't be checked", frame));
       }
     }
   }
@@ -132,12 +131,11 @@ public final class Elements {
     return element instanceof Value.NodeRef || element instanceof Value.Str;
   }
 
-  private static String name(Value element, String inside) {
+  private static String name(Value element, String inside, Frame frame) {
     if (!hasName(element)) {
       return inside;
     }
-    var shown = Lines.oneLine(element.show());
-    var name = shown.length() > LONGEST ? shown.substring(0, LONGEST - 1) + "…" : shown;
+    var name = frame.reporter().excerpt(element.show(), LONGEST);
     return inside.isEmpty() ? name : name + " (" + inside + ")";
   }
 }

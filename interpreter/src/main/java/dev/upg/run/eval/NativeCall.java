@@ -64,6 +64,28 @@ public final class NativeCall {
     return arguments.get(index) instanceof Value.None ? Optional.empty() : Optional.of(arguments.get(index));
   }
 
+  /** The start of a text for a message: one line, with secrets masked. */
+  public String excerpt(String text, int longest) {
+    return frame.reporter().excerpt(text, longest);
+  }
+
+  /**
+   * Calls a pure function. Its error may quote a part of an argument, in which a secret isn't recognized, so the error that is thrown is
+   * the one for the masked arguments.
+   */
+  public Value compute(NativeFunction function, List<Value> given) throws NativeFailure, InterruptedException {
+    try {
+      return function.call(new NativeCall(given, frame, at, onResume));
+    } catch (NativeFailure e) {
+      var masked = given.stream().map(frame.reporter()::hideSecrets).toList();
+      if (masked.equals(given) || given.stream().anyMatch(Value.Function.class::isInstance)) {
+        throw e;
+      }
+      function.call(new NativeCall(masked, frame, at, onResume));
+      throw new NativeFailure("The value has an unexpected format; it isn't shown because it contains a secret");
+    }
+  }
+
   /** Reports a node's version, also to whoever resumes the run. */
   public void versionSeen(String node, Optional<String> before, Optional<String> after) {
     frame.context().interpreter().versionSeen(node, before, after, frame);

@@ -85,7 +85,7 @@ public final class Watch {
   }
 
   /** A value, and the elements that keep it from being what the condition needs. */
-  private static String shown(Value value, String elements, boolean wanted) {
+  private String shown(Value value, String elements, boolean wanted) {
     return switch (value) {
       case Value.Bool truth when !elements.isEmpty() -> truth.show() + " for " + elements;
       case Value.Int count when !elements.isEmpty() -> count.show() + (wanted ? ", not " : ": ") + elements;
@@ -104,9 +104,8 @@ public final class Watch {
     return told;
   }
 
-  private static String shorten(String text) {
-    var line = Lines.oneLine(text);
-    return line.length() > LONGEST ? line.substring(0, LONGEST - 1) + "…" : line;
+  private String shorten(String text) {
+    return frame.reporter().excerpt(text, LONGEST);
   }
 
   private static void collect(Expression expression, CheckedModule module, List<Part> parts) {

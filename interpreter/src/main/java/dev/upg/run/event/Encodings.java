@@ -1,6 +1,5 @@
 package dev.upg.run.event;
 
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -15,17 +14,9 @@ final class Encodings {
 
   private Encodings() {}
 
-  /** As a part of JSON, of a word in quotes, of an address, in hexadecimal, and of something in Base64. */
+  /** In hexadecimal, and as a part of something in Base64. {@link Escapes} covers JSON, shells and URLs. */
   static Set<String> of(String text) {
     var found = new TreeSet<String>();
-    var json = text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\r", "\\r").replace("\t",
-        "\\t");
-    found.add(json);
-    found.add(json.replace("/", "\\/"));
-    found.add(text.replace("'", "'\\''"));
-    var url = URLEncoder.encode(text, StandardCharsets.UTF_8);
-    found.add(url);
-    found.add(url.replace("+", "%20"));
     var bytes = text.getBytes(StandardCharsets.UTF_8);
     found.add(HexFormat.of().formatHex(bytes));
     found.add(HexFormat.of().withUpperCase().formatHex(bytes));

@@ -1,84 +1,131 @@
 package dev.upg.run.event;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
- * Finds many texts in one pass: by their first characters, so that what a text costs depends on its length, not on how many
- * are looked for. Immutable.
+ * Finds many texts in one pass, however their characters are {@link Escapes escaped}: by their first bytes, so that what a text costs
+ * depends on its length, not on how many are looked for. Immutable.
  */
 final class Occurrences {
-  /** As many characters as fit into a {@code long}. */
   private static final int LONGEST_START = 4;
 
   private final int startLength;
-  /** Longest first. */
-  private final Map<Long, List<String>> byStart = new HashMap<>();
+  private final int longest;
+  private final Map<String, List<String>> byStart = new HashMap<>();
+  private final BitSet firstBytes = new BitSet();
 
-  private Occurrences(int startLength) {
-    this.startLength = startLength;
+  /** From {@code begin} up to, but not including, {@code end}. */
+  private record Range(int begin, int end) {}
+
+  /** So many bytes of a wanted text have matched, up to this index of the text. */
+  private record Progress(int matched, int at) {}
+
+  private Occurrences(List<String> wanted) {
+    startLength = wanted.stream().mapToInt(String::length).reduce(LONGEST_START, Math::min);
+    longest = wanted.stream().mapToInt(String::length).max().orElse(0);
+    for (var bytes : wanted) {
+      byStart.computeIfAbsent(bytes.substring(0, startLength), start -> new ArrayList<>()).add(bytes);
+      firstBytes.set(bytes.charAt(0));
+    }
   }
 
   /** @param wanted none of them empty */
   static Occurrences of(Collection<String> wanted) {
-    var occurrences = new Occurrences(
-        wanted.stream().mapToInt(String::length).reduce(LONGEST_START, Math::min));
-    wanted.stream().sorted(Comparator.comparingInt(String::length).reversed()).forEach(
-        text -> occurrences.byStart.computeIfAbsent(occurrences.start(text, 0), start -> new ArrayList<>()).add(text));
-    return occurrences;
+    return new Occurrences(wanted.stream().map(Escapes::bytes).toList());
   }
 
   /** Those that overlap are replaced as one: nothing of any is left. */
   String replaceIn(String text, String replacement) {
-    if (byStart.isEmpty()) {
+    var ranges = ranges(text);
+    if (ranges.isEmpty()) {
       return text;
     }
     var replaced = new StringBuilder();
     int copied = 0;
-    int begin = -1;
-    int end = 0;
-    for (int at = 0; at + startLength <= text.length(); at++) {
-      int found = at + longestAt(text, at);
-      if (found > at && begin >= 0 && at < end) {
-        end = Math.max(end, found);
-      } else if (found > at) {
-        if (begin >= 0) {
-          replaced.append(text, copied, begin).append(replacement);
-          copied = end;
-        }
-        begin = at;
-        end = found;
-      }
+    for (var range : ranges) {
+      replaced.append(text, copied, range.begin).append(replacement);
+      copied = range.end;
     }
-    if (begin < 0) {
-      return text;
-    }
-    return replaced.append(text, copied, begin).append(replacement).append(text, end, text.length()).toString();
+    return replaced.append(text, copied, text.length()).toString();
   }
 
-  private int longestAt(String text, int at) {
-    for (var wanted : candidates(text, at)) {
-      if (text.startsWith(wanted, at)) {
-        return wanted.length();
+  /** An index near the end of an unfinished text that is inside no occurrence, however the text continues. */
+  int safeCut(String text) {
+    int reach = longest * Escapes.LONGEST;
+    int cut = Math.max(0, text.length() - reach);
+    int from = Math.max(0, cut - reach);
+    for (var range : ranges(text.substring(from))) {
+      cut = from + range.begin < cut ? Math.max(cut, from + range.end) : cut;
+    }
+    return cut > 0 && cut < text.length() && Character.isLowSurrogate(text.charAt(cut)) ? cut - 1 : cut;
+  }
+
+  private List<Range> ranges(String text) {
+    var ranges = new ArrayList<Range>();
+    for (int at = 0; longest > 0 && at < text.length(); at++) {
+      int end = at;
+      for (var wanted : candidates(text, at)) {
+        end = Math.max(end, end(wanted, text, at));
+      }
+      if (end > at) {
+        var before = !ranges.isEmpty() && at < ranges.getLast().end ? ranges.removeLast() : new Range(at, end);
+        ranges.add(new Range(before.begin, Math.max(before.end, end)));
       }
     }
-    return 0;
+    return ranges;
   }
 
   /** What is compared with the text at this place. */
   List<String> candidates(String text, int at) {
-    return byStart.getOrDefault(start(text, at), List.of());
+    char first = text.charAt(at);
+    if (Escapes.isPlain(first) && !firstBytes.get(first)) {
+      return List.of();
+    }
+    int plain = at;
+    while (plain < Math.min(text.length(), at + startLength) && Escapes.isPlain(text.charAt(plain))) {
+      plain++;
+    }
+    if (plain == at + startLength) {
+      return byStart.getOrDefault(text.substring(at, plain), List.of());
+    }
+    var starts = new HashSet<String>();
+    addStarts(text.substring(at, plain), text, plain, starts);
+    return starts.stream().flatMap(start -> byStart.getOrDefault(start, List.of()).stream()).toList();
   }
 
-  private long start(String text, int at) {
-    long start = 0;
-    for (int i = at; i < at + startLength; i++) {
-      start = start << Character.SIZE | text.charAt(i);
+  private void addStarts(String read, String text, int at, Set<String> starts) {
+    if (read.length() >= startLength) {
+      starts.add(read.substring(0, startLength));
+    } else if (read.isEmpty() || firstBytes.get(read.charAt(0))) {
+      Escapes.at(text, at, !read.isEmpty()).forEach(next -> addStarts(read + next.bytes(), text, next.end(), starts));
     }
-    return start;
+  }
+
+  /** Where it ends if it begins at this index; else that index. */
+  private static int end(String wanted, String text, int begin) {
+    int end = begin;
+    var seen = new HashSet<Progress>();
+    var open = new ArrayDeque<>(List.of(new Progress(0, begin)));
+    while (!open.isEmpty()) {
+      var progress = open.pop();
+      if (progress.matched == wanted.length()) {
+        end = Math.max(end, progress.at);
+      } else if (seen.add(progress)) {
+        for (var next : Escapes.at(text, progress.at, progress.matched > 0)) {
+          if (wanted.startsWith(next.bytes(), progress.matched)) {
+            open.push(new Progress(progress.matched + next.bytes().length(), next.end()));
+          }
+        }
+      }
+    }
+    return end;
   }
 }

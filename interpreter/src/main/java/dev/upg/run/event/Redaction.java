@@ -3,8 +3,11 @@ package dev.upg.run.event;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Label;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.value.Value;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Hides secrets in whatever an event tells: one place, so that no caller can forget it. */
 final class Redaction {
@@ -73,6 +76,31 @@ final class Redaction {
         diagnostic.at().map(label -> new Label(label.span(), secrets.hide(label.text()))),
         diagnostic.related().stream().map(label -> new Label(label.span(), secrets.hide(label.text()))).toList(),
         diagnostic.notes().stream().map(note -> hide(note, secrets)).toList());
+  }
+
+  static Value of(Value value, Secrets secrets) {
+    return value.mapped(part -> switch (part) {
+      case Value.Str(var text) -> Value.text(secrets.hide(text));
+      case Value.Json(var content, var path) ->
+        new Value.Json(content.map(json -> hideInJson(json, secrets)), secrets.hide(path));
+      default -> part;
+    });
+  }
+
+  private static @Nullable Object hideInJson(@Nullable Object json, Secrets secrets) {
+    return switch (json) {
+      case null -> null;
+      case List<?> items -> items.stream().map(item -> hideInJson(item, secrets)).toList();
+      case Map<?, ?> fields -> {
+        var hidden = new LinkedHashMap<String, @Nullable Object>();
+        fields.forEach((name, field) -> hidden.put(secrets.hide(name.toString()), hideInJson(field, secrets)));
+        yield hidden;
+      }
+      default -> {
+        var hidden = secrets.hide(json.toString());
+        yield hidden.equals(json.toString()) ? json : hidden;
+      }
+    };
   }
 
   private static Note hide(Note note, Secrets secrets) {

@@ -1,6 +1,7 @@
 package dev.upg.run.event;
 
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.source.Lines;
 import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 
@@ -105,8 +106,24 @@ public final class Reporter {
     return Redaction.of(diagnostic, secrets);
   }
 
+  /** The same value, with secrets masked in its strings. */
+  public Value hideSecrets(Value value) {
+    return Redaction.of(value, secrets);
+  }
+
   /** For texts that don't become events. */
   public String hideSecrets(String text) {
     return secrets.hide(text);
+  }
+
+  /** One line of at most so many characters. It masks first, because a part of a secret isn't recognized. */
+  public String excerpt(String text, int longest) {
+    var line = Lines.oneLine(secrets.hide(text));
+    return line.length() > longest ? line.substring(0, longest - 1) + "…" : line;
+  }
+
+  /** Where to cut a text whose end hasn't arrived, so that no secret is split. */
+  public int safeCut(String text) {
+    return secrets.safeCut(text);
   }
 }

@@ -51,6 +51,10 @@ final class Secrets {
     return occurrences.orElseGet(this::prepare).replaceIn(text, "<hidden>");
   }
 
+  int safeCut(String text) {
+    return occurrences.orElseGet(this::prepare).safeCut(text);
+  }
+
   private synchronized Occurrences prepare() {
     var all = Occurrences.of(texts);
     occurrences = Optional.of(all);

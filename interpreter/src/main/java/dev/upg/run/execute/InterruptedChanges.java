@@ -9,6 +9,7 @@ import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.effect.Failure;
+import dev.upg.run.effect.LongLines;
 import dev.upg.run.effect.Reconnection;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
@@ -133,8 +134,10 @@ final class InterruptedChanges {
     long id = reporter.nextId();
     var node = intent.node().orElseThrow();
     reporter.report(now -> new RunEvent.Drifted(now, "Checking " + node + " for the result of: " + intent.title()));
-    return new Reconnection(run, node, stopping::sleep).attach(intent,
-        (stream, line) -> reporter.report(now -> new RunEvent.CommandOutput(now, id, node, stream, line)));
+    try (var lines = new LongLines(reporter,
+        (stream, line) -> reporter.report(now -> new RunEvent.CommandOutput(now, id, node, stream, line)))) {
+      return new Reconnection(run, node, stopping::sleep).attach(intent, lines);
+    }
   }
 
   private void finished(Entry.Intent intent, CommandResult result) {

@@ -29,8 +29,10 @@ import dev.upg.run.state.Recording;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** One execution of a playbook. */
 public final class Run implements Stoppable {
@@ -41,6 +43,8 @@ public final class Run implements Stoppable {
   private final Program program;
   private final Cluster cluster;
   private final Recording recording;
+  /** Those of the store and the webhooks. They may differ on a resume, so they give the key only if the playbook has none. */
+  private final Set<String> otherSecrets = new HashSet<>();
   private final Clock clock;
   private final Reporter reporter;
   private final Ledger ledger;
@@ -125,7 +129,7 @@ public final class Run implements Stoppable {
   }
 
   private Optional<RunKey> key() {
-    var secrets = program.bound().secrets();
+    var secrets = program.bound().secrets().isEmpty() ? otherSecrets : program.bound().secrets();
     return secrets.isEmpty()
         ? Optional.empty()
         : Optional.of(new RunKey(secrets, ledger.now().flatMap(all -> all.all(Entry.Opened.class).findFirst())));
@@ -205,7 +209,12 @@ public final class Run implements Stoppable {
 
   /** Masks a secret that isn't among the playbook's inputs. */
   public void mask(String secret) {
+    otherSecrets.add(secret);
     reporter.keepSecrets(new Value.Secret(secret));
+  }
+
+  public String hideSecrets(String text) {
+    return reporter.hideSecrets(text);
   }
 
   /** The title of what ended the run; empty when it succeeded. */

@@ -135,13 +135,22 @@ public final class Results {
 
   /** The form of an answer in the journal. */
   public Answer stored(Answer answer) {
-    var shown = switch (answer) {
+    var whole = answer instanceof Answer.OfCommand(var code, var stdout, var stderr, var truncated) && truncated
+        ? new Answer.OfCommand(code, blankEnd(stdout), blankEnd(stderr), true)
+        : answer;
+    var shown = switch (whole) {
       case Answer.OfCommand(var code, var stdout, var stderr, var truncated) ->
         new Answer.OfCommand(code, reporter.hideSecrets(stdout), reporter.hideSecrets(stderr), truncated);
       case Answer.OfValue(var value) when value.parts().anyMatch(this::isSecret) -> new Answer.OfValue(Value.NOTHING);
-      default -> answer;
+      default -> whole;
     };
-    return shown.equals(answer) ? answer : new Answer.Masked(shown, key.map(secret -> secret.encrypt(answer)));
+    return shown.equals(whole) ? whole : new Answer.Masked(shown, key.map(secret -> secret.encrypt(whole)));
+  }
+
+  /** Truncated output may end in the start of a secret. Only its length is ever used, so that stays. */
+  private String blankEnd(String output) {
+    int cut = reporter.safeCut(output);
+    return output.substring(0, cut) + " ".repeat(output.length() - cut);
   }
 
   private boolean isSecret(Value part) {

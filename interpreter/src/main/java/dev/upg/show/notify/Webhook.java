@@ -53,10 +53,10 @@ final class Webhook implements AutoCloseable {
   private Optional<String> post(Notice notice) {
     var request = HttpRequest.newBuilder(target.address()).timeout(patience).header("Content-Type",
         "application/json; charset=utf-8")
-        .POST(BodyPublishers.ofString(target.form().body(notice), StandardCharsets.UTF_8))
-        .build();
+        .POST(BodyPublishers.ofString(target.form().body(notice), StandardCharsets.UTF_8));
+    target.authorization().ifPresent(login -> request.header("Authorization", login));
     try {
-      var answer = client.send(request, BodyHandlers.ofString(StandardCharsets.UTF_8));
+      var answer = client.send(request.build(), BodyHandlers.ofString(StandardCharsets.UTF_8));
       return answer.statusCode() / 100 == 2
           ? target.form().refusal(answer.body())
           : Optional.of("HTTP status " + answer.statusCode());
