@@ -6,11 +6,11 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.InputStream;
-import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -76,6 +76,15 @@ record Environment(PrintWriter out, PrintWriter err, Path directory, Function<St
     return Exit.REFUSED;
   }
 
+  /** From now on, a stream that nobody reads blocks nothing. */
+  void stopWaitingForReaders() {
+    for (var stream : List.of(out, err)) {
+      if (stream instanceof ProcessOutput output) {
+        output.stopWaitingForReader();
+      }
+    }
+  }
+
   /** The file as a person would write it from here. */
   Path resolve(Path file) {
     return directory.resolve(file);
@@ -91,6 +100,6 @@ record Environment(PrintWriter out, PrintWriter err, Path directory, Function<St
   }
 
   private static PrintWriter writer(FileDescriptor descriptor, Charset charset) {
-    return new PrintWriter(new OutputStreamWriter(new FileOutputStream(descriptor), charset));
+    return new ProcessOutput(new FileOutputStream(descriptor), charset);
   }
 }

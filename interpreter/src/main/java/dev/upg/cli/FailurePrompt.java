@@ -98,7 +98,7 @@ final class FailurePrompt implements FailurePolicy {
       tell.accept("  give-up");
       tell.accept("         continue without " + node.name() + ", which is dead for good (asks for a reason)");
     });
-    tell.accept("  stop   restore settings and stop; continue later with `upg resume`");
+    tell.accept("  stop   restore settings and stop; continue later with `upg resume" + matter.resumeOptions() + "`");
   }
 
   /** Empty: not skipped after all. */

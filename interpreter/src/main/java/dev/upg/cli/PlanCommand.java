@@ -3,6 +3,7 @@ package dev.upg.cli;
 import dev.upg.cli.Environment.Colour;
 import dev.upg.cli.RunOptions.Format;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -26,6 +27,9 @@ final class PlanCommand implements Callable<Integer> {
   @Mixin
   private RunArguments arguments;
 
+  @Mixin
+  private StoreOptions stores;
+
   @Option(names = "--out", paramLabel = "FILE", description = "Save the plan. `upg run FILE` runs it only if it is "
       + "still up to date.")
   private Optional<Path> out = Optional.empty();
@@ -48,8 +52,9 @@ final class PlanCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException, InterruptedException {
     var options = arguments.options(environment, RunPolicy.looking(format, verbose ? 1 : 0, colour));
-    return new PlanSession(environment, options, parts, out).execute();
+    return stores.use(environment, options.practice().isPresent(),
+        store -> new PlanSession(environment, options, parts, out, store).execute());
   }
 }

@@ -8,7 +8,7 @@ import dev.upg.machines.clock.Clock;
 import dev.upg.machines.clock.TimeText;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.eval.Program;
-import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.RunStore;
 import dev.upg.run.json.DiagnosticJson;
 import dev.upg.run.json.JsonOutput;
 import dev.upg.run.plan.PlanItem;
@@ -33,15 +33,17 @@ final class PlanSession {
   private final RunOptions options;
   private final Parts parts;
   private final Optional<Path> out;
+  private final RunStore store;
   private final Clock clock;
   private final Preparation preparation;
 
   /** @param out the file that the plan is written to, too */
-  PlanSession(Environment environment, RunOptions options, Parts parts, Optional<Path> out) {
+  PlanSession(Environment environment, RunOptions options, Parts parts, Optional<Path> out, RunStore store) {
     this.environment = environment;
     this.options = options;
     this.parts = parts;
     this.out = out;
+    this.store = store;
     this.clock = parts.clock(options.practice());
     var display = RunDisplay.of(environment, options, clock);
     var lint = new LintErrors(environment, options, display, clock);
@@ -127,15 +129,15 @@ final class PlanSession {
     return lines;
   }
 
-  /** What the same playbook took when it last succeeded here. */
+  /** What the same playbook took when it last succeeded. A plan doesn't depend on the store, so its failure is only reported. */
   private String lastTime(Bound bound) {
     try {
-      return new EarlierRuns(environment.directory()).all().stream().flatMap(run -> run.record().stream()).filter(
-          record -> record.state() == RunRecord.State.SUCCEEDED && bound.program().title().equals(record.opened()
-              .facts().get("title")))
-          .findFirst().map(record -> TimeText.of(Duration.between(record.opened().at(), record
-              .last())) + ", run " + record.folder().name())
-          .orElse("no successful run of this playbook in this directory");
+      return new EarlierRuns(store).lastSuccess(bound.program().title())
+          .map(record -> TimeText.of(Duration.between(record.opened().at(), record.last())) + ", run "
+              + record.folder().name()
+              + record.cluster().filter(any -> store.isShared()).map(name -> " on cluster " + name).orElse(""))
+          .orElse("no successful run of this playbook " + store.cluster().map(name -> "on cluster " + name)
+              .orElse(store.isShared() ? "in the store" : "in this directory"));
     } catch (IOException e) {
       return "unknown: " + FileErrors.reason(e);
     }

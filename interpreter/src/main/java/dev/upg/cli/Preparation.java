@@ -68,7 +68,7 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
     Work checked = (bound, target,
         signals) -> isPermitted(compilation) ? work.with(bound, target, signals) : Exit.REFUSED;
     var keys = VaultOptions.keys(options.vaultIds(), environment, display.passphrases());
-    try (var signals = StopSignals.listen()) {
+    try (var signals = StopSignals.listen(environment)) {
       if (options.practice().isPresent()) {
         return new PracticeSession(environment, options.practice().get(), parts, clock, display).execute(program,
             signals,

@@ -57,7 +57,7 @@ final class RehearsalSession {
     rehearser = new Rehearser(request, listOnly ? new Lister() : progress);
     var ticker = Ticker.start(progress::tick, environment.size()::resized);
     RehearsalResult result;
-    try (progress; var signals = StopSignals.listen()) {
+    try (progress; var signals = StopSignals.listen(environment)) {
       if (!signals.attach(new Interruption())) {
         return Exit.STOPPED;
       }

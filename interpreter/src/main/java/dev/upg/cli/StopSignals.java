@@ -21,16 +21,19 @@ final class StopSignals implements AutoCloseable {
 
   private final Signals signals = new Signals();
   private final InstantSource clock;
+  private final Runnable beforeStop;
   private final Map<String, Instant> firstReceived = new HashMap<>();
   private Optional<Stoppable> run = Optional.empty();
   private int received;
 
-  StopSignals(InstantSource clock) {
+  /** @param beforeStop runs before the run is asked to stop, which prints */
+  StopSignals(InstantSource clock, Runnable beforeStop) {
     this.clock = clock;
+    this.beforeStop = beforeStop;
   }
 
-  static StopSignals listen() {
-    var signals = new StopSignals(InstantSource.system());
+  static StopSignals listen(Environment environment) {
+    var signals = new StopSignals(InstantSource.system(), environment::stopWaitingForReaders);
     WORDS.keySet().forEach(name -> signals.signals.on(name, () -> signals.receive(name)));
     return signals;
   }
@@ -43,6 +46,7 @@ final class StopSignals implements AutoCloseable {
 
   /** Ends the run like a first signal, for another reason. */
   void stop(String why) {
+    beforeStop.run();
     Optional<Stoppable> target;
     synchronized (this) {
       target = run;
@@ -57,6 +61,7 @@ final class StopSignals implements AutoCloseable {
   }
 
   void receive(String name) {
+    beforeStop.run();
     Optional<Stoppable> target;
     int count;
     synchronized (this) {

@@ -76,6 +76,11 @@ final class Child implements AutoCloseable {
     return process.waitFor();
   }
 
+  /** Waits for its end without reading its output; the exit status. */
+  int endUnread() throws InterruptedException {
+    return process.waitFor();
+  }
+
   /** What it printed so far, both streams. */
   String seen() {
     return seen.toString();

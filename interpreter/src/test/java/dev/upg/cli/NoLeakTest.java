@@ -228,7 +228,8 @@ final class NoLeakTest {
           inventory { group kv { nodes 1.. } }
           probe echo() -> string { return (probe kv[0] in folder "cat echo").stdout }
           scope kept() {
-            enter { let old = echo() }
+            let old = echo()
+            enter { remote kv[0] "true" }
             leave { remote kv[0] stdin old "cat; false" }
           }
           let api = http.Server(node: kv[0], host: "127.0.0.1", port: %d, way: "direct")

@@ -70,6 +70,21 @@ class ProcessTest {
     }
   }
 
+  /** The command prints far more than a pipe holds. */
+  @Thorough
+  @ParameterizedTest
+  @ValueSource(strings = {"-vv", "--format=json"})
+  void outputThatNobodyReadsDoesNotPreventRestoring(String option) throws Exception {
+    playbook("seq 30000; touch " + folder + "/printed");
+    try (var process = Child.start(folder, "run", "a.upg", "-i", "hosts.ini", option)) {
+      while (!Files.exists(folder.resolve("printed"))) {
+        Thread.sleep(20);
+      }
+      assertEquals(Exit.STOPPED, process.signal("TERM").endUnread());
+      assertTrue(Files.exists(folder.resolve("put-back")));
+    }
+  }
+
   /** The kernel, the shell and systemd each tell of a terminal that is closed: together they are one wish. */
   @Thorough
   @Test

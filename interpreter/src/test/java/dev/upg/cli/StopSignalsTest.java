@@ -24,7 +24,7 @@ final class StopSignalsTest {
       """)
   void aSecondSignalStopsNowUnlessItIsADuplicate(String first, int millis, String second, String expected) {
     var calls = new ArrayList<String>();
-    try (var signals = new StopSignals(() -> now)) {
+    try (var signals = new StopSignals(() -> now, () -> {})) {
       signals.attach(new Recorder(calls));
       signals.receive(first);
       now = now.plusMillis(millis);

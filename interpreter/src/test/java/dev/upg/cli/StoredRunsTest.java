@@ -15,6 +15,7 @@ import dev.upg.machines.host.Command;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.local.LocalHost;
+import dev.upg.machines.postgres.PgBouncer;
 import dev.upg.machines.postgres.PostgresAddress;
 import dev.upg.machines.postgres.PostgresServer;
 import dev.upg.run.journal.Entry;
@@ -25,6 +26,7 @@ import dev.upg.run.store.StoreTimeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -115,6 +117,52 @@ final class StoredRunsTest {
     first.get();
     assertSays("echo start", follower.get());
     assertEquals("set stop start restore", cluster.changes());
+  }
+
+  @Thorough
+  @Test
+  void aRunAndItsFollowerWorkBehindAPooler() throws Exception {
+    try (var pooler = PgBouncer.before(database)) {
+      cluster = new StoredCluster(root, pooler.url());
+      var resume = "resume " + runName(failHalfway(RUN));
+      Files.delete(root.resolve("go"));
+      Files.delete(root.resolve("waiting"));
+      upg(0, cluster.checkout("second"), resume);
+      var third = cluster.checkout("third");
+      Files.writeString(root.resolve("third/a.upg"), "remote servers[0] \"echo again\"\n".repeat(10), StandardOpenOption.APPEND);
+      var run = cluster.startAndWait(0, third, RUN);
+      var follower = start(0, cluster.machine("fourth"), "show --follow");
+      cluster.touch("go");
+      assertFalse(run.get().seen().contains("unavailable"), run.get().seen());
+      assertSays("echo again", follower.get());
+      try (var connection = PostgresAddress.parse(pooler.url(), Map.of(), root).connect();
+          var left = connection.createStatement().executeQuery("SELECT statement FROM pg_prepared_statements")) {
+        assertFalse(left.next(), "upg left a prepared statement in the shared session");
+      }
+    }
+  }
+
+  @Thorough
+  @Test
+  void aPlanShowsTheLastSuccessInTheStore() throws IOException {
+    var plan = "plan a.upg -i hosts.ini";
+    var second = cluster.checkout("second");
+    cluster.touch("go");
+    assertSays("no successful run of this playbook in the store", upg(0, second, plan));
+    var run = runName(upg(0, cluster.checkout("first"), RUN + " --cluster a"));
+    failHalfway(RUN + " --cluster a");
+    assertSays(", run " + run + " on cluster a\n", upg(0, second, plan));
+    assertSays(", run " + run, upg(0, second, plan + " --cluster a"));
+    assertSays("no successful run of this playbook on cluster b", upg(0, second, plan + " --cluster b"));
+    assertSays("in this directory", upg(0, second, plan + " --store local"));
+    assertSays("last run     unknown: Can't connect", upg(0, second, plan + " --store " + database.url() + "x"));
+  }
+
+  @Test
+  void theFailurePromptNamesTheRunAndItsStore() throws IOException {
+    cluster.touch("go", "broken");
+    var failed = upg(3, cluster.checkout("first").answering("stop"), RUN + " --yes");
+    assertSays("continue later with `upg resume " + runName(failed) + " --store " + shownUrl + "`", failed);
   }
 
   @Test

@@ -80,6 +80,8 @@ final class Login {
             "sslResponseTimeout", settings.get(Parameter.CONNECT_TIMEOUT) + "000", "tcpKeepAlive", "true", "gssEncMode",
             "disable",
             "requireAuth", "!gss,!sspi", "assumeMinServerVersion", "12"));
+    // Behind a pooler in transaction mode, the next request may go to another session, which lacks this one's named statements.
+    properties.put("prepareThreshold", "0");
     LibpqTls.configure(properties, settings, server.host());
     return new Driver().connect("jdbc:postgresql://", properties);
   }

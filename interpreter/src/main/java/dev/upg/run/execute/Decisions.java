@@ -108,7 +108,8 @@ final class Decisions {
         .or(frame::node);
     var matter = new FailurePolicy.Matter(diagnostic, node.flatMap(this::node),
         canSkip(statement) && !failure.isGuard(),
-        node.flatMap(this::node).filter(lost -> ledger.jobs().isLost(bound.address(lost))).isPresent());
+        node.flatMap(this::node).filter(lost -> ledger.jobs().isLost(bound.address(lost))).isPresent(),
+        ledger.resumeOptions());
     var decision = askPolicy(matter, frame.node());
     var shown = Lines.oneLine(statement.span().text());
     if (decision.choice() == FailurePolicy.Choice.GIVE_UP) {

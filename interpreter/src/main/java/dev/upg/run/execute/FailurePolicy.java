@@ -21,8 +21,9 @@ public interface FailurePolicy {
    * @param node where it failed, as far as that is known
    * @param canSkip false where a later statement, or the cluster's safety, depends on this one
    * @param canGiveUp whether the node is unreachable
+   * @param resumeOptions what follows {@code upg resume}, with a leading space; may be empty
    */
-  record Matter(Diagnostic failure, Optional<Value.NodeRef> node, boolean canSkip, boolean canGiveUp) {}
+  record Matter(Diagnostic failure, Optional<Value.NodeRef> node, boolean canSkip, boolean canGiveUp, String resumeOptions) {}
 
   /** What was decided before anything failed; empty: somebody is asked. */
   default Optional<Decision> beforehand(Matter matter) {

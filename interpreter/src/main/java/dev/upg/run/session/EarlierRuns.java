@@ -7,6 +7,7 @@ import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.RunStore;
+import dev.upg.run.journal.RunSummary;
 import dev.upg.run.journal.StoreException;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds and reads the runs of a store. */
 public final class EarlierRuns {
@@ -46,6 +48,18 @@ public final class EarlierRuns {
   /** Without those that never got the cluster. */
   public List<Found> all() throws IOException {
     return first(Integer.MAX_VALUE, store.list(""));
+  }
+
+  /** The latest run of the playbook with this title that succeeded. It reads only the journals that may be that run's. */
+  public Optional<RunRecord> lastSuccess(String title) throws IOException {
+    Predicate<RunSummary> isWanted = run -> run.state().equals("succeeded") && run.title().equals(title);
+    for (var run : store.list("")) {
+      var found = run.summary().map(isWanted::test).orElse(true) ? read(run).record() : Optional.<RunRecord>empty();
+      if (found.map(RunSummary::of).filter(isWanted).isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
   }
 
   /** The runs that got the cluster, and have neither succeeded nor been aborted. */

@@ -34,6 +34,7 @@ public final class Ledger {
   private final Reporter reporter;
   private final Clock clock;
   private final Instructions instructions;
+  private final String resumeOptions;
   private final StatusReader status = new StatusReader();
   private final Progress progress = new Progress();
   /** By the first key or call of a kind in a statement, how many there have been. */
@@ -60,6 +61,7 @@ public final class Ledger {
     this.journal = recording.journal().heardBy(status::on);
     this.history = recording.history();
     this.instructions = recording.instructions();
+    this.resumeOptions = recording.resumeOptions();
     this.reporter = reporter;
     this.clock = clock;
     this.verdicts = new Verdicts(this, reporter::hideSecrets);
@@ -105,6 +107,11 @@ public final class Ledger {
 
   public Rollbacks rollbacks() {
     return rollbacks;
+  }
+
+  /** See {@link Recording#resumeOptions}. */
+  public String resumeOptions() {
+    return resumeOptions;
   }
 
   public Results results() {

@@ -47,7 +47,7 @@ public final class EvidenceFile implements EventListener, AutoCloseable {
   private static EvidenceFile open(RunFiles run, String file) {
     try {
       // A process that died may have left half a line.
-      boolean torn = hasContent(run, file);
+      boolean torn = endsInsideLine(run, file);
       var opened = new EvidenceFile(run.append(file));
       opened.torn = torn;
       return opened;
@@ -58,9 +58,15 @@ public final class EvidenceFile implements EventListener, AutoCloseable {
     }
   }
 
-  private static boolean hasContent(RunFiles run, String file) throws IOException {
+  private static boolean endsInsideLine(RunFiles run, String file) throws IOException {
     try (var in = run.open(file)) {
-      return in.read() >= 0;
+      var buffer = new byte[64 * 1024];
+      byte last = '\n';
+      // No event has a zero byte. A device may have no end of them.
+      for (int length; last != 0 && (length = in.read(buffer)) > 0;) {
+        last = buffer[length - 1];
+      }
+      return last != '\n';
     } catch (NoSuchFileException e) {
       return false;
     }

@@ -158,16 +158,21 @@ public final class PostgresServer implements AutoCloseable {
     }
   }
 
-  private String run(String name, String... arguments) {
+  /** Starts a program in the data directory, as the server's user. */
+  Process start(Path program, String... arguments) throws IOException {
     var words = new ArrayList<String>(
         ROOT ? List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups") : List.of());
-    words.add(program(name).toString());
+    words.add(program.toString());
     words.addAll(List.of(arguments));
     var builder = new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(true);
     builder.environment().keySet().retainAll(List.of("PATH"));
     builder.environment().put("PGDATA", folder.toString());
+    return builder.start();
+  }
+
+  private String run(String name, String... arguments) {
     return unchecked(() -> {
-      var process = builder.start();
+      var process = start(program(name), arguments);
       var output = new String(process.getInputStream().readAllBytes(), UTF_8);
       if (process.waitFor() != 0) {
         throw new IOException(name + " failed: " + output);
@@ -197,7 +202,7 @@ public final class PostgresServer implements AutoCloseable {
       return url(relay.port());
     }
 
-    private String url(int port) {
+    String url(int port) {
       return "postgresql://upg:" + PASSWORD + "@127.0.0.1:" + port + "/" + name;
     }
 

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.upg.machines.host.OutputListener.Stream;
 import dev.upg.run.event.RunEvent;
 import dev.upg.show.view.Recorded;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +37,19 @@ final class EvidenceFileTest {
       Recorded.failing().forEach(evidence::on);
       assertTrue(evidence.failure().isPresent());
     }
+  }
+
+  @Test
+  void aResumeAddsALineBreakOnlyAfterHalfALine() throws IOException {
+    var file = folder.resolve("evidence.jsonl");
+    for (var left : List.of("", "", "{\"half")) {
+      Files.writeString(file, left, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      try (var evidence = EvidenceFile.open(file)) {
+        evidence.on(new RunEvent.Said(Recorded.at(0), Optional.empty(), "hello"));
+      }
+    }
+    var lines = Files.readAllLines(file);
+    assertEquals(List.of(lines.getFirst(), lines.getFirst(), "{\"half", lines.getFirst()), lines);
   }
 
   /** The beginning and the last lines are kept, and what lies between is counted. */
