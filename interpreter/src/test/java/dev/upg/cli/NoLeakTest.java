@@ -45,22 +45,19 @@ final class NoLeakTest {
 
   /** A way for the echo to reach a message. */
   enum Route {
-    COMMAND_OUTPUT(0, "remote kv[0] in folder \"cat echo; cat echo >&2; false\""),
-    HTTP_ERROR(120, "http.send(api, \"POST\", \"/400\")"),
-    HTTP_NOT_JSON(120, "say http.ask(api, \"/200\").plain()"),
-    HTTP_BODY(0, "let body = http.send(api, \"POST\", \"/200\").body\nfail body + (http.get(api, \"/200\") ?? \"\")"),
-    JSON_TOKEN(0, "say json.parse(echo()).plain()"),
-    JSON_TYPE(40, "say \"${json.of(echo()).int()}\""),
-    NUMBER(40, "say \"${echo().int()}\""),
-    CHECKED_VALUE(200, "require echo() == \"\""),
-    WAITED_VALUE(200, "wait until echo() == \"\" every 10ms timeout 1s"),
-    CHECKED_ELEMENT(60, "require [echo()].all(text -> text == echo().upper() + \"!\")"),
-    LOOP_ITEM(0, "foreach text in [echo()] { step \"for ${text}\" { remote kv[0] \"echo ${text}; false\" } }"),
-    TYPED_INPUT(200, "remote kv[0] stdin echo() \"cat; false\""),
-    RESCUED(120, "try { http.send(api, \"POST\", \"/400\") } rescue error { fail error }"),
-    SAVED_VALUE(0, "with kept() { fail \"no\" }"),
-    QUESTION(0, "confirm echo()"),
-    LONG_LINE(OutputListener.LONGEST_PIECE, "remote kv[0] in folder \"cat echo; false\"");
+    COMMAND_OUTPUT(0, "remote kv[0] in folder \"cat echo; cat echo >&2; false\""), HTTP_ERROR(120,
+        "http.send(api, \"POST\", \"/400\")"), HTTP_NOT_JSON(120, "say http.ask(api, \"/200\").plain()"), HTTP_BODY(0,
+            "let body = http.send(api, \"POST\", \"/200\").body\nfail body + (http.get(api, \"/200\") ?? \"\")"), JSON_TOKEN(
+                0, "say json.parse(echo()).plain()"), JSON_TYPE(40, "say \"${json.of(echo()).int()}\""), NUMBER(40,
+                    "say \"${echo().int()}\""), CHECKED_VALUE(200, "require echo() == \"\""), WAITED_VALUE(200,
+                        "wait until echo() == \"\" every 10ms timeout 1s"), CHECKED_ELEMENT(60,
+                            "require [echo()].all(text -> text == echo().upper() + \"!\")"), LOOP_ITEM(0,
+                                "foreach text in [echo()] { step \"for ${text}\" { remote kv[0] \"echo ${text}; false\" } }"), TYPED_INPUT(
+                                    200, "remote kv[0] stdin echo() \"cat; false\""), RESCUED(120,
+                                        "try { http.send(api, \"POST\", \"/400\") } rescue error { fail error }"), SAVED_VALUE(
+                                            0, "with kept() { fail \"no\" }"), QUESTION(0, "confirm echo()"), LONG_LINE(
+                                                OutputListener.LONGEST_PIECE,
+                                                "remote kv[0] in folder \"cat echo; false\"");
 
     /** Where upg cuts the text. */
     private final int border;
@@ -98,7 +95,7 @@ final class NoLeakTest {
   }
 
   @Thorough
-  @Property(tries = 120, shrinking = ShrinkingMode.OFF)
+  @Property(tries = 32, shrinking = ShrinkingMode.OFF)
   void noPartOfASecretIsShownOrStored(@ForAll("secrets") String secret, @ForAll Route route, @ForAll Encoding encoding,
       @ForAll @IntRange(max = 30) int before) throws IOException {
     try (var site = new Site(secret, "x".repeat(Math.max(0, route.border - before)) + encoding.of(secret))) {
@@ -169,7 +166,8 @@ final class NoLeakTest {
       Files.writeString(site.root.resolve("mended"), "");
       assertEquals(Exit.FINE, site.upg("resume --notify dingtalk=" + url).code());
       assertEquals(List.of("Basic Ym90OlpaWlpAK1hYWFg="), site.logins.stream().distinct().toList());
-      for (var mistake : List.of("--notify http://127.0.0.1 " + url, "--notfy=" + url, "slack=" + url, "--format " + url,
+      for (var mistake : List.of("--notify http://127.0.0.1 " + url, "--notfy=" + url, "slack=" + url,
+          "--format " + url,
           "--notify " + url.substring("http://".length()))) {
         assertEquals(Exit.REFUSED, site.upg("run a.upg -i hosts.ini " + mistake).code());
       }

@@ -129,7 +129,8 @@ final class StoredRunsTest {
       Files.delete(root.resolve("waiting"));
       upg(0, cluster.checkout("second"), resume);
       var third = cluster.checkout("third");
-      Files.writeString(root.resolve("third/a.upg"), "remote servers[0] \"echo again\"\n".repeat(10), StandardOpenOption.APPEND);
+      Files.writeString(root.resolve("third/a.upg"), "remote servers[0] \"echo again\"\n".repeat(10),
+          StandardOpenOption.APPEND);
       var run = cluster.startAndWait(0, third, RUN);
       var follower = start(0, cluster.machine("fourth"), "show --follow");
       cluster.touch("go");

@@ -69,7 +69,8 @@ final class Escapes {
     } else if (layers > 0 && (c == '%' || c == '\\')) {
       var rest = (c == '%' ? AFTER_PERCENT : AFTER_BACKSLASH).matcher(text).region(reading.end, text.length());
       if (rest.lookingAt()) {
-        decoded((c == '%' ? "x" : "") + rest.group()).forEach(bytes -> add(text, new Reading(bytes, rest.end()), layers - 1, found));
+        decoded((c == '%' ? "x" : "") + rest.group())
+            .forEach(bytes -> add(text, new Reading(bytes, rest.end()), layers - 1, found));
       }
     }
   }

@@ -23,7 +23,8 @@ public interface FailurePolicy {
    * @param canGiveUp whether the node is unreachable
    * @param resumeOptions what follows {@code upg resume}, with a leading space; may be empty
    */
-  record Matter(Diagnostic failure, Optional<Value.NodeRef> node, boolean canSkip, boolean canGiveUp, String resumeOptions) {}
+  record Matter(Diagnostic failure, Optional<Value.NodeRef> node, boolean canSkip, boolean canGiveUp,
+      String resumeOptions) {}
 
   /** What was decided before anything failed; empty: somebody is asked. */
   default Optional<Decision> beforehand(Matter matter) {
