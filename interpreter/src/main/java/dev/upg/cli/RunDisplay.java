@@ -191,7 +191,7 @@ sealed interface RunDisplay {
 
     @Override
     public void finish(RunLog written) {
-      log.ifPresent(file -> view.note("Log: " + file));
+      view.finish(log.map(Object::toString));
       warnOfLog(written, environment);
     }
   }

@@ -148,7 +148,7 @@ final class RepeatedWorkTest extends ServersInFolders {
         require db.all(node -> has(node, "up"))
         remote db[0] in db[0].home timeout 5s "./db prepare; test -e joined"
         """).out();
-    assertTrue(passes.contains("health check passes: db.all("), passes);
+    assertTrue(passes.contains("health check unknown: db.all(") && passes.contains("holds, but a may be down"), passes);
     Files.delete(folder.resolve("b/up"));
     var fails = run("resume").out();
     assertTrue(fails.contains("health check FAILS: db.all(") && fails.contains("false for b"), fails);

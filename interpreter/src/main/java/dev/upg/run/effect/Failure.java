@@ -166,6 +166,6 @@ public final class Failure extends RuntimeException {
     }
     related.addAll(diagnostic.related());
     return new Diagnostic(diagnostic.severity(), diagnostic.code(), diagnostic.title(),
-        Optional.of(new Label(calls.getLast(), "in this call")), related, diagnostic.notes());
+        Optional.of(new Label(calls.getLast(), Label.IN_THIS_CALL)), related, diagnostic.notes());
   }
 }

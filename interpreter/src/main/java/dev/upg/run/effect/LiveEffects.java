@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Carries effects out: check for a stop, ask the journal, write the intent, report, send, write the result. */
@@ -27,21 +28,24 @@ public final class LiveEffects implements Effects {
   private final Reporter reporter;
   private final Ledger ledger;
   private final BiConsumer<Value.NodeRef, Span> beforeChange;
+  private final BiFunction<Place, Span, Optional<Entry.Intent.Impact>> impact;
 
   /** @param beforeChange throws a {@link Failure} when the node must not be changed */
-  public LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> beforeChange) {
+  public LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> beforeChange,
+      BiFunction<Place, Span, Optional<Entry.Intent.Impact>> impact) {
     this.run = run;
     this.stopping = run.stopping();
     this.reporter = run.reporter();
     this.ledger = run.ledger();
     this.beforeChange = beforeChange;
+    this.impact = impact;
   }
 
   /** For conditions, which the checker has found to change nothing. */
   public static Effects readOnly(RunServices run) {
     return new LiveEffects(run, (node, at) -> {
       throw new IllegalStateException("a change of " + node.name() + " where only probes may run");
-    });
+    }, (key, at) -> Optional.empty());
   }
 
   @Override
@@ -88,7 +92,8 @@ public final class LiveEffects implements Effects {
       writeIntent(now -> new Entry.Intent(now, key, Optional.of(node.name()), request.what(),
           at.file().name() + ":" + at.line(),
           job, accept, effect.timeout().toMillis(), onResume.name().toLowerCase(Locale.ROOT), site.position().within(),
-          Lines.openingComment(reporter.hideSecrets(effect.text())), Optional.of(request.fingerprint())),
+          Lines.openingComment(reporter.hideSecrets(effect.text())), Optional.of(request.fingerprint()),
+          impact.apply(key, at)),
           key, node, site, at);
     });
     try {

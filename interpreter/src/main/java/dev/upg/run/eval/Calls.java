@@ -19,6 +19,7 @@ import dev.upg.run.effect.Stopped;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.state.Position;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,9 +81,15 @@ public final class Calls {
     return new Arguments(values, since);
   }
 
-  private static Value constant(CheckedFunction function, int parameter, Frame frame) {
+  /** The default value of a parameter. */
+  public static Value constant(CheckedFunction function, int parameter, Frame frame) {
     var value = function.parameters().get(parameter).defaultValue().orElseThrow();
     return Evaluator.evaluate(value, Frame.top(frame.context(), function.module(), new Environment()));
+  }
+
+  /** Repeats a call with these values for its parameters. */
+  public static Value call(CheckedFunction function, List<Value> values, Expression.Call call, Frame frame) {
+    return call(function, new Arguments(values, Collections.nCopies(values.size(), Optional.empty())), call, frame);
   }
 
   private static Value call(CheckedFunction function, Arguments arguments, Expression.Call call, Frame frame) {
@@ -94,8 +101,8 @@ public final class Calls {
         var own = frame.called(function.module(), environment(function, arguments, frame)).at(place(function, frame));
         tellOrigins(function, call, own.environment(), frame);
         var inside = function.signature().kind() == Signature.Kind.ACTION ? own : own.looking();
-        Supplier<Value> result = () -> inside.run(declared.body().orElseThrow().statements())
-            .orElse(Value.NOTHING);
+        Supplier<Value> result = () -> frame.context().interpreter().call(function, arguments.values(), call, frame,
+            () -> inside.run(declared.body().orElseThrow().statements()).orElse(Value.NOTHING));
         yield frame.watched().map(watched -> watched.function(call, result)).orElseGet(result);
       }
       case Declaration other -> throw new IllegalStateException("not callable: " + function.qualifiedName());

@@ -1,9 +1,10 @@
 package dev.upg.run.eval;
 
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Site;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -25,6 +26,12 @@ public interface Interpreter {
   /** Evaluates something, and finds out whether a change that wasn't made yet may alter it. */
   default <T> Traced<T> traced(Supplier<T> work) {
     return new Traced<>(work.get(), Optional.empty());
+  }
+
+  /** Runs the body of a function that isn't native. */
+  default Value call(CheckedFunction function, List<Value> arguments, Expression.Call call, Frame frame,
+      Supplier<Value> body) {
+    return body.get();
   }
 
   /** The value of a name is used. */

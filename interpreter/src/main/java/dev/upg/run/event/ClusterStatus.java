@@ -2,9 +2,9 @@ package dev.upg.run.event;
 
 import dev.upg.run.json.JsonField;
 import dev.upg.run.json.JsonField.Written;
-
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,13 +27,13 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
 
   public enum State {
     DONE, IN_PROGRESS,
-    /** Changed, and no condition has held there since. */
+    /** A change that may disrupt it was sent, and no check has passed since. */
     MAY_BE_DOWN,
-    /** Changed and found well, but its work didn't come to its end. */
+    /** Changed, and its work didn't come to its end; but no change was disruptive, or a check has passed since. */
     UNFINISHED,
     /** A loop was through with it, and another one wasn't yet. */
     PENDING,
-    /** By a command outside of loops that succeeded. */
+    /** By a command that succeeded, outside of loops or in a helper loop. */
     CHANGED, NOT_TOUCHED,
     /** The operator has declared it dead for good. */
     GIVEN_UP
@@ -42,8 +42,19 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
   /**
    * @param version the one seen last; empty when none was seen
    * @param changedSince whether it may run another one by now
+   * @param unchanged whether it is done although its loops changed nothing
    */
-  public record Node(String name, State state, Optional<String> version, boolean changedSince) {}
+  public record Node(String name, State state, Optional<String> version, boolean changedSince,
+      @JsonField(written = Written.IF_SET) boolean unchanged) {
+    public Node(String name, State state, Optional<String> version, boolean changedSince) {
+      this(name, state, version, changedSince, false);
+    }
+
+    /** Its state, as the terminal, {@code upg show} and the reports name it. */
+    public String word() {
+      return unchanged ? "checked only" : state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+  }
 
   /**
    * @param passes empty when it couldn't be asked

@@ -60,8 +60,8 @@ final class Redaction {
       case RunEvent.CheckFailing e -> new RunEvent.CheckFailing(e.at(), e.node(), secrets.hide(e.text()));
       case RunEvent.Measured e -> e;
       case RunEvent.RunEnded e ->
-        new RunEvent.RunEnded(e.at(), e.outcome(), e.took(), e.status().map(status -> of(status,
-            secrets)));
+        new RunEvent.RunEnded(e.at(), e.outcome(), e.took(), e.status().map(status -> of(status, secrets)), e.nodes(),
+            e.unchanged());
     };
   }
 
@@ -109,7 +109,8 @@ final class Redaction {
 
   private static ClusterStatus of(ClusterStatus status, Secrets secrets) {
     return new ClusterStatus(status.nodes().stream().map(node -> new ClusterStatus.Node(node.name(), node.state(), node
-        .version().map(secrets::hide), node.changedSince())).toList(), status.settings().stream().map(secrets::hide)
+        .version().map(secrets::hide), node.changedSince(), node.unchanged())).toList(),
+        status.settings().stream().map(secrets::hide)
             .toList(),
         status.health().map(health -> new ClusterStatus.Health(health.at(), health.passes(), secrets.hide(health
             .text()))),

@@ -55,15 +55,45 @@ public sealed interface RunEvent {
     }
   }
 
-  /** A {@code foreach} over nodes begins; {@code nodes} are those that {@code where} left, in order. */
-  record LoopStarted(Instant at, String loop, List<String> nodes, List<String> skipped) implements RunEvent {}
+  /**
+   * A {@code foreach} over nodes begins; {@code nodes} are those that {@code where} left, in order.
+   *
+   * @param auxiliary whether it can only check, or is a helper loop
+   */
+  record LoopStarted(Instant at, String loop, List<String> nodes, List<String> skipped,
+      @JsonField(written = Written.IF_SET) boolean auxiliary) implements RunEvent {
+    public LoopStarted(Instant at, String loop, List<String> nodes, List<String> skipped) {
+      this(at, loop, nodes, skipped, false);
+    }
+  }
 
   /** @param index from 1 */
   record NodeStarted(Instant at, String node, int index, int total) implements RunEvent {}
 
-  /** @param stopped whether it is unfinished since the run, or its batch, was stopped: then it didn't fail itself */
+  /**
+   * @param stopped whether it is unfinished since the run, or its batch, was stopped: then it didn't fail itself
+   * @param unchanged whether this loop has sent no change for it
+   * @param helper whether the loop only serves other work: it is in the work on another node, or in the library
+   */
   record NodeEnded(Instant at, String node, boolean succeeded, @JsonField(written = Written.IF_SET) boolean stopped,
-      Duration took) implements RunEvent {
+      Duration took, @JsonField(written = Written.IF_SET) boolean unchanged,
+      @JsonField(written = Written.IF_SET) boolean helper) implements RunEvent {
+    public NodeEnded(Instant at, String node, boolean succeeded, boolean stopped, Duration took) {
+      this(at, node, succeeded, stopped, took, false, false);
+    }
+
+    /** Whether this loop has done the node's own work. */
+    public boolean isDone() {
+      return succeeded && !unchanged && !helper;
+    }
+
+    public String word() {
+      if (!succeeded) {
+        return stopped ? "unfinished" : "failed";
+      }
+      return unchanged ? "checked only" : helper ? "changed" : "done";
+    }
+
     public NodeEnded(Instant at, String node, boolean succeeded, Duration took) {
       this(at, node, succeeded, false, took);
     }
@@ -218,8 +248,17 @@ public sealed interface RunEvent {
       implements
         RunEvent {}
 
-  /** @param status how the cluster is left; empty after success */
-  record RunEnded(Instant at, Outcome outcome, Duration took, Optional<ClusterStatus> status) implements RunEvent {
+  /**
+   * @param status how the cluster is left; empty after success
+   * @param nodes their states, also after success
+   * @param unchanged whether no process of the run has sent a change
+   */
+  record RunEnded(Instant at, Outcome outcome, Duration took, Optional<ClusterStatus> status,
+      @JsonField(written = Written.NEVER) List<ClusterStatus.Node> nodes,
+      @JsonField(written = Written.IF_SET) boolean unchanged) implements RunEvent {
+    public RunEnded(Instant at, Outcome outcome, Duration took, Optional<ClusterStatus> status) {
+      this(at, outcome, took, status, List.of(), false);
+    }
     public RunEnded(Instant at, Outcome outcome, Duration took) {
       this(at, outcome, took, Optional.empty());
     }

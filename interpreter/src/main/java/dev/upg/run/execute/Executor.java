@@ -1,5 +1,6 @@
 package dev.upg.run.execute;
 
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Lines;
@@ -38,6 +39,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Executes statements. What comes back is the value of a {@code return} that was met, or nothing. */
@@ -84,7 +86,7 @@ final class Executor implements Interpreter {
     var questions = new Questions(run, Operator.answering(question -> false));
     var loops = new Loops(run, new NodeFailures(), new Pause(run));
     return new Context(program, run, LiveEffects.readOnly(run),
-        new Executor(program, run, questions, new HealthGates(run), loops, Optional.empty()));
+        new Executor(program, run, questions, new HealthGates(run, Marks.NONE), loops, Optional.empty()));
   }
 
   /** @see Undo#run */
@@ -95,6 +97,12 @@ final class Executor implements Interpreter {
   @Override
   public Context ahead() {
     return readOnly(program, run.ahead());
+  }
+
+  @Override
+  public Value call(CheckedFunction function, List<Value> arguments, Expression.Call call, Frame frame,
+      Supplier<Value> body) {
+    return gates.call(function, arguments, call, frame, body);
   }
 
   @Override

@@ -1,144 +1,147 @@
 package dev.upg.run.execute;
 
-import dev.upg.language.source.Lines;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.language.value.Show;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
-import dev.upg.run.eval.Evaluator;
-import dev.upg.run.eval.Watch;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
-
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/**
- * Asks the health check of a run again when the run has failed: whoever goes to bed wants to know how the cluster is now, not how it was. It only looks,
- * and whatever it comes to, the run ends in time.
- */
+/** Repeats health checks at the end of a run: the operator needs to know how the cluster is now. It only probes, and always ends in time. */
 final class FinalHealthCheck {
   private static final int AT_ONCE = 32;
 
   private final RunServices run;
-  private final HealthGates.Gate gate;
   private final Duration limit;
-  private final CompletableFuture<Answer> answer = new CompletableFuture<>();
+  private final CompletableFuture<String> cancelled = new CompletableFuture<>();
   private boolean isOver;
 
   /** @param what of {@link Entry.Moment} */
-  record Answer(String what, String text) {
-    private static final String CANCELLED = "check cancelled";
-
-    /** A machine that is gone doesn't answer, either. */
-    boolean isAlarming() {
-      return what.equals(Entry.Moment.UNHEALTHY) || what.equals(Entry.Moment.HEALTH_UNKNOWN) && !text.endsWith(
-          CANCELLED);
+  record Answer(String what, String text, Set<String> covered) {
+    private boolean is(String kind) {
+      return what.equals(kind);
     }
   }
 
   /** @param limit by this machine's clock */
-  FinalHealthCheck(RunServices run, HealthGates.Gate gate, Duration limit) {
+  FinalHealthCheck(RunServices run, Duration limit) {
     this.run = run;
-    this.gate = gate;
     this.limit = limit;
   }
 
+  /** Nobody wants to wait for it any more. From any thread. */
+  void cancel() {
+    cancelled.complete("check cancelled");
+  }
+
   /**
-   * Asks them side by side.
-   *
-   * @param looks at one node each
-   * @return by node, what doesn't hold any more, or can't be asked; without those for which there was no time
+   * The cluster is healthy only if all of its checks hold, and they cover every node.
+   * The checks of single nodes can only show that it isn't.
    */
-  static Map<String, String> failing(List<FinalHealthCheck> looks, Duration limit) {
+  Answer ofCluster(HealthGates gates, List<String> nodes) {
+    var checks = gates.ofCluster();
+    var all = checks.isEmpty() ? gates.failedOn(run.ledger().status().mayBeDown()) : checks;
+    var answers = ask(all, true);
+    var bad = IntStream.range(0, all.size()).filter(at -> !gates.isPreflight(all.get(at))).mapToObj(answers::get)
+        .filter(answer -> answer.is(Entry.Moment.UNHEALTHY)).findFirst()
+        .or(() -> answers.stream().filter(answer -> !answer.is(Entry.Moment.HEALTHY)).findFirst()
+            .map(answer -> unknown(answer.text)));
+    if (bad.isPresent() || checks.isEmpty()) {
+      return bad.orElse(unknown("no check covers every node"));
+    }
+
+    var missed = nodes.stream().filter(node -> answers.stream().noneMatch(answer -> answer.covered.contains(node)))
+        .toList();
+    var text = answers.stream().map(Answer::text).distinct().collect(Collectors.joining(" and "));
+    return missed.isEmpty()
+        ? new Answer(Entry.Moment.HEALTHY, text, Set.of())
+        : unknown(text + " holds, but doesn't cover " + Names.of(missed));
+  }
+
+  /** By node, the checks that no longer hold or can't be made; without those for which there was no time. */
+  Map<String, String> failing(List<HealthCheck> ofNodes) {
+    var answers = ask(ofNodes, false);
     var failing = new LinkedHashMap<String, String>();
-    try (var threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().factory())) {
-      var answers = threads.invokeAll(looks.stream().<Callable<Answer>>map(look -> look::ask).toList(),
-          limit.toMillis(),
-          TimeUnit.MILLISECONDS);
-      for (int i = 0; i < answers.size(); i++) {
-        if (answers.get(i).state() == Future.State.SUCCESS && answers.get(i).resultNow().isAlarming()) {
-          failing.put(looks.get(i).gate.frame().node().orElseThrow(), answers.get(i).resultNow().text());
-        }
+    for (int i = 0; i < answers.size(); i++) {
+      if (!answers.get(i).is(Entry.Moment.HEALTHY) && !answers.get(i).text.isEmpty()) {
+        failing.put(ofNodes.get(i).frame().node().orElseThrow(), answers.get(i).text);
       }
-    } catch (InterruptedException stopped) {
-      Thread.currentThread().interrupt();
     }
     return failing;
   }
 
-  private String condition() {
-    var written = Lines.oneLine(gate.condition().span().text());
-    return gate.scale() == HealthGates.Scale.NODE ? written + " on " + gate.frame().node().orElseThrow() : written;
-  }
-
-  /** Nobody wants to wait for it any more. From any thread. */
-  void end() {
-    answer.complete(unknown(Answer.CANCELLED));
-  }
-
-  Answer ask() {
-    var asking = Thread.ofVirtual().name("upg-last-look").start(() -> {
-      run.clock().atWork(1);
-      try {
-        answer.complete(look());
-      } catch (Failure failure) {
-        answer.complete(unknown(failure.getMessage()));
-      } catch (Stopped stopped) {
-        answer.complete(unknown("stopped"));
-      } catch (RuntimeException | Error bug) {
-        answer.complete(unknown("this is a bug in upg: " + bug));
-      } finally {
-        run.clock().atWork(-1);
-      }
-    });
+  /** Side by side. A check for which there was no time is unknown, and has a text only if {@code explainsLate}. */
+  private List<Answer> ask(List<HealthCheck> checks, boolean explainsLate) {
+    var threads = Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("upg-last-look").factory());
+    var answers = checks.stream().map(check -> CompletableFuture.supplyAsync(() -> ask(check), threads)).toList();
+    String why;
     try {
-      return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      CompletableFuture.anyOf(CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)), cancelled)
+          .get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      why = cancelled.getNow("");
     } catch (TimeoutException e) {
-      return unknown("timed out after " + Show.duration(limit));
+      why = "timed out after " + Show.duration(limit);
     } catch (InterruptedException e) {
-      return unknown("stopped");
+      why = "stopped";
     } catch (ExecutionException e) {
       throw new IllegalStateException(e);
+    }
+    var results = new ArrayList<Answer>();
+    for (int i = 0; i < checks.size(); i++) {
+      results.add(answers.get(i).getNow(unknown(explainsLate ? checks.get(i).title() + ": " + why : "")));
+    }
+    synchronized (this) {
+      isOver = true;
+    }
+    threads.shutdownNow();
+    return results;
+  }
+
+  private Answer ask(HealthCheck check) {
+    run.clock().atWork(1);
+    try {
+      var context = Executor.readOnly(check.frame().context().program(), run.afterwards(heard()));
+      var finding = check.ask(check.frame().in(context).shield().unrecorded());
+      return finding.problem()
+          .map(why -> new Answer(Entry.Moment.UNHEALTHY, check.title() + (why.isEmpty() ? "" : ": " + why), Set.of()))
+          .orElse(new Answer(Entry.Moment.HEALTHY, check.title(), finding.covered()));
+    } catch (Failure failure) {
+      return unknown(check.title() + ": " + failure.getMessage());
+    } catch (Stopped stopped) {
+      return unknown(check.title() + ": stopped");
+    } catch (RuntimeException | Error bug) {
+      return unknown(check.title() + ": this is a bug in upg: " + bug);
     } finally {
-      synchronized (this) {
-        isOver = true;
-      }
-      asking.interrupt();
+      run.clock().atWork(-1);
     }
   }
 
-  private Answer look() {
-    var context = Executor.readOnly(gate.frame().context().program(), run.afterwards(heard()));
-    var frame = gate.frame().in(context).shield().unrecorded();
-    var watch = Watch.of(gate.condition(), frame);
-    if (Evaluator.truth(gate.condition(), watch.frame())) {
-      return new Answer(Entry.Moment.HEALTHY, condition());
-    }
-    var values = watch.shown().entrySet().stream().filter(value -> !value.getValue().equals("false")).map(value -> value
-        .getKey().equals(condition()) ? value.getValue() : value.getKey() + " is " + value.getValue()).toList();
-    return new Answer(Entry.Moment.UNHEALTHY, condition() + (values.isEmpty() ? "" : ": " + String.join(", ", values)));
+  private static Answer unknown(String why) {
+    return new Answer(Entry.Moment.HEALTH_UNKNOWN, why, Set.of());
   }
 
-  private Answer unknown(String why) {
-    return new Answer(Entry.Moment.HEALTH_UNKNOWN, condition() + ": " + why);
-  }
-
-  /** What comes after the run's end is told to nobody. */
+  /** Passes on the probes, until the run is over. */
   private EventListener heard() {
     return event -> {
+      boolean isProbe = event instanceof RunEvent.CommandStarted || event instanceof RunEvent.CommandOutput
+          || event instanceof RunEvent.CommandEnded;
       synchronized (this) {
-        if (!isOver && !(event instanceof RunEvent.Said)) {
+        if (!isOver && isProbe) {
           run.reporter().report(now -> event);
         }
       }

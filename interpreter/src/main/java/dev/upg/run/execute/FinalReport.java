@@ -67,7 +67,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
     var progress = ledger.progress();
     var pending = ledger.status().pending();
     var facts = new LinkedHashMap<String, List<String>>();
-    facts.put("done", without(pending, progress.done()));
+    facts.put("done", progress.done().stream().filter(ledger.status()::isDone).toList());
     facts.put("not finished", Stream.concat(progress.failed().stream(), pending.stream()).distinct().toList());
     facts.put("left", without(pending, left()));
     facts.put("put back", progress.putBack());
@@ -133,7 +133,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
       group.stream().map(Value.NodeRef::name).filter(name -> bound.limit().map(limit -> limit.contains(name))
           .orElse(true)).forEach(known::add);
     }
-    known.removeAll(ledger.progress().done());
+    known.removeIf(ledger.status()::isDone);
     known.removeAll(ledger.progress().failed());
     known.removeAll(ledger.progress().skipped());
     known.removeIf(ledger::isGivenUp);

@@ -1,16 +1,15 @@
 package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
-import dev.upg.language.check.CheckedModule;
+import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
-import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
-import dev.upg.machines.clock.Clock;
+import dev.upg.language.value.Value;
 import dev.upg.run.effect.RunServices;
-import dev.upg.run.effect.Stopping;
-import dev.upg.run.eval.Elements;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,107 +17,136 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/**
- * The conditions of this run that say whether the cluster is well, so that one can be asked again at its end: the last about the whole
- * cluster; where there was none, the last about a node. Thread-safe.
- */
+/** Collects the health checks that a run makes, so that they can be repeated at its end, and records which nodes they find up again. Thread-safe. */
 final class HealthGates {
-  private static final String MARK = "@gate";
-  private static final String NODE_MARK = "@gate node";
-
-  private final Clock clock;
-  private final Stopping stopping;
-  private Optional<Gate> last = Optional.empty();
+  private final RunServices run;
+  private final Marks marks;
+  /** The last call of each marked probe for each set of nodes. */
+  private final Map<List<Object>, HealthCheck.Gate> gates = new LinkedHashMap<>();
+  /** The last time that each of the playbook's own conditions was checked. */
+  private final Map<Span, Asked> conditions = new LinkedHashMap<>();
   private final Set<String> changed = new HashSet<>();
-  /** By node, the last one that held there. */
-  private final Map<String, Gate> held = new LinkedHashMap<>();
+  /** By node, the last condition that held there. */
+  private final Map<String, Asked> held = new LinkedHashMap<>();
 
-  /** @param frame where it was asked */
-  record Gate(Expression condition, Frame frame, Scale scale, boolean held, Instant at) {}
+  /** @param isWide whether it has probed several nodes, or the only one */
+  private record Asked(Expression condition, Frame frame, boolean holds, boolean isWide, boolean isPreflight,
+      Instant at) {}
 
-  enum Scale { NONE, NODE, CLUSTER }
-
-  HealthGates(RunServices run) {
-    this.clock = run.clock();
-    this.stopping = run.stopping();
+  HealthGates(RunServices run, Marks marks) {
+    this.run = run;
+    this.marks = marks;
   }
 
-  synchronized Optional<Gate> last() {
-    return last;
+  Marks marks() {
+    return marks;
   }
 
-  /** What a {@code wait until}, {@code require}, {@code ensure} or {@code guard} has come to. */
+  /** Runs the body of a function, and notes the call if it is a health check of the cluster. */
+  Value call(CheckedFunction function, List<Value> arguments, Expression.Call call, Frame frame, Supplier<Value> body) {
+    if (!HealthCheck.Gate.isCallable(function, arguments)) {
+      return body.get();
+    }
+    var gate = new HealthCheck.Gate(function, arguments, call, frame).withoutExceptions();
+    synchronized (this) {
+      gates.put(List.of(function, gate.group()), gate);
+    }
+    var result = body.get();
+    if (HealthCheck.Gate.problem(result).isEmpty() && gate.arguments().equals(arguments)) {
+      isUp(frame, node -> frame.node().map(node::equals).orElse(gate.group().isEmpty() || gate.group().contains(node)));
+    }
+    return result;
+  }
+
+  /** The result of a {@code wait until}, {@code require}, {@code ensure} or {@code guard}. */
   void asked(Expression condition, boolean holds, Frame frame) {
-    if (frame.shielded() || !LookingParts.looks(condition, frame.module())) {
+    // A wait for a server to be down isn't a health check.
+    if (!LookingParts.looks(condition, frame.module()) || isNegated(condition)) {
       return;
     }
-    var scale = scale(condition, frame);
-    var asked = new Gate(condition, frame, scale, holds, clock.now());
-    synchronized (this) {
-
-      if (holds && saysHowTheNodeIs(asked)) {
-        // Whoever is told of it is told the node, too.
-        held.put(frame.node().orElseThrow(), new Gate(condition, frame, Scale.NONE, true, asked.at()));
-      }
-      if (scale != Scale.NONE && last.filter(gate -> tellsMore(gate, scale, frame)).isEmpty()) {
-        last = Optional.of(asked);
-      }
-    }
-  }
-
-  /** What was asked before a change says nothing of the node behind it, such as of a server that is stopped for good. */
-  synchronized void changes(String node) {
-    changed.add(node);
-    if (!stopping.isUndisturbed()) {
-      held.remove(node);
-    }
-  }
-
-  /** Those of nodes that this run has changed, if they were asked before that moment. */
-  synchronized List<Gate> heldBefore(Instant moment) {
-    return held.entrySet().stream().filter(gate -> changed.contains(gate.getKey()) && gate.getValue().at().isBefore(
-        moment)).map(Map.Entry::getValue).toList();
-  }
-
-  /** One of the playbook's own, or of the library where it waits for a server to be up. */
-  private static boolean saysHowTheNodeIs(Gate gate) {
-    var module = gate.frame().module();
-    return gate.frame().node().isPresent() && (gate.scale() == Scale.NODE
-        || !Children.any(gate.condition(), HealthGates::isNegated) && Children.any(gate.condition(),
-            node -> node instanceof Expression.Call call && isMarked(call, module, NODE_MARK)));
-  }
-
-  /** That the next node is well says nothing of the one that failed. */
-  private static boolean tellsMore(Gate gate, Scale scale, Frame frame) {
-    return gate.scale.compareTo(scale) > 0
-        || scale == Scale.NODE && !gate.held && !gate.frame.node().equals(frame.node());
-  }
-
-  /** Many conditions of the library are about a step on the way: there only those count that ask what is marked as a gate. */
-  private Scale scale(Expression condition, Frame frame) {
-    var module = frame.module();
-    if (Children.any(condition, node -> node instanceof Expression.Call call && isMarked(call, module, MARK))) {
-      return Scale.CLUSTER;
-    }
+    var probed = run.ledger().verdicts().probedNodes(frame.position());
+    boolean isWide = probed.size() > 1 || frame.context().program().bound().addresses().size() == 1;
     boolean isOwn = frame.isInPlaybook();
-    return !isOwn || isNegated(condition)
-        ? Scale.NONE
-        : frame.node().isEmpty() || asksElements(condition, module) ? Scale.CLUSTER : Scale.NODE;
+    boolean isMarked = !Children.any(condition, HealthGates::isNegated)
+        && Marks.reaches(condition, frame.module(), Marks.NODE_GATE);
+    boolean isOfLibrary = Marks.isInLibrary(condition.span().file());
+    if (holds && (isMarked || (!isOfLibrary && !marks.isDisrupting(frame.place(), condition.span())))) {
+      isUp(frame, node -> frame.node().map(node::equals).orElse(probed.contains(node)));
+    }
+    if (frame.shielded() || LookingParts.usesLambdas(condition, frame.environment())) {
+      return;
+    }
+    synchronized (this) {
+      var before = Optional.ofNullable(conditions.get(condition.span()));
+      var asked = new Asked(condition, frame, holds, isWide || before.filter(Asked::isWide).isPresent(),
+          frame.place().items().isEmpty() && changed.isEmpty(), run.clock().now());
+      // That the next node is well says nothing of the one that failed.
+      if (isOwn && before.filter(last -> !last.holds && !last.frame.node().equals(frame.node())).isEmpty()) {
+        conditions.put(condition.span(), asked);
+      }
+      if (holds && (isOwn ? !asked.isWide : isMarked)) {
+        frame.node().ifPresent(node -> held.put(node, asked));
+      }
+    }
   }
 
-  /** A wait for a server to be down isn't one for health. */
+  /** A resume goes through earlier checks again, so only one after the disruptive change counts. */
+  private void isUp(Frame frame, Predicate<String> checked) {
+    Place check = frame.place();
+    run.ledger().status().disrupted(key -> key.isBefore(check) || key.isUnder(check)).stream().filter(checked)
+        .forEach(node -> run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.UP, node)));
+  }
+
   private static boolean isNegated(Object condition) {
     return condition instanceof Expression.Unary unary && unary.operator() == Expression.UnaryOperator.NOT;
   }
 
-  private static boolean isMarked(Expression.Call call, CheckedModule module, String mark) {
-    return module.resolution(call).function().map(CheckedFunction::declaration).map(Declaration::doc)
-        .filter(doc -> doc.lines().anyMatch(mark::equals)).isPresent();
+  /** A check from before a change says nothing of the node after it, such as of a server that is stopped for good. */
+  synchronized void changes(String node) {
+    changed.add(node);
+    if (!run.stopping().isUndisturbed()) {
+      held.remove(node);
+    }
   }
 
-  private static boolean asksElements(Expression condition, CheckedModule module) {
-    return Children.any(condition, node -> node instanceof Expression.Call call && module.resolution(call).function()
-        .filter(function -> Elements.areAskedBy(function.qualifiedName())).isPresent());
+  /** The checks of nodes that this run has changed, if they were made before that moment. */
+  synchronized List<HealthCheck> heldBefore(Instant moment) {
+    return held.entrySet().stream()
+        .filter(last -> changed.contains(last.getKey()) && last.getValue().at.isBefore(moment))
+        .<HealthCheck>map(last -> new HealthCheck.Condition(last.getValue().condition, last.getValue().frame, false))
+        .toList();
+  }
+
+  synchronized boolean isEmpty() {
+    return gates.isEmpty() && conditions.isEmpty();
+  }
+
+  /** The checks of the cluster: the marked probes, or else the playbook's conditions that have probed several nodes. */
+  synchronized List<HealthCheck> ofCluster() {
+    // A gate that calls another one is a preflight, which checks more than health.
+    var inner = gates.values().stream().filter(
+        gate -> !Marks.reaches(gate.function().declaration(), gate.function().module(), Marks.GATE)).toList();
+    var whole = inner.stream().filter(gate -> gate.singledOut().isEmpty()).toList();
+    return inner.isEmpty()
+        ? conditions.values().stream().filter(Asked::isWide)
+            .<HealthCheck>map(asked -> new HealthCheck.Condition(asked.condition, asked.frame, false)).toList()
+        : List.copyOf(whole.isEmpty() ? inner : whole);
+  }
+
+  /** Whether a check was only made before the first change, beside others that came later. It may be about something else, such as the old version. */
+  synchronized boolean isPreflight(HealthCheck check) {
+    return check instanceof HealthCheck.Condition made && conditions.get(made.condition().span()) instanceof Asked asked
+        && asked.isPreflight
+        && conditions.values().stream().anyMatch(other -> other.isWide && !other.isPreflight);
+  }
+
+  /** The playbook's checks of single nodes that failed on one of these. */
+  synchronized List<HealthCheck> failedOn(List<String> nodes) {
+    return conditions.values().stream()
+        .filter(asked -> !asked.isWide && !asked.holds && asked.frame.node().filter(nodes::contains).isPresent())
+        .<HealthCheck>map(asked -> new HealthCheck.Condition(asked.condition, asked.frame, true)).toList();
   }
 }

@@ -97,11 +97,13 @@ final class Loops {
     var skipped = shown(asked.stream().filter(Predicate.not(new HashSet<>(items)::contains)));
     Drift.of(run, place, names, skipped).stream().filter(text -> isFirst)
         .forEach(text -> reporter.report(now -> new RunEvent.Drifted(now, text)));
+    boolean isAuxiliary = Purposes.isHelper(work.loop(), work.frame())
+        || !Purposes.maySend(work.loop().body(), work.frame().module());
     ledger.progress().planned(names, skipped);
     ledger.write(now -> new Entry.Planned(now, place, names));
     reporter.report(now -> new RunEvent.LoopStarted(now,
         "foreach " + work.loop().variable().text() + " in " + Lines.oneLine(work.loop().items().span().text()), names,
-        skipped));
+        skipped, isAuxiliary));
   }
 
   private static List<String> shown(Stream<Item> items) {

@@ -1,10 +1,12 @@
 package dev.upg.run.execute;
 
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
@@ -77,6 +79,26 @@ final class Purposes {
   static boolean changes(Node part, CheckedModule module) {
     return Children.any(part, node -> (node instanceof Expression.RemoteCommand command && command.changes())
         || (node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION));
+  }
+
+  /** Unlike {@link #changes}, false for an action that only checks. */
+  static boolean maySend(Node part, CheckedModule module) {
+    return Children.any(part, node -> (node instanceof Expression.RemoteCommand command && command.changes())
+        || (node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION
+            && module.resolution(call).function().filter(Purposes::onlyChecks).isEmpty()));
+  }
+
+  private static boolean onlyChecks(CheckedFunction function) {
+    return function.declaration() instanceof Declaration.Function declared && !declared.isNative()
+        && !maySend(declared, function.module());
+  }
+
+  /** Whether a loop here only serves other work: that on another node, or the playbook's own loops. */
+  static boolean isHelper(Foreach loop, Frame frame) {
+    var playbook = frame.context().program().bound().program();
+    return frame.node().isPresent() || Marks.isInLibrary(loop.span().file())
+        || (!frame.isInPlaybook() && playbook.unit().statements().stream().anyMatch(statement -> Children.any(statement,
+            node -> node instanceof Foreach own && maySend(own.body(), playbook.module()))));
   }
 
   static boolean mayReturn(Node part) {

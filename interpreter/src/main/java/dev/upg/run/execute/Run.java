@@ -16,7 +16,6 @@ import dev.upg.run.eval.Context;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Globals;
 import dev.upg.run.eval.Program;
-import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
@@ -59,7 +58,7 @@ public final class Run implements Stoppable {
   private volatile String why = "";
   private Optional<Code> cause = Optional.empty();
   private Optional<InterruptedChanges> interruptedChanges = Optional.empty();
-  private volatile List<FinalHealthCheck> lastLooks = List.of();
+  private volatile Optional<FinalHealthCheck> lastCheck = Optional.empty();
 
   public Run(Program program, Cluster cluster, Clock clock, EventListener listener, Operator operator,
       Recording recording) {
@@ -74,11 +73,11 @@ public final class Run implements Stoppable {
     this.stopping = run.stopping();
     this.questions = new Questions(run, operator);
     this.pause = new Pause(run);
-    this.gates = new HealthGates(run);
+    this.gates = new HealthGates(run, new Marks(program.bound().program().module()));
     this.permit = new ChangePermit(cluster.permission(), gates);
     this.executor = new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause),
         operator.onFailure());
-    this.context = new Context(program, run, new LiveEffects(run, permit::mayChange), executor);
+    this.context = new Context(program, run, new LiveEffects(run, permit::mayChange, gates.marks()::impact), executor);
   }
 
   /** Runs to the end; failures are told as events. Never throws for what a playbook or a host does. */
@@ -245,39 +244,36 @@ public final class Run implements Stoppable {
 
   private Outcome end(Outcome outcome, Instant start) {
     var took = clock.since(start);
+    lastCheck = cluster.lastCheck().map(limit -> new FinalHealthCheck(run, limit));
     if (outcome == Outcome.SUCCEEDED) {
-      tellWhatDiedSince();
+      lastCheck.ifPresent(this::reportFailingNodes);
+    } else if (cause.isPresent() && !gates.isEmpty()) {
+      lastCheck.ifPresent(this::checkHealth);
     }
-    var status = cause.map(this::status);
+    var status = cause.map(report()::status);
     audit().report(cause.isEmpty());
-    reporter.report(now -> new RunEvent.RunEnded(now, outcome, took, status));
+    reporter.report(now -> new RunEvent.RunEnded(now, outcome, took, status, ledger.status().nodes(false),
+        !ledger.status().hasSent(Place.ROOT)));
     return outcome;
   }
 
   /** A server that dies after its own check needn't be noticed by those of the nodes behind it. */
-  private void tellWhatDiedSince() {
-    var held = gates.heldBefore(clock.now().minus(JUST_NOW));
-    cluster.lastCheck().ifPresent(limit -> {
-      lastLooks = held.stream().map(gate -> new FinalHealthCheck(run, gate, limit)).toList();
-      FinalHealthCheck.failing(lastLooks, limit)
-          .forEach((node, text) -> reporter.report(now -> new RunEvent.CheckFailing(now, node,
-              text)));
-    });
+  private void reportFailingNodes(FinalHealthCheck check) {
+    check.failing(gates.heldBefore(clock.now().minus(JUST_NOW)))
+        .forEach((node, text) -> reporter.report(now -> new RunEvent.CheckFailing(now, node, text)));
   }
 
-  /** How the cluster is left, with its health check asked again. */
-  private ClusterStatus status(Code code) {
-    cluster.lastCheck().ifPresent(limit -> lastLooks = gates.last().map(gate -> new FinalHealthCheck(run, gate, limit))
-        .stream().toList());
-    lastLooks.stream().map(FinalHealthCheck::ask).forEach(answer -> ledger.write(now -> new Entry.Moment(now, answer
-        .what(), reporter.hideSecrets(answer.text()))));
-    return report().status(code);
+  private void checkHealth(FinalHealthCheck check) {
+    var nodes = program.bound().groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name).distinct()
+        .toList();
+    var answer = check.ofCluster(gates, nodes);
+    ledger.write(now -> new Entry.Moment(now, answer.what(), reporter.hideSecrets(answer.text())));
   }
 
   @Override
   public void stop(String by) {
-    if (!lastLooks.isEmpty()) {
-      lastLooks.forEach(FinalHealthCheck::end);
+    if (lastCheck.isPresent()) {
+      lastCheck.get().cancel();
       return;
     }
     reporter.report(now -> new RunEvent.StopAsked(now, by));
@@ -292,8 +288,8 @@ public final class Run implements Stoppable {
 
   @Override
   public void stopNow(String by) {
-    if (!lastLooks.isEmpty()) {
-      lastLooks.forEach(FinalHealthCheck::end);
+    if (lastCheck.isPresent()) {
+      lastCheck.get().cancel();
       return;
     }
     reporter.report(now -> new RunEvent.StopAsked(now, by));

@@ -124,11 +124,12 @@ final class Turns {
     var start = clock.now();
     reporter.report(now -> new RunEvent.NodeStarted(now, node.name(), index + 1, work.total));
     var recovery = nodeFailures.recovery(node.name(), frame.place());
+    boolean isHelper = Purposes.isHelper(work.loop, work.frame);
     boolean succeeded = false;
     boolean continues = false;
     boolean stopped = false;
     try {
-      ledger.write(now -> new Entry.Node(now, node.name(), Entry.Node.State.STARTED));
+      ledger.write(now -> new Entry.Node(now, node.name(), Entry.Node.State.STARTED, isHelper));
       var onNode = frame.onNode(node.name());
       var returned = (work.limit > 1 ? onNode.unattended() : onNode).run(work.loop.body());
       succeeded = true;
@@ -155,9 +156,12 @@ final class Turns {
       if (!ended && !continues) {
         onFailure.run();
       }
-      ledger.write(now -> new Entry.Node(now, node.name(), ended ? Entry.Node.State.DONE : Entry.Node.State.FAILED));
+      ledger.write(
+          now -> new Entry.Node(now, node.name(), ended ? Entry.Node.State.DONE : Entry.Node.State.FAILED, isHelper));
+      boolean unchanged = ended && !ledger.hasChanged(frame.position()) && !ledger.status().hasSent(frame.place());
       ledger.progress().ended(node.name(), ended);
-      reporter.report(now -> new RunEvent.NodeEnded(now, node.name(), ended, unfinished, Duration.between(start, now)));
+      reporter.report(now -> new RunEvent.NodeEnded(now, node.name(), ended, unfinished, Duration.between(start, now),
+          unchanged, isHelper));
     }
   }
 

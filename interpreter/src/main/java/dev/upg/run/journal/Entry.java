@@ -69,13 +69,24 @@ public sealed interface Entry {
    * @param within the place of the innermost wait or ensure, which settles it by running again
    * @param comment the script's opening comment. {@code what} is one line, so it doesn't show where the comment ends
    * @param request the fingerprint of what is sent; formats 1 and 2 have none
+   * @param impact what the {@code @disrupts} marks say of it; empty if they say nothing
    */
   record Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
       List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
-      Optional<String> request) implements Entry {
+      Optional<String> request, Optional<Impact> impact) implements Entry {
+    public enum Impact { DISRUPTIVE, HARMLESS }
+
+    public Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
+        List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
+        Optional<String> request) {
+      this(at, key, node, what, where, job, accept, timeoutMillis, onResume, within, comment, request,
+          Optional.empty());
+    }
+
     /** The same change at another place. */
     public Intent moved(Place to, Optional<Place> settledBy) {
-      return new Intent(at, to, node, what, where, job, accept, timeoutMillis, onResume, settledBy, comment, request);
+      return new Intent(at, to, node, what, where, job, accept, timeoutMillis, onResume, settledBy, comment, request,
+          impact);
     }
 
     /** In one line: the comment that a script begins with, else all of it. */
@@ -231,23 +242,33 @@ public sealed interface Entry {
   /** The entries of one decision. They share a line, so a kill records all of them or none. Readers get the {@link #parts}. */
   record Group(Instant at, List<Entry> parts) implements Entry {}
 
-  /** The work on a node began, or ended. */
-  record Node(Instant at, String node, State state) implements Entry {
+  /**
+   * The work on a node began, or ended.
+   *
+   * @param helper whether its loop only serves other work, so that its end doesn't make the node done
+   */
+  record Node(Instant at, String node, State state,
+      @JsonField(written = JsonField.Written.IF_SET) boolean helper) implements Entry {
     public enum State { STARTED, DONE, FAILED }
+
+    public Node(Instant at, String node, State state) {
+      this(at, node, state, false);
+    }
   }
 
   /**
    * What the run is at beside its work, for who looks at it; it counts for nothing.
    *
    * @param what {@code question}, or {@code answer} to that one; {@code answered}: a {@link GivenAnswer}; {@code stopping}; what the last
-   *        health check said at the end: {@code healthy}, {@code unhealthy} or {@code health-unknown}
-   * @param text the question, who wants it to stop, or the condition and its answer
+   *        health check said at the end: {@code healthy}, {@code unhealthy} or {@code health-unknown}; {@code up}: a check has passed after a disruptive change
+   * @param text the question, who wants it to stop, the condition and its answer, or the node
    */
   record Moment(Instant at, String what, String text) implements Entry {
     public static final String QUESTION = "question";
     public static final String ANSWER = "answer";
     public static final String ANSWERED = "answered";
     public static final String STOPPING = "stopping";
+    public static final String UP = "up";
     public static final String HEALTHY = "healthy";
     public static final String UNHEALTHY = "unhealthy";
     public static final String HEALTH_UNKNOWN = "health-unknown";

@@ -15,6 +15,7 @@ public final class NodeRecord {
   private final Map<Place, Change> replaced = new HashMap<>();
   private State state = State.NOT_STARTED;
   private boolean hasMoreToCome;
+  private boolean isInHelper;
 
   /** A node whose work began and changed nothing yet counts as not started. */
   public enum State {
@@ -39,7 +40,9 @@ public final class NodeRecord {
   }
 
   public State state() {
-    var now = state == State.DONE && hasMoreToCome ? State.HALF_DONE : state;
+    var now = (state == State.DONE && hasMoreToCome) || (state == State.NOT_STARTED && isInHelper)
+        ? State.HALF_DONE
+        : state;
     return now == State.HALF_DONE && changes.isEmpty() ? State.NOT_STARTED : now;
   }
 
@@ -48,9 +51,12 @@ public final class NodeRecord {
     return List.copyOf(changes);
   }
 
-  void is(Entry.Node.State now) {
-    if (state != State.GIVEN_UP) {
-      state = now == Entry.Node.State.DONE ? State.DONE : State.HALF_DONE;
+  void is(Entry.Node work) {
+    boolean isOver = work.state() == Entry.Node.State.DONE;
+    if (work.helper()) {
+      isInHelper = !isOver;
+    } else if (state != State.GIVEN_UP) {
+      state = isOver ? State.DONE : State.HALF_DONE;
     }
   }
 

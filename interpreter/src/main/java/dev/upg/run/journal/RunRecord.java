@@ -77,7 +77,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     for (var entry : entries) {
       switch (entry) {
         case Entry.Planned planned -> planned.nodes().forEach(node -> nodes.putIfAbsent(node, new NodeRecord(node)));
-        case Entry.Node node -> nodes.computeIfAbsent(node.node(), NodeRecord::new).is(node.state());
+        case Entry.Node node -> nodes.computeIfAbsent(node.node(), NodeRecord::new).is(node);
         case Entry.GivenUp node -> nodes.computeIfAbsent(node.node(), NodeRecord::new).giveUp();
         case Entry.Intent intent -> of(intent.key(), nodes).ifPresent(node -> node.began(intent));
         case Entry.Result result -> tell(result.key(), NodeRecord.Fate.MADE, result.at(), "", nodes);
@@ -148,6 +148,13 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
       return State.RUNNING;
     }
     return ended.map(end -> State.valueOf(end.outcome().toUpperCase(Locale.ROOT))).orElse(State.DIED);
+  }
+
+  /** The state of each node in words, by name. */
+  public Map<String, String> words() {
+    var words = new LinkedHashMap<String, String>();
+    status.nodes().forEach(node -> words.put(node.name(), node.word()));
+    return words;
   }
 
   public List<NodeRecord> nodes(NodeRecord.State state) {

@@ -1,5 +1,6 @@
 package dev.upg.run.journal;
 
+import dev.upg.language.diagnostic.Names;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Health;
 import dev.upg.run.event.ClusterStatus.State;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +28,9 @@ public final class StatusReader {
   private final LoopsLeft loops = new LoopsLeft();
   private Optional<Health> health = Optional.empty();
 
+  /** The keys of the changes that may have reached a node, once for each attempt. */
+  private final List<Place> sent = new ArrayList<>();
+
   private static final class Node {
     private boolean isDone;
     /** Whether a loop changed it and came to its end. */
@@ -34,26 +39,50 @@ public final class StatusReader {
     private boolean isGivenUp;
     /** The changes of its work that were made or cut, by key, once for each attempt. */
     private final List<Place> changes = new ArrayList<>();
-    /** Whether a change outside of loops was made there. */
+    /** Those of unknown impact that no check has followed. */
+    private final List<Place> unchecked = new ArrayList<>();
+    /** The disruptive ones that no health check has followed, also in loops that came to their end. */
+    private final List<Place> disruptions = new ArrayList<>();
+    /** Whether a change outside of loops, or in a helper loop, was made there. */
     private boolean isChanged;
-    private boolean isChecked;
+    /** Whether its work has set a scope or changed another node. */
+    private boolean hasSent;
     private Optional<String> version = Optional.empty();
     private boolean changedSince;
 
-    private State state(boolean isRunning, boolean hasMoreToCome) {
+    private State state(boolean isRunning, boolean hasMoreToCome, boolean hasSettings) {
       if (isGivenUp) {
         return State.GIVEN_UP;
       }
-      if (isDone && !hasMoreToCome) {
+      if (isDone && !hasMoreToCome && (wasChanged || disruptions.isEmpty())) {
         return State.DONE;
       }
       if (isRunning && isAtWork) {
         return State.IN_PROGRESS;
       }
-      if (!changes.isEmpty()) {
-        return isChecked ? State.UNFINISHED : State.MAY_BE_DOWN;
+      if (!unchecked.isEmpty() || !disruptions.isEmpty()) {
+        return State.MAY_BE_DOWN;
+      }
+      if (!changes.isEmpty() || hasSettings) {
+        return State.UNFINISHED;
       }
       return wasChanged ? State.PENDING : isChanged ? State.CHANGED : State.NOT_TOUCHED;
+    }
+
+    private boolean isWorkedOn() {
+      return wasChanged || hasSent;
+    }
+
+    private void worked(Entry.Node work) {
+      isAtWork = work.state() == Entry.Node.State.STARTED;
+      boolean isOver = work.state() == Entry.Node.State.DONE;
+      isDone = work.helper() ? isDone : isOver;
+      if (isOver) {
+        wasChanged |= !work.helper() && !changes.isEmpty();
+        isChanged |= !changes.isEmpty();
+        changes.clear();
+        unchecked.clear();
+      }
     }
   }
 
@@ -68,27 +97,26 @@ public final class StatusReader {
     switch (entry) {
       case Entry.Opened opened -> opened(opened.identity());
       case Entry.Planned planned -> planned.nodes().forEach(this::node);
-      case Entry.Node work -> {
-        var node = node(work.node());
-        node.isAtWork = work.state() == Entry.Node.State.STARTED;
-        node.isDone = work.state() == Entry.Node.State.DONE;
-        if (node.isDone) {
-          node.wasChanged |= !node.changes.isEmpty();
-          node.changes.clear();
-        }
-      }
+      case Entry.Node work -> node(work.node()).worked(work);
       case Entry.GivenUp dead -> {
         node(dead.node()).isGivenUp = true;
         abandoned.addAll(dead.notRestored());
       }
       case Entry.Intent intent -> changed(intent);
-      case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD && !gate.place().isOfScope() ->
-        worker(gate.place()).ifPresent(node -> node.isChecked = true);
-      case Entry.Result result when result.key().items().isEmpty() ->
-        nodes.values().stream().filter(node -> node.changes.removeIf(result.key()::equals))
-            .forEach(node -> node.isChanged = true);
-      case Entry.Dropped dropped when dropped.is(Entry.Dropped.NEVER_TOLD) ->
-        nodes.values().forEach(node -> node.changes.remove(dropped.place()));
+      // A negated condition typically waits for a server to be down.
+      case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD && !gate.place().isOfScope()
+          && !gate.condition().startsWith("not ") ->
+        worker(gate.place()).ifPresent(node -> node.unchecked.clear());
+      case Entry.Result result when worker(result.key()).isEmpty() -> nodes.values().forEach(node -> {
+        node.isChanged |= node.changes.removeIf(result.key()::equals);
+        node.unchecked.removeIf(key -> key.equals(result.key()) && key.items().isEmpty());
+      });
+      case Entry.Dropped dropped when dropped.is(Entry.Dropped.NEVER_TOLD) -> {
+        sent.remove(dropped.place());
+        nodes.values().forEach(
+            node -> Stream.of(node.changes, node.unchecked, node.disruptions)
+                .forEach(keys -> keys.remove(dropped.place())));
+      }
       case Entry.VersionSeen seen -> {
         var node = node(seen.node());
         node.version = seen.after().or(seen::before);
@@ -116,14 +144,22 @@ public final class StatusReader {
   }
 
   private void changed(Entry.Intent intent) {
-    // What a scope sets and restores takes no node down.
-    if (intent.key().isOfScope()) {
+    var key = intent.key();
+    sent.add(key);
+    key.itemNames().filter(nodes::containsKey).skip(key.isOfScope() ? 0 : 1).forEach(name -> node(name).hasSent = true);
+    boolean isDisruptive = intent.impact().equals(Optional.of(Entry.Intent.Impact.DISRUPTIVE));
+    // What a scope sets and restores takes no node down, unless it is marked.
+    if (key.isOfScope() && !isDisruptive) {
       return;
     }
     // Outside of loops, the node where it is made.
-    worker(intent.key()).or(() -> intent.node().map(nodes::get)).ifPresent(node -> {
-      node.changes.add(intent.key());
-      node.isChecked = false;
+    worker(key).or(() -> intent.node().map(nodes::get)).ifPresent(node -> {
+      node.changes.add(key);
+      if (isDisruptive) {
+        node.disruptions.add(key);
+      } else if (intent.impact().isEmpty()) {
+        node.unchecked.add(key);
+      }
       node.changedSince = true;
     });
   }
@@ -135,6 +171,7 @@ public final class StatusReader {
 
   private void moment(Entry.Moment moment) {
     switch (moment.what()) {
+      case Entry.Moment.UP -> node(moment.text()).disruptions.clear();
       case Entry.Moment.HEALTHY -> health = Optional.of(new Health(moment.at(), Optional.of(true), moment.text()));
       case Entry.Moment.UNHEALTHY -> health = Optional.of(new Health(moment.at(), Optional.of(false), moment.text()));
       case Entry.Moment.HEALTH_UNKNOWN ->
@@ -148,9 +185,26 @@ public final class StatusReader {
     return nodes.computeIfAbsent(name, key -> new Node());
   }
 
-  /** Whether all loops that work on a node have come to its end. */
+  /** Whether the run has changed a node, and all loops have come to its end. */
   public synchronized boolean isDone(String name) {
-    return state(name, false) == State.DONE;
+    return state(name, false) == State.DONE && node(name).isWorkedOn();
+  }
+
+  /** Whether a change under this place may have reached a node. */
+  public synchronized boolean hasSent(Place place) {
+    return sent.reversed().stream().anyMatch(key -> key.isUnder(place));
+  }
+
+  /** The nodes that were taken down by such a change, and haven't passed a health check since. */
+  public synchronized List<String> disrupted(Predicate<Place> by) {
+    return nodes.entrySet().stream()
+        .filter(node -> !node.getValue().disruptions.isEmpty() && by.test(node.getValue().disruptions.getLast()))
+        .map(Map.Entry::getKey).toList();
+  }
+
+  public synchronized List<String> mayBeDown() {
+    return nodes.keySet().stream()
+        .filter(name -> Set.of(State.MAY_BE_DOWN, State.GIVEN_UP).contains(state(name, false))).toList();
   }
 
   /** Whether a loop still has to come to the end of a node. */
@@ -170,7 +224,28 @@ public final class StatusReader {
   }
 
   private State state(String name, boolean isRunning) {
-    return nodes.containsKey(name) ? nodes.get(name).state(isRunning, loops.has(name)) : State.NOT_TOUCHED;
+    boolean hasSettings = scopes.values().stream().anyMatch(scope -> scope.node().filter(name::equals).isPresent());
+    return nodes.containsKey(name) ? nodes.get(name).state(isRunning, loops.has(name), hasSettings) : State.NOT_TOUCHED;
+  }
+
+  /** @param isRunning whether a process works on the run */
+  public synchronized List<ClusterStatus.Node> nodes(boolean isRunning) {
+
+    return nodes.entrySet().stream().map(entry -> {
+      var node = entry.getValue();
+      var state = state(entry.getKey(), isRunning);
+      boolean isIdle = state == State.DONE && !node.isWorkedOn();
+      return new ClusterStatus.Node(entry.getKey(), isIdle && node.isChanged ? State.CHANGED : state, node.version,
+          node.changedSince, isIdle && !node.isChanged);
+    }).toList();
+  }
+
+  /** A check that passes doesn't outweigh a node that may be down. */
+  private Health doubted(Health last) {
+    var down = mayBeDown();
+    return last.passes().orElse(false) && !down.isEmpty()
+        ? new Health(last.at(), Optional.empty(), last.text() + " holds, but " + Names.of(down) + " may be down")
+        : last;
   }
 
   /**
@@ -181,8 +256,7 @@ public final class StatusReader {
     var settings = new LinkedHashMap<Place, String>();
     scopes.forEach((place, scope) -> settings.put(place, scope.text()));
     settings.putAll(notRestored);
-    return new ClusterStatus(nodes.entrySet().stream().map(entry -> new ClusterStatus.Node(entry.getKey(), state(
-        entry.getKey(), isRunning), entry.getValue().version, entry.getValue().changedSince)).toList(),
-        Stream.concat(settings.values().stream(), abandoned.stream()).toList(), health, List.of());
+    return new ClusterStatus(nodes(isRunning), Stream.concat(settings.values().stream(), abandoned.stream()).toList(),
+        health.map(this::doubted), List.of());
   }
 }

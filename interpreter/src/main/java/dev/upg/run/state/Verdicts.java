@@ -34,6 +34,9 @@ public final class Verdicts {
   /** By item, the fingerprints of the probes since its last change or verdict. */
   private final Map<Place, Set<String>> probes = new ConcurrentHashMap<>();
 
+  /** By statement, the nodes that it has probed. */
+  private final Map<Place, Set<String>> probedNodes = new ConcurrentHashMap<>();
+
   Verdicts(Ledger ledger, UnaryOperator<String> hideSecrets) {
     this.ledger = ledger;
     this.hideSecrets = hideSecrets;
@@ -58,6 +61,12 @@ public final class Verdicts {
   public void probed(Position at, Request request) {
     probes.computeIfAbsent(at.purpose().owner().branch(), item -> ConcurrentHashMap.newKeySet())
         .add(request.fingerprint());
+    probedNodes.computeIfAbsent(at.purpose().owner(), statement -> ConcurrentHashMap.newKeySet()).add(request.node());
+  }
+
+  /** The nodes that this process has probed for a check. */
+  public Set<String> probedNodes(Position check) {
+    return Set.copyOf(probedNodes.getOrDefault(check.purpose().owner(), Set.of()));
   }
 
   public List<String> takeProbes(Place item) {

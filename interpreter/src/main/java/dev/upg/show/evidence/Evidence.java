@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What is known of a run from its evidence; all lists in the order in which things began.
@@ -92,11 +93,19 @@ public record Evidence(List<Process> processes, Optional<String> practice, List<
    *
    * @param node of one that failed while the loop went on
    * @param place {@code file:line:column}
+   * @param reason the label of the place where it was met, such as an exit status
    * @param notes names and texts
    * @param asked whether a person was asked what becomes of it
    */
   public record Problem(int process, Instant at, Optional<String> node, String code, String title,
-      Optional<String> place, String label, List<Map.Entry<String, String>> notes, boolean asked) {}
+      Optional<String> place, String label, String reason, List<Map.Entry<String, String>> notes, boolean asked) {
+    private static final Set<String> PROGRESS = Set.of("done", "not finished", "left", "put back", "still set", "next");
+
+    /** The notes without those on how far the run has come, which the journal knows better. */
+    public List<Map.Entry<String, String>> details() {
+      return notes.stream().filter(note -> !PROGRESS.contains(note.getKey())).toList();
+    }
+  }
 
   /** @param decision {@code retry}, {@code skip} or {@code stop} */
   public record Decision(Instant at, Optional<String> node, String statement, String decision, String reason) {}

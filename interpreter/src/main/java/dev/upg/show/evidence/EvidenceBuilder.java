@@ -1,6 +1,7 @@
 package dev.upg.show.evidence;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.upg.language.diagnostic.Label;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.json.RecordCodec;
@@ -87,12 +88,14 @@ final class EvidenceBuilder {
 
   private Evidence.Problem problem(JsonNode event, Instant at, boolean asked) {
     var diagnostic = event.path("diagnostic");
+    var label = diagnostic.path("label").asText();
     var notes = new ArrayList<Map.Entry<String, String>>();
     diagnostic.path("notes").forEach(note -> notes.add(Map.entry(text(note, "name"), text(note, "text"))));
     return new Evidence.Problem(processes.size() - 1, at, optional(event, "node"), text(diagnostic, "code"),
         text(diagnostic, "title"), optional(diagnostic, "file").map(file -> file + ":" + diagnostic.path("line").asInt()
             + ":" + diagnostic.path("column").asInt()),
-        diagnostic.path("label").asText(), notes, asked);
+        label, label.equals(Label.IN_THIS_CALL) ? diagnostic.path("related").path(0).path("label").asText() : label,
+        notes, asked);
   }
 
   private static String text(JsonNode event, String name) {

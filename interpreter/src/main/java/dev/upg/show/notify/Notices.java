@@ -43,7 +43,7 @@ public final class Notices implements EventListener, AutoCloseable {
         send(Notice.Kind.STARTED, e.at(), Optional.empty(), "started" + e.practice().map(cluster -> " on " + cluster)
             .orElse(""));
       }
-      case RunEvent.NodeEnded e when e.succeeded() ->
+      case RunEvent.NodeEnded e when e.isDone() ->
         send(Notice.Kind.NODE_DONE, e.at(), Optional.of(e.node()), e.node() + " is done (" + ++done + " so far)");
       case RunEvent.Asked e when e.person() ->
         send(Notice.Kind.QUESTION, e.at(), e.node(), "waiting for a decision in the terminal: "

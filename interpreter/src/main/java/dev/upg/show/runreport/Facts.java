@@ -62,11 +62,11 @@ final class Facts {
     if (report.nodes().isEmpty()) {
       return;
     }
-    Map<NodeRow.Result, Integer> counts = new LinkedHashMap<>();
-    report.nodes().forEach(node -> counts.merge(node.result(), 1, Integer::sum));
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    report.nodes().forEach(node -> counts.merge(node.label(), 1, Integer::sum));
     var words = new ArrayList<String>();
-    counts.forEach((result, count) -> words.add(count + " " + result.label()));
-    html.open("section", "id", "nodes").text("h2", "Nodes").text("p", String.join(", ", words) + ".")
+    counts.forEach((label, count) -> words.add(count + " " + label));
+    html.open("section", "id", "nodes").text("h2", "Nodes").text("p", String.join("; ", words) + ".")
         .open("div", "class",
             "wide")
         .open("table").open("thead").open("tr");
@@ -74,7 +74,7 @@ final class Facts {
         "scope", "col"));
     html.close().close().open("tbody");
     report.nodes().forEach(node -> {
-      html.open("tr").text("th", node.name(), "scope", "row").open("td").text("span", node.result().label(), "class",
+      html.open("tr").text("th", node.name(), "scope", "row").open("td").text("span", node.label(), "class",
           "badge " + kind(node.result())).close();
       version(node.before().orElse(""), "unknown");
       version(node.after().orElse(""), node.result() == NodeRow.Result.DONE ? "unknown" : "");

@@ -4,8 +4,9 @@ import dev.upg.language.diagnostic.Note;
 import dev.upg.run.journal.Reasons;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.show.evidence.Evidence;
-
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a reader has to know first: what failed, what is left half done or set, what a person decided. */
@@ -67,12 +68,13 @@ final class Failures {
     html.open("p", "class", "dim").write(Stream.of(times.clock(problem.at()), problem.node().orElse(""), problem.place()
         .orElse(""), problem.code()).filter(text -> !text.isEmpty()).reduce((a, b) -> a + " · " + b).orElse(""))
         .close();
-    if (!problem.label().isBlank()) {
-      html.text("p", problem.label());
+    if (!problem.reason().isBlank()) {
+      html.text("p", problem.reason());
     }
-    if (!problem.notes().isEmpty()) {
+    var notes = report.record().isPresent() ? problem.details() : problem.notes();
+    if (!notes.isEmpty()) {
       html.open("dl");
-      problem.notes().forEach(note -> {
+      notes.forEach(note -> {
         html.text("dt", Note.label(note.getKey()));
         if (note.getValue().lines().count() > 1) {
           html.open("dd").text("pre", note.getValue()).close();
@@ -91,15 +93,18 @@ final class Failures {
       return;
     }
     var record = report.record().get();
-    var half = report.nodes().stream().filter(node -> node.result() == NodeRow.Result.HALF_DONE
-        || node.result() == NodeRow.Result.FAILED).map(NodeRow::name).toList();
-    if (record.openScopes().isEmpty() && record.cut().isEmpty() && record.skipped().isEmpty() && half.isEmpty()
+    var nodes = report.nodes().stream()
+        .filter(node -> node.remains()
+            && (report.state() != RunReport.State.SUCCEEDED || node.result() != NodeRow.Result.NOT_STARTED))
+        .collect(Collectors.groupingBy(NodeRow::status, LinkedHashMap::new,
+            Collectors.mapping(NodeRow::name, Collectors.joining(", "))));
+    if (record.openScopes().isEmpty() && record.cut().isEmpty() && record.skipped().isEmpty() && nodes.isEmpty()
         && report.caveats().isEmpty()) {
       return;
     }
     html.open("section", "id", "left").text("h2", "Remaining work").open("dl", "class", "facts");
     report.caveats().forEach(this::row);
-    row("unfinished", half);
+    nodes.forEach((status, names) -> row(status, List.of(names)));
     row("still set", record.openScopes());
     row("result unknown", record.cut().stream().map(intent -> intent.node().map(node -> node
         + ": ").orElse("") + intent.what()).toList());

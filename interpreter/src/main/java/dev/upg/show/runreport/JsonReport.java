@@ -103,7 +103,8 @@ public final class JsonReport {
   private void nodes() {
     var nodes = json.putArray("nodes");
     report.nodes().forEach(row -> {
-      var one = nodes.addObject().put("name", row.name()).put("result", row.result().word());
+      var one = nodes.addObject().put("name", row.name()).put("result", row.result().word()).put("status",
+          row.status());
       row.before().ifPresent(version -> one.put("before", version));
       row.after().ifPresent(version -> one.put("after", version));
       row.took().ifPresent(took -> one.put("tookMs", took.toMillis()));

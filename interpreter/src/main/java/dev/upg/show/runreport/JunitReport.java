@@ -171,8 +171,8 @@ public final class JunitReport {
   private static String text(Evidence.Problem problem) {
     var lines = new ArrayList<String>();
     lines.add(problem.code() + ": " + problem.title() + problem.place().map(place -> " (" + place + ")").orElse(""));
-    if (!problem.label().isBlank()) {
-      lines.add(problem.label());
+    if (!problem.reason().isBlank()) {
+      lines.add(problem.reason());
     }
     problem.notes().forEach(note -> lines.add(note.getKey() + ": " + note.getValue()));
     return lines.stream().flatMap(String::lines).map(Plain::text).map(Cells::visible).collect(Collectors.joining("\n"));

@@ -15,11 +15,13 @@ import java.util.Optional;
 /**
  * A node of the run's loops, or one whose version was seen.
  *
+ * @param status its state in the words of the terminal
  * @param took what was worked on it, all loops and processes together; empty when that isn't known
  * @param steps their titles, each once; those that failed and weren't made later end in {@code (failed)}
  * @param why it was left out; empty otherwise
  */
-record NodeRow(String name, Result result, Optional<String> before, Optional<String> after, Optional<Duration> took,
+record NodeRow(String name, Result result, String status, Optional<String> before, Optional<String> after,
+    Optional<Duration> took,
     List<String> steps, String why) {
 
   enum Result {
@@ -43,6 +45,15 @@ record NodeRow(String name, Result result, Optional<String> before, Optional<Str
     }
   }
 
+  String label() {
+    return result == Result.FAILED && !status.equals(result.label()) ? "failed, " + status : status;
+  }
+
+  /** Whether the run has left work there. */
+  boolean remains() {
+    return result == Result.FAILED || result == Result.HALF_DONE || result == Result.NOT_STARTED;
+  }
+
   /** Those that failed first, then as the run came to them. */
   static List<NodeRow> of(Optional<RunRecord> record, Evidence evidence) {
     var results = new LinkedHashMap<String, Result>();
@@ -60,8 +71,11 @@ record NodeRow(String name, Result result, Optional<String> before, Optional<Str
         .forEach(node -> results.merge(node, Result.LEFT_OUT, (known, left) -> known == Result.SEEN
             ? left
             : known));
+    var words = record.map(RunRecord::words).orElse(Map.of());
     var rows = new ArrayList<NodeRow>();
-    results.forEach((node, result) -> rows.add(row(node, result, evidence)));
+    words.keySet().forEach(node -> results.putIfAbsent(node, Result.NOT_STARTED));
+    results.forEach((node, result) -> rows.add(row(node, result,
+        result == Result.LEFT_OUT ? result.label() : words.getOrDefault(node, result.label()), evidence)));
     rows.sort((a, b) -> Boolean.compare(b.result == Result.FAILED, a.result == Result.FAILED));
     return List.copyOf(rows);
   }
@@ -75,7 +89,7 @@ record NodeRow(String name, Result result, Optional<String> before, Optional<Str
     };
   }
 
-  private static NodeRow row(String node, Result result, Evidence evidence) {
+  private static NodeRow row(String node, Result result, String status, Evidence evidence) {
     var versions = Optional.ofNullable(evidence.versions().get(node));
     var visits = evidence.visits().stream().filter(visit -> visit.node().equals(node)).toList();
     var took = visits.isEmpty()
@@ -85,7 +99,7 @@ record NodeRow(String name, Result result, Optional<String> before, Optional<Str
     evidence.steps().stream().filter(step -> step.node().equals(Optional.of(node))).forEach(
         step -> steps.put(step.title(), step.succeeded().orElse(false)));
     var why = result == Result.LEFT_OUT ? evidence.leftOut().get(node) : "";
-    return new NodeRow(node, result, versions.flatMap(Evidence.Versions::before), versions.flatMap(
+    return new NodeRow(node, result, status, versions.flatMap(Evidence.Versions::before), versions.flatMap(
         Evidence.Versions::after), took,
         steps.entrySet().stream().map(step -> step.getKey() + (step.getValue()
             ? ""

@@ -18,39 +18,51 @@ final class LiveLoop {
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   /** In a process before this one; how long they take in this one says nothing of the others. */
   private final Set<String> begunBefore;
+  private final boolean isAuxiliary;
   /** So many were at work at once. */
   private int widest = 1;
 
   /**
    * A node of the loop.
    *
+   * @param word its state for people
    * @param started when its work began
    * @param took empty until it ended
    */
-  record Node(String name, State state, Optional<Instant> started, Optional<Duration> took, Optional<String> before,
+  record Node(String name, State state, String word, Optional<Instant> started, Optional<Duration> took,
+      Optional<String> before,
       Optional<String> after) {}
 
   LiveLoop(RunEvent.LoopStarted event, Set<String> begunBefore) {
     this.begunBefore = begunBefore;
-    event.nodes().forEach(name -> nodes.put(name, new Node(name, State.TO_DO, Optional.empty(), Optional.empty(),
-        Optional.empty(), Optional.empty())));
+    this.isAuxiliary = event.auxiliary();
+    event.nodes()
+        .forEach(name -> nodes.put(name, new Node(name, State.TO_DO, "pending", Optional.empty(), Optional.empty(),
+            Optional.empty(), Optional.empty())));
   }
 
   void begin(RunEvent.NodeStarted event) {
-    nodes.computeIfPresent(event.node(), (name, node) -> new Node(name, State.AT_WORK, Optional.of(event.at()),
-        Optional.empty(), node.before, node.after));
+    nodes.computeIfPresent(event.node(),
+        (name, node) -> new Node(name, State.AT_WORK, "running", Optional.of(event.at()),
+            Optional.empty(), node.before, node.after));
     widest = Math.max(widest, atWork());
   }
 
   void end(RunEvent.NodeEnded event) {
     nodes.computeIfPresent(event.node(), (name, node) -> new Node(name,
-        event.succeeded() ? State.DONE : State.FAILED, node.started, Optional.of(event.took()), node.before,
+        event.succeeded() ? State.DONE : State.FAILED, event.word(), node.started, Optional.of(event.took()),
+        node.before,
         node.after));
   }
 
   void seen(RunEvent.VersionSeen event) {
-    nodes.computeIfPresent(event.node(), (name, node) -> new Node(name, node.state, node.started, node.took,
+    nodes.computeIfPresent(event.node(), (name, node) -> new Node(name, node.state, node.word, node.started, node.took,
         event.before().or(node::before), event.after().or(node::after)));
+  }
+
+  /** What to call a node whose turn is over. */
+  String doneWord() {
+    return isAuxiliary ? "visited" : "done";
   }
 
   List<Node> nodes() {

@@ -9,9 +9,10 @@ import dev.upg.show.view.Screen.Style;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.LinkedHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -80,7 +81,7 @@ final class LivePanel {
   private String header(LiveRun run, Keys keys, Instant now, int width) {
     var parts = new ArrayList<String>();
     run.loop().ifPresent(loop -> {
-      parts.add(loop.count(LiveLoop.State.DONE) + " of " + loop.nodes().size() + " done");
+      parts.add(loop.count(LiveLoop.State.DONE) + " of " + loop.nodes().size() + " " + loop.doneWord());
       int failed = loop.count(LiveLoop.State.FAILED);
       if (failed > 0) {
         parts.add(failed + " failed");
@@ -118,9 +119,10 @@ final class LivePanel {
     chosen.forEach(node -> shown.add(node(run, node, now, column, width)));
     if (isCut) {
       var rest = all.stream().filter(node -> !chosen.contains(node))
-          .collect(Collectors.groupingBy(LiveLoop.Node::state, TreeMap::new, Collectors.counting()));
+          .sorted(Comparator.comparing(LiveLoop.Node::state))
+          .collect(Collectors.groupingBy(LiveLoop.Node::word, LinkedHashMap::new, Collectors.counting()));
       shown.add(new Line(Style.DIM, Cells.cut("  and " + rest.entrySet().stream()
-          .map(each -> each.getValue() + " " + word(each.getKey())).collect(Collectors.joining(", ")), width, screen
+          .map(each -> each.getValue() + " " + each.getKey()).collect(Collectors.joining(", ")), width, screen
               .ellipsis())));
     }
     return shown;
@@ -150,17 +152,8 @@ final class LivePanel {
         .flatMap(before -> node.after().map(after -> "  " + Cells.oneLine(before) + " " + screen.arrow() + " "
             + Cells.oneLine(after)))
         .orElse("");
-    return new Line(style, Fit.line(screen.mark(mark) + " " + name + took + "  ", word(node.state()) + versions, "",
+    return new Line(style, Fit.line(screen.mark(mark) + " " + name + took + "  ", node.word() + versions, "",
         screen, width));
-  }
-
-  private static String word(LiveLoop.State state) {
-    return switch (state) {
-      case TO_DO -> "pending";
-      case AT_WORK -> "running";
-      case DONE -> "done";
-      case FAILED -> "failed";
-    };
   }
 
   private String work(LiveRun run, Instant now, int width) {

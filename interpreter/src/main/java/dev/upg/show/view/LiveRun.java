@@ -107,10 +107,6 @@ final class LiveRun {
     return started.isPresent();
   }
 
-  boolean isInStep() {
-    return !steps.isEmpty();
-  }
-
   Duration elapsed(Instant now) {
     return Duration.between(started.orElse(now), now);
   }

@@ -28,7 +28,8 @@ import java.util.Locale;
  * last       when it was last heard of, ISO 8601
  * halfDone   whether the cluster isn't as it was before or as it is to be: a node half done, a setting not put back
  * processes  [{how user host pid at}] that worked on it
- * nodes      [{name state changes}]: not_started, half_done, done or given_up, with [{at node command written fate why}]; fate: made, failed, skipped or cut
+ * nodes      [{name state changes status}]: not_started, half_done, done or given_up, with [{at node command written fate why}]; fate: made, failed, skipped or cut;
+ *            status: the words on the screen, such as "may be down"
  * stillSet   [text] what was entered and not put back: the scope, its node and its old values
  * unknown    [{at node command written}] changes of which nobody knows whether they were made
  * skipped    [{at command why}] what a person, or `on resume skip`, left out
@@ -64,7 +65,8 @@ public final class RunJson {
     record.processes().forEach(process -> processes.addObject().put("how", process.how()).put("user", process.user())
         .put("host", process.host()).put("pid", process.pid()).put("at", process.at().toString()));
     var nodes = json.putArray("nodes");
-    record.nodes().forEach(node -> node(nodes.addObject(), node));
+    var words = record.words();
+    record.nodes().forEach(node -> node(nodes.addObject(), node).put("status", words.get(node.name())));
     var set = json.putArray("stillSet");
     record.openScopes().forEach(set::add);
     var unknown = json.putArray("unknown");
@@ -86,11 +88,12 @@ public final class RunJson {
     return json.toString();
   }
 
-  private static void node(ObjectNode json, NodeRecord node) {
+  private static ObjectNode node(ObjectNode json, NodeRecord node) {
     json.put("name", node.name()).put("state", word(node.state()));
     var changes = json.putArray("changes");
     node.changes().forEach(change -> change(changes.addObject(), change.intent()).put("fate", word(change.fate())).put(
         "why", change.why()));
+    return json;
   }
 
   private static ObjectNode change(ObjectNode json, Entry.Intent intent) {

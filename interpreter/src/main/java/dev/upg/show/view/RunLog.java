@@ -80,7 +80,7 @@ public final class RunLog implements EventListener, AutoCloseable {
       case RunEvent.NodeStarted e -> line(e, node(e.node()), "node started, " + e.index() + " of " + e.total());
       case RunEvent.NodeEnded e ->
         line(e, node(e.node()),
-            "node " + (e.stopped() ? "unfinished" : ended(e.succeeded())) + " after " + TimeText.of(e.took()));
+            "node " + (e.isDone() ? "succeeded" : e.word()) + " after " + TimeText.of(e.took()));
       case RunEvent.StepStarted e -> line(e, e.node(), "step started: " + e.title());
       case RunEvent.StepEnded e ->
         line(e, e.node(), "step " + ended(e.succeeded()) + " after " + TimeText.of(e.took()) + ": " + e.title());

@@ -132,7 +132,8 @@ public final class RunPage {
   }
 
   private void end() {
-    var status = new ClusterStatus(record.status().nodes(), record.openScopes(), record.status().health(), commands());
+    var status = new ClusterStatus(record.status().nodes(), record.openScopes(),
+        record.status().health().map(RunPage::dated), commands());
     lines.addAll(StatusBlock.plain(status, zone));
     if (canGoOn() && !record.secrets().isEmpty()) {
       row("", "FILE must set " + String.join(", ", record.secrets()) + ": secrets aren't stored");
@@ -140,6 +141,13 @@ public final class RunPage {
     row("log", log);
     row("report",
         "upg report " + record.folder().name() + record.folder().storeOption() + "   generates an HTML report");
+  }
+
+  /** A check that passed when the run ended says nothing of now. */
+  private static ClusterStatus.Health dated(ClusterStatus.Health last) {
+    return last.passes().orElse(false)
+        ? new ClusterStatus.Health(last.at(), Optional.empty(), last.text() + " passed when the run ended")
+        : last;
   }
 
   private List<Command> commands() {

@@ -66,15 +66,18 @@ public final class StatusBlock {
         .forEach(node -> groups.computeIfAbsent(state(node), state -> new ArrayList<>()).add(node));
     var title = Optional.of("nodes");
     for (var group : groups.entrySet()) {
-      var state = group.getValue().getFirst().state();
-      row(title.orElse(""), names(group.getValue()) + ": " + group.getKey(), switch (state) {
-        case MAY_BE_DOWN, GIVEN_UP -> Style.RED;
-        case DONE -> Style.GREEN;
-        case IN_PROGRESS, UNFINISHED, CHANGED -> Style.YELLOW;
-        case PENDING, NOT_TOUCHED -> Style.PLAIN;
-      });
+      row(title.orElse(""), names(group.getValue()) + ": " + group.getKey(), style(group.getValue().getFirst()));
       title = Optional.empty();
     }
+  }
+
+  static Style style(Node node) {
+    return switch (node.state()) {
+      case MAY_BE_DOWN, GIVEN_UP -> Style.RED;
+      case DONE -> node.unchanged() ? Style.PLAIN : Style.GREEN;
+      case IN_PROGRESS, UNFINISHED, CHANGED -> Style.YELLOW;
+      case PENDING, NOT_TOUCHED -> Style.PLAIN;
+    };
   }
 
   private static String names(List<Node> nodes) {
@@ -88,16 +91,7 @@ public final class StatusBlock {
     boolean isKnown = !node.changedSince();
     var version = node.version().map(Cells::oneLine).filter(text -> isKnown || node.state() != ClusterStatus.State.DONE)
         .map(text -> (isKnown ? "" : "was ") + text + ", ").orElse("");
-    return version + switch (node.state()) {
-      case DONE -> "done";
-      case IN_PROGRESS -> "in progress";
-      case MAY_BE_DOWN -> "may be down";
-      case UNFINISHED -> "unfinished";
-      case PENDING -> "pending";
-      case CHANGED -> "changed";
-      case NOT_TOUCHED -> "not touched";
-      case GIVEN_UP -> "given up";
-    };
+    return version + node.word();
   }
 
   private void commands(List<Command> commands) {

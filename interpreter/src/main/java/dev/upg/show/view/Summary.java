@@ -2,6 +2,7 @@ package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.machines.clock.TimeText;
+import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Caveats;
 import dev.upg.show.view.Screen.Style;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a run has come to: a row for each node met in a loop, what was put back, and how it ended. */
 final class Summary {
@@ -27,32 +29,15 @@ final class Summary {
   private final List<RunEvent.Decided> skipped = new ArrayList<>();
   private final Caveats caveats = new Caveats();
   private boolean practice;
-  private boolean stopping;
-  private boolean aborting;
-
-  /** A node may be in several loops: what failed stays failed, and it is done when its last loop is through with it. */
-  private enum State {
-    SKIPPED("skipped", Style.DIM), NOT_STARTED("not touched", Style.YELLOW), DONE("done", Style.GREEN), UNFINISHED(
-        "unfinished", Style.YELLOW), FAILED("failed", Style.RED), GIVEN_UP("given up", Style.RED);
-
-    private final String word;
-    private final Style style;
-
-    State(String word, Style style) {
-      this.word = word;
-      this.style = style;
-    }
-  }
 
   private static final class Row {
-    private State state = State.SKIPPED;
+    /** Why the last loop that wanted to work on it left it out. */
     private String why = "";
     private Duration took = Duration.ZERO;
     private Optional<String> before = Optional.empty();
     private Optional<String> after = Optional.empty();
     private final List<String> steps = new ArrayList<>();
 
-    private boolean begunBefore;
     /** Whether something was left out, in the step that is at work or in none. */
     private boolean skipped;
 
@@ -63,136 +48,45 @@ final class Summary {
       }
       skipped = false;
     }
-
-    /** By an earlier process. */
-    private void begunBefore() {
-      begunBefore = true;
-      state = State.UNFINISHED;
-    }
-
-    /** A loop doesn't want it: what had only begun there needn't go on. */
-    private void leftOut(String reason) {
-      why = reason;
-      state = begunBefore && state == State.UNFINISHED ? State.SKIPPED : state;
-    }
-
-    private void awaited() {
-      state = switch (state) {
-        case SKIPPED, NOT_STARTED -> State.NOT_STARTED;
-        case DONE, UNFINISHED -> State.UNFINISHED;
-        case FAILED, GIVEN_UP -> state;
-      };
-    }
-
-    private void begun() {
-      begunBefore = false;
-      state = state == State.FAILED ? State.FAILED : State.UNFINISHED;
-    }
-
-    /** What a stop cut short hasn't failed by itself. */
-    private void ended(boolean succeeded, boolean stopping) {
-      if (state != State.FAILED) {
-        state = succeeded ? State.DONE : stopping ? State.UNFINISHED : State.FAILED;
-      }
-    }
   }
 
   private static final class Scope {
-    private int entered;
-    private int putBack;
-    private int notPutBack;
-
-    /** One whose entering was cut short is put back, too, and counts. */
-    private int times() {
-      return Math.max(entered, putBack + notPutBack);
-    }
+    private int restored;
+    private int notRestored;
   }
 
   void on(RunEvent event) {
     caveats.on(event);
     switch (event) {
       case RunEvent.RunStarted e -> practice = e.practice().isPresent();
-      case RunEvent.RunResumed e -> {
-        e.done().forEach(node -> row(node).ended(true, false));
-        e.begun().forEach(node -> row(node).begunBefore());
-        aborting = e.aborting();
-        stopping = e.aborting();
+      case RunEvent.RunResumed e -> Stream.concat(e.done().stream(), e.begun().stream()).forEach(this::row);
+      case RunEvent.GivenUp e -> row(e.node());
+      case RunEvent.LoopStarted e when !e.auxiliary() -> {
+        e.nodes().forEach(node -> row(node).why = "");
+        e.skipped().forEach(node -> row(node).why = reason(e.loop()));
       }
-      case RunEvent.GivenUp e -> row(e.node()).state = State.GIVEN_UP;
-      case RunEvent.Edited e -> {
-      }
-      case RunEvent.Drifted e -> {
-      }
-      case RunEvent.LoopStarted e -> {
-        e.nodes().forEach(node -> row(node).awaited());
-        e.skipped().forEach(node -> row(node).leftOut(reason(e.loop())));
-      }
-      case RunEvent.NodeStarted e -> {
-        if (!aborting) {
-          row(e.node()).begun();
-        }
-      }
-      case RunEvent.NodeEnded e -> {
-        var row = row(e.node());
-        // An abort comes through nodes on its way to what is set: it doesn't begin them.
-        if (!aborting || e.succeeded() || row.begunBefore) {
-          row.ended(e.succeeded(), stopping || e.stopped());
-        }
-        row.took = row.took.plus(e.took());
-      }
+      case RunEvent.NodeEnded e -> row(e.node()).took = row(e.node()).took.plus(e.took());
       case RunEvent.StepEnded e -> e.node().ifPresent(node -> step(node, e));
       case RunEvent.VersionSeen e -> {
         var row = row(e.node());
         row.before = e.before().or(() -> row.before);
         row.after = e.after().or(() -> row.after);
       }
-      case RunEvent.ScopeEntered e -> scope(e.scope()).entered++;
       case RunEvent.ScopeLeft e -> {
         var scope = scope(e.scope());
-        scope.putBack += e.succeeded() ? 1 : 0;
-        scope.notPutBack += e.succeeded() ? 0 : 1;
+        scope.restored += e.succeeded() ? 1 : 0;
+        scope.notRestored += e.succeeded() ? 0 : 1;
       }
       case RunEvent.StepStarted e -> e.node().ifPresent(node -> row(node).leftSomethingOut());
-      case RunEvent.CommandStarted e -> {
-      }
-      case RunEvent.CommandOutput e -> {
-      }
-      case RunEvent.CommandEnded e -> {
-      }
-      case RunEvent.WaitStarted e -> {
-      }
-      case RunEvent.WaitPolled e -> {
-      }
-      case RunEvent.WaitEnded e -> {
-      }
-      case RunEvent.GuardEntered e -> {
-      }
-      case RunEvent.GuardBroken e -> {
-      }
-      case RunEvent.GuardLeft e -> {
-      }
-      case RunEvent.Said e -> {
-      }
-      case RunEvent.Failed e -> {
-      }
-      case RunEvent.Asked e -> {
-      }
       case RunEvent.Decided e -> {
         if (e.decision() == RunEvent.Decision.SKIP) {
           skipped.add(e);
           e.node().ifPresent(node -> row(node).skipped = true);
         }
       }
-      case RunEvent.Answered e -> {
-      }
-      case RunEvent.StopAsked e -> stopping = true;
-      case RunEvent.Paused e -> {
-      }
-      case RunEvent.WentOn e -> {
-      }
       case RunEvent.CheckFailing e -> failing.add(e);
       case RunEvent.Measured e -> measured.add(e);
-      case RunEvent.RunEnded e -> {
+      default -> {
       }
     }
   }
@@ -206,7 +100,7 @@ final class Summary {
   List<String> lines(RunEvent.RunEnded end, Screen screen, int width, Optional<Duration> here, ZoneId zone) {
     var lines = new ArrayList<String>();
     if (!rows.isEmpty() && end.status().isEmpty()) {
-      lines.addAll(nodes(screen, width));
+      lines.addAll(nodes(end.nodes(), screen, width));
       lines.add("");
     }
     if (!scopes.isEmpty() && end.status().isEmpty()) {
@@ -240,15 +134,22 @@ final class Summary {
     return lines;
   }
 
-  private List<String> nodes(Screen screen, int width) {
+  private List<String> nodes(List<ClusterStatus.Node> nodes, Screen screen, int width) {
+    var states = nodes.stream().collect(Collectors.toMap(ClusterStatus.Node::name, node -> node));
     rows.values().forEach(Row::leftSomethingOut);
     var table = new Table();
     table.row(head("node"), head("result"), head(rows.values().stream().anyMatch(r -> !version(r, screen).isEmpty())
         ? "version"
         : ""), head("time"), head("steps"));
-    rows.forEach((node, row) -> table.row(Cell.of(Cells.visible(node)), Cell.of(row.state.word, row.state.style),
-        Cell.of(version(row, screen)), Cell.of(row.took.isZero() ? "" : TimeText.whole(row.took)),
-        Cell.of(row.state == State.SKIPPED ? row.why : String.join(", ", row.steps))));
+    rows.forEach((name, row) -> {
+      var node = states.getOrDefault(name,
+          new ClusterStatus.Node(name, ClusterStatus.State.NOT_TOUCHED, Optional.empty(), false));
+      boolean isExcluded = !row.why.isEmpty() && (node.unchanged() || node.state() == ClusterStatus.State.NOT_TOUCHED);
+      table.row(Cell.of(Cells.visible(name)),
+          isExcluded ? Cell.of("skipped", Style.DIM) : Cell.of(node.word(), StatusBlock.style(node)),
+          Cell.of(version(row, screen)), Cell.of(row.took.isZero() ? "" : TimeText.whole(row.took)),
+          Cell.of(isExcluded ? row.why : String.join(", ", row.steps)));
+    });
     return table.lines(screen, width);
   }
 
@@ -256,12 +157,11 @@ final class Summary {
     var table = new Table();
     table.row(head("settings"));
     scopes.forEach((text, scope) -> {
-      var all = scope.putBack == scope.times();
-      var times = scope.times() == 1
+      var all = scope.notRestored == 0;
+      int count = scope.restored + scope.notRestored;
+      var times = count == 1
           ? ""
-          : all
-              ? " (" + scope.times() + (screen.unicode() ? "×)" : "x)")
-              : " (" + (scope.times() - scope.putBack) + " of " + scope.times() + ")";
+          : all ? " (" + count + (screen.unicode() ? "×)" : "x)") : " (" + scope.notRestored + " of " + count + ")";
       table.row(Cell.of((all ? "restored" : "NOT restored") + times, all ? Style.GREEN : Style.RED), Cell.of(text));
     });
     return table.lines(screen, width);

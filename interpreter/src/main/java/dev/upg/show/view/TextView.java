@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -49,9 +50,7 @@ public final class TextView implements EventListener {
   private boolean asking;
   private boolean away;
   private int stops;
-  private boolean aborting;
-  /** By earlier processes. */
-  private final Set<String> begunBefore = new HashSet<>();
+  private boolean isUnchanged;
   /** The nodes on which a person left something out. */
   private final Set<String> skipped = new HashSet<>();
   private int verbosity;
@@ -156,9 +155,18 @@ public final class TextView implements EventListener {
     out.flush();
   }
 
-  /** A last line below the summary. */
+  /** A line that isn't an event. */
   public synchronized void note(String text) {
     print(Cells.visible(text));
+    out.flush();
+  }
+
+  /** The last lines, below the summary. */
+  public synchronized void finish(Optional<String> log) {
+    log.ifPresent(file -> print("Log: " + Cells.visible(file)));
+    if (isUnchanged) {
+      print("Nothing was changed.");
+    }
     out.flush();
   }
 
@@ -176,12 +184,10 @@ public final class TextView implements EventListener {
         blank();
         line(e.at(), Optional.of(e.node()), Mark.BEGINS, Style.BOLD, e.index() + " of " + e.total());
       }
-      case RunEvent.NodeEnded e when aborting && !e.succeeded() && !begunBefore.contains(e.node()) -> line(e.at(),
-          Optional.of(e.node()), Mark.NONE, Style.PLAIN, "nothing to restore", TimeText.of(e.took()));
       case RunEvent.NodeEnded e -> line(e.at(), Optional.of(e.node()), e.succeeded(),
-          e.succeeded()
-              ? skipped.remove(e.node()) ? "done, partly skipped" : "done"
-              : stops > 0 || aborting || e.stopped() ? "unfinished" : "failed",
+          !e.succeeded() && stops > 0
+              ? "unfinished"
+              : e.word() + (e.succeeded() && skipped.remove(e.node()) ? ", partly skipped" : ""),
           TimeText.of(e.took()));
       case RunEvent.StepStarted e -> line(e.at(), e.node(), Mark.BEGINS, Style.PLAIN, Cells.oneLine(e.title()));
       case RunEvent.StepEnded e ->
@@ -237,6 +243,7 @@ public final class TextView implements EventListener {
       case RunEvent.Measured e -> {
       }
       case RunEvent.RunEnded e -> {
+        isUnchanged = e.unchanged();
         blank();
         summary.lines(e, screen, width(), begun.map(at -> Duration.between(at, wall.orElseThrow().get())), zone)
             .forEach(this::print);
@@ -256,8 +263,6 @@ public final class TextView implements EventListener {
   }
 
   private void resumed(RunEvent.RunResumed e) {
-    aborting = e.aborting();
-    begunBefore.addAll(e.begun());
     print((e.aborting() ? "Aborting: restoring settings" : "Resuming")
         + (e.done().isEmpty() ? "" : "; already done: " + Cells.oneLine(Names.of(e.done())))
         + (e.begun().isEmpty()
@@ -266,18 +271,20 @@ public final class TextView implements EventListener {
   }
 
   private void loop(RunEvent.LoopStarted e) {
-    if (e.nodes().isEmpty() && (live.isInStep() || live.loop().filter(LiveLoop::isAtWork).isPresent())) {
-      // A list that is empty for one node or one step says nothing of the run.
-      return;
-    }
     e.nodes().forEach(
         node -> nodeColumn = Math.max(nodeColumn, Math.min(NODE_COLUMN, Cells.width(Cells.visible(node)))));
-    blank();
-    // Scripts that read the plain log rely on its prefix.
-    var prefix = screen.live() ? "pending: " : "to do: ";
-    var skipped = e.skipped().isEmpty() ? "" : "; skipped: " + Names.of(e.skipped());
-    line(e.at(), Optional.empty(), Mark.NONE, Style.PLAIN, Cells.oneLine(
-        (e.nodes().isEmpty() ? "nothing to do" : prefix + Names.of(e.nodes())) + skipped));
+    var parts = new ArrayList<String>();
+    if (!e.nodes().isEmpty()) {
+      // Scripts that read the plain log rely on its prefix.
+      parts.add((screen.live() ? "pending: " : "to do: ") + Names.of(e.nodes()));
+    }
+    if (!e.skipped().isEmpty()) {
+      parts.add("skipped: " + Names.of(e.skipped()));
+    }
+    if (!parts.isEmpty() && !e.auxiliary()) {
+      blank();
+      line(e.at(), Optional.empty(), Mark.NONE, Style.PLAIN, Cells.oneLine(String.join("; ", parts)));
+    }
   }
 
   private void command(RunEvent.CommandStarted e) {

@@ -10,7 +10,6 @@ import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.State;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -93,7 +92,9 @@ public final class Recorded {
     run.add(new RunEvent.StopAsked(at(91), "Ctrl-C"));
     run.add(new RunEvent.StopAsked(at(91), "SIGTERM"));
     run.add(new RunEvent.NodeEnded(at(92), "副本-2", false, seconds(2)));
-    run.add(new RunEvent.RunEnded(at(92), Outcome.STOPPED, seconds(92)));
+    run.add(new RunEvent.RunEnded(at(92), Outcome.STOPPED, seconds(92), Optional.empty(), List.of(
+        new ClusterStatus.Node("副本-1", ClusterStatus.State.DONE, Optional.empty(), false),
+        new ClusterStatus.Node("副本-2", ClusterStatus.State.UNFINISHED, Optional.empty(), false)), false));
     return run.events;
   }
 

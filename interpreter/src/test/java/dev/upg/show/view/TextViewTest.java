@@ -32,13 +32,13 @@ class TextViewTest {
 
   /** An abort runs a scope's steps outside their node's loop. */
   @Test
-  void anEmptyLoopInAStepIsNotShown() {
+  void anEmptyLoopIsNotShown() {
     var view = view(Screen.plain(true), 0);
     var empty = new RunEvent.LoopStarted(Recorded.at(0), "foreach tablet in copies", List.of(), List.of());
     view.on(empty);
     view.on(new RunEvent.StepStarted(Recorded.at(1), Optional.of("tablet-2"), "move leaders back"));
     view.on(empty);
-    assertEquals(1, written.toString().lines().filter(line -> line.contains("nothing to do")).count());
+    assertEquals(1, written.toString().lines().count(), written.toString());
   }
 
   @Test

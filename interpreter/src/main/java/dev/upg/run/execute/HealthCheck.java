@@ -1,0 +1,142 @@
+package dev.upg.run.execute;
+
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.source.Lines;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.type.Signature;
+import dev.upg.language.value.Value;
+import dev.upg.run.effect.Failure;
+import dev.upg.run.eval.Calls;
+import dev.upg.run.eval.Evaluator;
+import dev.upg.run.eval.Frame;
+import dev.upg.run.eval.Watch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A check that the run has made, and that can be repeated at its end. */
+sealed interface HealthCheck {
+  /** Where the run made it. */
+  Frame frame();
+
+  /** How messages name it. */
+  String title();
+
+  /** Repeats it in a frame that only probes. */
+  Finding ask(Frame readOnly);
+
+  /**
+   * The result of a check.
+   *
+   * @param problem why it doesn't hold; may be an empty text
+   * @param covered the nodes that it speaks for
+   */
+  record Finding(Optional<String> problem, Set<String> covered) {}
+
+  /** The condition of a {@code wait until}, {@code require}, {@code ensure} or {@code guard}. It covers the nodes that it probes. */
+  record Condition(Expression condition, Frame frame, boolean namesNode) implements HealthCheck {
+    @Override
+    public String title() {
+      return Lines.oneLine(condition.span().text()) + frame.node().filter(node -> namesNode).map(node -> " on " + node)
+          .orElse("");
+    }
+
+    @Override
+    public Finding ask(Frame readOnly) {
+      var watch = Watch.of(condition, readOnly);
+      if (Evaluator.truth(condition, watch.frame())) {
+        // A quorum check holds in spite of the nodes that it names.
+        return new Finding(Optional.empty(),
+            probed(readOnly).filter(node -> !watch.named().contains(node)).collect(Collectors.toSet()));
+      }
+      var values = watch.shown().entrySet().stream().filter(value -> !value.getValue().equals("false"))
+          .map(value -> value.getKey().equals(title()) ? value.getValue() : value.getKey() + " is " + value.getValue());
+      return new Finding(Optional.of(values.collect(Collectors.joining(", "))), Set.of());
+    }
+  }
+
+  /** A call of a probe that is marked {@code @gate}. It covers the nodes in its arguments, or else all; a node that is passed alone only if it is probed. */
+  record Gate(CheckedFunction function, List<Value> arguments, Expression.Call call,
+      Frame frame) implements HealthCheck {
+    /** A lambda belongs to the run that made it, so a call with one can't be repeated. */
+    static boolean isCallable(CheckedFunction function, List<Value> arguments) {
+      return function.signature().kind() == Signature.Kind.PROBE && Marks.has(function, Marks.GATE)
+          && function.declaration() instanceof Declaration.Function declared
+          && declared.result().map(type -> type.span().text()).orElse("bool").matches("bool|list<.*>")
+          && arguments.stream().noneMatch(Value.Function.class::isInstance);
+    }
+
+    /** Optional arguments that name nodes, such as {@code except}, get their defaults. */
+    Gate withoutExceptions() {
+      var all = new ArrayList<>(arguments);
+      for (int i = 0; i < all.size(); i++) {
+        if (function.parameters().get(i).defaultValue().isPresent() && !nodes(all.get(i)).isEmpty()) {
+          all.set(i, Calls.constant(function, i, frame));
+        }
+      }
+      return new Gate(function, all, call, frame);
+    }
+
+    private Set<String> nodes(Value argument) {
+      var known = frame.context().program().bound().addresses().keySet();
+      var named = argument instanceof Value.Items items ? items.values().stream() : Stream.of(argument);
+      return Stream.concat(argument.nodes().stream(), named).map(Value::show).filter(known::contains)
+          .collect(Collectors.toSet());
+    }
+
+    /** The nodes of the arguments that hold several. */
+    Set<String> group() {
+      return arguments.stream().map(this::nodes).filter(nodes -> nodes.size() > 1).flatMap(Set::stream)
+          .collect(Collectors.toSet());
+    }
+
+    /** The nodes that are passed alone: the one to probe from, or one to leave out. */
+    Set<String> singledOut() {
+      return arguments.stream().map(this::nodes).filter(nodes -> nodes.size() == 1).flatMap(Set::stream)
+          .collect(Collectors.toSet());
+    }
+
+    @Override
+    public String title() {
+      return function.qualifiedName() + (arguments.isEmpty() ? "()" : "(…)");
+    }
+
+    @Override
+    public Finding ask(Frame readOnly) {
+      var watch = Watch.of(call, readOnly);
+      Optional<String> problem;
+      try {
+        problem = problem(Calls.call(function, arguments, call, watch.frame()));
+      } catch (Failure failure) {
+        if (!Set.of(Code.NOT_MET, Code.FAILED_BY_PLAYBOOK).contains(failure.bare().code())) {
+          throw failure;
+        }
+        problem = Optional.of(failure.bare().title());
+      }
+      var group = group().isEmpty() ? frame.context().program().bound().addresses().keySet() : group();
+      var alone = singledOut();
+      return new Finding(problem.map(text -> text.isEmpty() && !watch.named().isEmpty()
+          ? "false for " + String.join(", ", watch.named().stream().sorted().toList())
+          : text), Stream.concat(group.stream().filter(node -> !alone.contains(node)), probed(readOnly))
+              .collect(Collectors.toSet()));
+    }
+
+    /** A gate passes by returning true or an empty list of problems, or by completing. */
+    static Optional<String> problem(Value result) {
+      return switch (result) {
+        case Value.Bool truth -> truth.value() ? Optional.empty() : Optional.of("");
+        case Value.Items items -> items.values().stream().map(Value::show).reduce((one, other) -> one + "; " + other);
+        default -> result.equals(Value.NOTHING) ? Optional.empty() : Optional.of("");
+      };
+    }
+  }
+
+  private static Stream<String> probed(Frame frame) {
+    return frame.context().run().ledger().verdicts().probedNodes(frame.position()).stream();
+  }
+}

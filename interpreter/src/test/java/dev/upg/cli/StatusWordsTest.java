@@ -1,0 +1,242 @@
+package dev.upg.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.Thorough;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the summary says of the cluster's health and of each node is a fact. A node is down while the file {@code NAME.down} exists. */
+@Thorough
+class StatusWordsTest extends CommandsInFolder {
+  private static final String HEAD = """
+      playbook "Upgrade"
+      use service
+      inventory { group kv { nodes 3.. } }
+      probe healthy(node: node) -> bool { return (probe node accept [0, 1] timeout 10s "test ! -e DIR/${node.name}.down").code == 0 }
+      probe in_window() -> bool { return (probe kv[0] timeout 10s "true").code == 0 }
+      action restart(node: node) { remote node timeout 10s "if [ ${node.name} = kv-2 ]; then touch DIR/kv-2.down; exit 1; fi" }
+      action lose(node: node, name: string) { remote node timeout 10s "touch DIR/${name}.down" }
+      action touch(node: node) { remote node timeout 10s "true" }
+      """;
+  private static final String PROBLEMS = """
+      ## @gate
+      probe problems(all: list<node>, except: node? = none) -> list<string> {
+        return all.where(node -> node.name != except?.name and not healthy(node)).map(node -> "${node.name} is down")
+      }
+      """;
+  private static final String STOP = """
+      ## @disrupts
+      action halt(node: node) {
+        lose(node, node.name)
+        wait until healthy(node) == false timeout 1s
+      }
+      """;
+
+  @BeforeEach
+  void threeNodes() throws IOException {
+    write("hosts.ini", "[kv]\nkv-1\nkv-2\nkv-3\n[kv:vars]\nansible_connection=local\n");
+  }
+
+  private String play(String playbook) throws IOException {
+    write("a.upg", (HEAD + playbook).replace("DIR", folder.toString()));
+    var result = run("run", "a.upg", "-i", "hosts.ini");
+    assertTrue(result.code() == Exit.FINE || result.code() == Exit.STOPPED, result.toString());
+    return result.out();
+  }
+
+  private static void assertHas(String text, String... parts) {
+    List.of(parts).forEach(part -> assertTrue(text.contains(part), part + " in\n" + text));
+  }
+
+  private static void assertLacks(String text, String... parts) {
+    List.of(parts).forEach(part -> assertFalse(text.contains(part), part + " in\n" + text));
+  }
+
+  @Test
+  void aCheckThatLeavesANodeOutDoesNotPass() throws IOException {
+    assertHas(play("""
+        foreach node in kv {
+          require kv.all(other -> other.name == node.name or healthy(other))
+          restart(node)
+          wait until healthy(node) timeout 1s
+        }
+        """), "health check unknown: kv.all(", "holds, but doesn't cover kv-2");
+  }
+
+  @Test
+  void checksOfSingleNodesAreNotTheHealthCheck() throws IOException {
+    assertHas(play("""
+        foreach node in kv { require healthy(node) }
+        foreach node in kv {
+          restart(node)
+          wait until healthy(node) timeout 1s
+        }
+        """), "health check unknown: no check covers every node");
+  }
+
+  @Test
+  void theCheckThatProbedEveryNodeIsRepeatedWhicheverCameLast() throws IOException {
+    assertHas(play("""
+        probe all_healthy() -> bool { return kv.all(node -> healthy(node)) }
+        probe has_room(node: node) -> bool { return (probe node timeout 10s "true").code == 0 }
+        foreach node in kv {
+          require all_healthy()
+          require kv.all(other -> has_room(other))
+          require in_window()
+          restart(node)
+        }
+        """), "health check FAILS: all_healthy(): false for kv-2");
+  }
+
+  @Test
+  void aQuorumCheckDoesNotPassWithANodeDown() throws IOException {
+    Files.createFile(folder.resolve("kv-3.down"));
+    assertHas(play("""
+        require kv.count(node -> healthy(node)) >= 2
+        fail "enough"
+        """), "health check unknown");
+  }
+
+  @Test
+  void aPassingCheckDoesNotOutweighANodeThatMayBeDown() throws IOException {
+    assertHas(play("""
+        require kv.all(node -> healthy(node))
+        foreach node in kv { remote node timeout 10s "false" }
+        """), "kv-1: may be down", "health check unknown", "holds, but kv-1 may be down");
+  }
+
+  @Test
+  void aCheckOfEveryNodePassesOnlyAtTheTimeItIsMade() throws IOException {
+    var out = play("""
+        require kv.all(node -> healthy(node))
+        fail "enough"
+        """);
+    assertHas(out, "health check passes: kv.all(node -> healthy(node))");
+    assertTrue(out.endsWith("\nNothing was changed.\n"), out);
+    assertHas(run("show").out(), "health check unknown: kv.all(node -> healthy(node)) passed when the run ended");
+  }
+
+  @Test
+  void aPreflightThatTheUpgradeOutdatesIsNoAlarm() throws IOException {
+    assertHas(
+        play(
+            """
+                probe is_old(node: node) -> bool { return (probe node accept [0, 1] timeout 10s "test -e DIR/new.down").code == 1 }
+                require kv.all(node -> is_old(node))
+                foreach node in kv {
+                  lose(node, "new")
+                  wait until kv.all(other -> healthy(other)) timeout 1s
+                  fail "enough"
+                }
+                """),
+        "health check unknown: kv.all(node -> is_old(node))");
+  }
+
+  @Test
+  void aMarkedProbeIsRepeatedOnceAndWithoutItsException() throws IOException {
+    assertHas(play(PROBLEMS + """
+        foreach node in kv {
+          let found = service.lasting(() -> problems(kv, except: node), 1h)
+          require found.is_empty()
+          restart(node)
+        }
+        """), "health check FAILS: problems(…): kv-2 is down");
+  }
+
+  @Test
+  void aMarkedProbeDoesNotCoverANodeThatItWasGivenAndDidNotProbe() throws IOException {
+    Files.createFile(folder.resolve("kv-1.down"));
+    assertHas(play("""
+        ## @gate
+        probe others_healthy(node: node) -> bool { return kv.all(other -> other == node or healthy(other)) }
+        require others_healthy(kv[0])
+        fail "enough"
+        """), "health check unknown: others_healthy(…) holds, but doesn't cover kv-1");
+  }
+
+  @Test
+  void aMarkedProbeSpeaksForNodesThatItDoesNotProbe() throws IOException {
+    assertHas(play("""
+        ## @gate
+        probe is_green() -> bool { return healthy(kv[0]) }
+        require is_green()
+        fail "enough"
+        """), "health check passes: is_green()");
+  }
+
+  @Test
+  void aLoopThatOnlyChecksIsNotDone() throws IOException {
+    var out = play("""
+        action verify(node: node) { wait until healthy(node) timeout 1s }
+        foreach node in kv { verify(node) }
+        foreach node in kv where node.name != "kv-1" { restart(node) }
+        """);
+    assertHas(out, "kv-1  checked only", "kv-1: checked only", "kv-3: not touched");
+    assertLacks(out, "done", "to do: kv-1", "Nothing was changed");
+    assertLacks(run("resume").out(), "done", "nothing to do");
+    assertHas(Files.readString(folder.resolve(run("report", "--format", "json").out().strip())),
+        "\"status\":\"checked only\"", "\"status\":\"may be down\"");
+  }
+
+  @Test
+  void aHelperLoopDoesNotMakeANodeDone() throws IOException {
+    var out = play("""
+        foreach node in kv where node.name == "kv-1" {
+          foreach other in kv where other.name == "kv-3" { touch(other) }
+        }
+        """);
+    assertTrue(out.matches("(?s).*\nkv-1 +done .*\nkv-3 +changed .*"), out);
+    assertHas(run("show").out(), "kv-1: done", "kv-3: changed");
+  }
+
+  @Test
+  void aChangeThatIsNotDisruptiveTakesNoNodeDown() throws IOException {
+    var out = play(STOP + """
+        foreach node in kv {
+          remote node timeout 10s "false"
+          halt(node)
+        }
+        """);
+    assertHas(out, "kv-1: unfinished");
+    assertLacks(out, "may be down");
+  }
+
+  @Test
+  void aStoppedNodeMayBeDownUntilAHealthCheckPasses() throws IOException {
+    assertHas(play(STOP + PROBLEMS + """
+        foreach node in kv { halt(node) }
+        foreach node in kv {
+          remote node timeout 10s "rm DIR/${node.name}.down"
+          wait until healthy(node) timeout 1s
+          fail "enough"
+        }
+        """), "kv-2, kv-3: may be down", "kv-1: unfinished");
+  }
+
+  @Test
+  void anAbortReportsWhatItRestoresAndHowTheNodesAre() throws IOException {
+    play("""
+        scope drained(node: node) {
+          enter { touch(node) }
+          leave on failure skip { touch(node) }
+        }
+        foreach node in kv { with drained(node) { step "drain" { restart(node) } } }
+        """);
+    var out = run("abort").out();
+    assertLacks(out, "to do", "drain (failed)", "▸", "NOT restored", "Nothing was changed");
+    assertTrue(out.matches("(?s).*\nkv-1 +done.*\nkv-2 +may be down.*"), out);
+  }
+
+  @Test
+  void aRunThatChangesNothingSaysSoLast() throws IOException {
+    var out = play("foreach node in kv { ensure healthy(node) { touch(node) } }\n");
+    assertEquals("Nothing was changed.", out.lines().toList().getLast(), out);
+    assertLacks(out, "done");
+  }
+}
