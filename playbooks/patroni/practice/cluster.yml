@@ -8,6 +8,8 @@ variables:
 parameters:
   version: $TO
   archive: $TO_ARCHIVE
+environment:
+  PGUSER: postgres
 from: 15.17
 to: 15.18
 software:

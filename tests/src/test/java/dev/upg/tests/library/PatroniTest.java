@@ -2,9 +2,10 @@ package dev.upg.tests.library;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
-import dev.upg.machines.clock.Clock;
+import dev.upg.Thorough;
 import dev.upg.machines.ssh.MachineConnector;
 import dev.upg.machines.ssh.SshOptions;
 import dev.upg.run.builtin.Natives;
@@ -12,6 +13,7 @@ import dev.upg.tests.check.Programs;
 
 import com.sun.net.httpserver.HttpServer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,13 +22,16 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BinaryOperator;
 
-/** Module {@code patroni} against responses recorded from Patroni 4.0.7 in synchronous mode. Each case edits one of them. */
+/** Module {@code patroni} against responses recorded from Patroni 4.0.7 in synchronous mode, and a script in place of psql. Each case edits them. */
 class PatroniTest {
   private static final String PLAYBOOK = """
       playbook "Patroni"
@@ -36,6 +41,12 @@ class PatroniTest {
       let cluster = patroni.Cluster(servers: pg)
       %s
       """;
+
+  private static final String FINDINGS = """
+      let release = service.Release(version: version("15.18"), command: "true")
+      say cluster.upgrade_findings(release, down: cluster.down(), expected_changes: ["slot:spare", "shared_buffers"]).join("; ")
+      """;
+  private static final String NO_SLOTS = "{\"settings\": {\"fsync\": \"on\"}, \"standby_names\": \"\", \"slots\": []}";
 
   @TempDir
   private Path folder;
@@ -74,7 +85,102 @@ class PatroniTest {
     assertEquals(List.of("{\"pause\": true}", "{\"pause\": " + restored + "}"), patches);
   }
 
+  /** Each edit is {@code FILE~PATTERN~REPLACEMENT}. The file {@code sql-MEMBER} is what psql prints there. */
+  @Thorough
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      sql-pg-1~\\[]~[{"slot_name": "cdc", "slot_type": "logical"}] | would lose the logical slot cdc: add it to `slots`
+      sql-pg-1~\\[]~[{"slot_name": "barman", "slot_type": "physical"}] | would lose the physical slot barman
+      sql-pg-1~\\[]~[{"slot_name": "pg_2", "slot_type": "physical"}, {"slot_name": "spare", "slot_type": "logical"}] |
+      sql-pg-1~\\[]~[{"slot_name": "wal", "slot_type": "physical"}] & config~}~, "slots": {"wal": null}} |
+      sql-pg-1~\\[]~[{"slot_name": "cdc", "slot_type": "logical"}] & config~}~, "slots": {"cdc": {}}} | wait until Patroni has copied it to pg-2
+      sql-pg-[12]~\\[]~[{"slot_name": "cdc", "slot_type": "logical", "failover": true}] |
+      sql-pg-1~\\[]~[{"slot_name": "cdc", "slot_type": "logical", "failover": true}] | turn on `sync_replication_slots` on pg-2
+      sql-.*~.*~ & pg-1~}]~}, {"application_name": "debezium", "state": "streaming"}] | (reader:debezium), and `psql` can't connect on pg-1
+      sql-.*~.*~ & pg-1~}]~}, {"application_name": "debezium", "state": "streaming"}] & config~}~, "slots": {"cdc": {}}} |
+      sql-.*~.*~ & config~}~, "ignore_slots": [{"name": "cdc"}]} | (slot:cdc)
+      sql-.*~.*~ & config~}~, "postgresql": {"use_slots": false, "parameters": {"wal_level": "logical"}}} | (slot:unnamed)
+      config~}~, "synchronous_mode_strict": true} |
+      config~}~, "synchronous_mode_strict": true} & cluster~"role": "replica"~$0, "tags": {"nosync": true} | while pg-2 restarts, every commit would wait
+      config~true}~"quorum", "synchronous_mode_strict": "on"} & cluster~"role": "replica"~$0, "tags": {"sync_priority": 0} | while pg-2 restarts, every commit
+      config~}~, "synchronous_mode_strict": true} & cluster~"role": "replica"~$0, "tags": {"replicatefrom": "pg-2"} | while pg-2 restarts, every commit
+      config~}~, "synchronous_mode_strict": true, "synchronous_node_count": 2} | only 1 of the 2 standbys
+      cluster~"role": "replica"~$0, "tags": {"nosync": true} |
+      config~true~false & sql-.*~""~"ANY 1 (*)" |
+      config~true~false & sql-.*~""~"FIRST 2 (pg-1, pg-2, pg-3)" | `synchronous_standby_names` requires 2 and 1 would remain
+      config~true~false & sql-.*~.*~ | while pg-2 restarts, every commit would wait
+      cluster~"lag": 0~"tags": {"nofailover": false, "failover_priority": 0} |
+      cluster~"lag": 0~"tags": {"failover_priority": "0"} | no replica can be promoted
+      cluster~"lag": 0~"tags": {"nostream": true} | no replica can be promoted
+      pg-1~"pg-3"(?<x>[^}]*)streaming~"other"${x}startup & pg-3~(?<=replayed_location": )67(?<x>[^}]*})~1${x}, "tags": {"nostream": true} |
+      pg-1~"location": \\d+~"location": null | pg-1 doesn't report its WAL position
+      pg-1~}]~}, {"application_name": "pg_basebackup", "state": "backup"}] | a base backup is running on pg-1
+      pg-3~"timeline"~"pending_restart": true, "pending_restart_reason": {"wal_level": {}}, $0 | add wal_level to `expected_changes`
+      pg-3~"timeline"~"pending_restart": true, "pending_restart_reason": {"shared_buffers": {}}, $0 |
+      pg-3~.*~{"state": "start failed", "role": "replica"} |
+      pg-3~.*~{"state": "start failed", "role": "replica"} & cluster~]~], "pause": true | pg-3 is down while the cluster is paused
+      pg-3~.*~{"state": "stopped", "role": "demoted"} | pg-3: stopped
+      pg-3~.*~{"state": "creating replica", "role": "replica"} | pg-3: creating replica
+      pg-3~.*~{} | pg-3: not responding
+      pg-3~150017~150018 & pg-1~"pg-3"(?<x>[^}]*)streaming~"pg-3"${x}startup | pg-3 is not streaming
+      """)
+  void preflightPredictsTheHarmOfARestart(String edits, String expected) throws IOException {
+    var result = run(edits(edits), FINDINGS);
+    result.assertEnds(Optional.empty());
+    var findings = result.said().getLast();
+    assertTrue(expected == null ? findings.isEmpty() : findings.contains(expected), findings);
+  }
+
+  @Test
+  void whatThePrimaryWritesDuringACheckIsNotLag() throws IOException {
+    var requests = new AtomicInteger();
+    var result = run((name, body) -> name.equals("pg-3") && requests.getAndIncrement() == 0
+        ? body.replace("67248968", "1000")
+        : body, "say cluster.unready().join(\"; \")");
+    assertEquals(List.of(""), result.said(), result::toString);
+  }
+
+  @Thorough
+  @Test
+  void aHealthyReplicaIsNotTouchedWhileAnotherIsDown() throws IOException {
+    run(edits("pg-3~.*~{\"state\": \"stopped\", \"role\": \"replica\"}"),
+        "cluster.upgrade(pg[1], service.Release(version: version(\"15.18\"), command: \"false\"))")
+        .assertEnds(Optional.of("pg-2 was not touched: pg-3: stopped; repair pg-3, or upgrade it first"));
+    assertEquals(List.of(), patches);
+  }
+
+  /** The member has the version already, so the install is all that happens to it. */
+  @Thorough
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      s/"on"/"off"/            | PostgreSQL on pg-3: fsync was on, is off
+      s/"slot_name": "wal"/"slot_name": "new"/ | slot:wal is gone
+      d                        | can't compare the settings of PostgreSQL on pg-3
+      """)
+  void anUpgradeFailsIfASettingHasChanged(String edit, String expected) throws IOException {
+    run(edits("pg-3~150017~150018 & pg-3~\"timeline\"~\"pause\": true, $0"
+        + " & sql-pg-1~\\[]~[{\"slot_name\": \"wal\", \"slot_type\": \"physical\"}]"),
+        "cluster.upgrade(pg[2], service.Release(version: version(\"15.18\"), command: \"sed -i '%s' ../*/response\"))"
+            .formatted(edit.replace("\"", "\\\"")))
+        .assertEnds(Optional.of(expected));
+  }
+
+  private static BinaryOperator<String> edits(String edits) {
+    return (name, recorded) -> {
+      var body = recorded;
+      for (var edit : edits.split(" & ")) {
+        var parts = edit.split("~", 3);
+        body = name.matches(parts[0]) ? body.replaceFirst(parts[1], parts[2]) : body;
+      }
+      return body;
+    };
+  }
+
   private LibraryCase.Told run(String file, String pattern, String replacement, String statements) throws IOException {
+    return run(edits(file + "~" + pattern + "~" + replacement), statements);
+  }
+
+  private LibraryCase.Told run(BinaryOperator<String> edit, String statements) throws IOException {
     var hosts = new StringBuilder("[pg]\n");
     for (var member : List.of("pg-1", "pg-2", "pg-3")) {
       var server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -86,18 +192,24 @@ class PatroniTest {
           }
           var name = exchange.getRequestURI().getPath().substring(1).replace("patroni", member);
           var recorded = Golden.read(Programs.RESOURCES.resolve("stdlib/patroni/" + name + ".json"));
-          var body = (name.equals(file) ? recorded.replaceFirst(pattern, replacement) : recorded).getBytes(UTF_8);
+          var body = edit.apply(name, recorded).getBytes(UTF_8);
           exchange.sendResponseHeaders(200, body.length);
           exchange.getResponseBody().write(body);
         }
       });
       server.start();
-      hosts.append(member + " ansible_connection=local address=127.0.0.1 port=" + server.getAddress().getPort() + "\n");
+      var home = folder.resolve(member);
+      Files.writeString(Files.createDirectories(home.resolve("bin")).resolve("psql"), "#!/bin/sh\ncat response\n");
+      Files.setPosixFilePermissions(home.resolve("bin/psql"), PosixFilePermissions.fromString("rwx------"));
+      Files.writeString(home.resolve("response"), edit.apply("sql-" + member, NO_SLOTS));
+      hosts.append(member + " home=" + home + " ansible_connection=local address=127.0.0.1 port="
+          + server.getAddress().getPort() + "\n");
     }
     var inventory = Files.writeString(folder.resolve("hosts.ini"), hosts);
     var program = new LibraryCase(inventory, PLAYBOOK).program(statements, statements);
     try (var connector = new MachineConnector(SshOptions.ofUser())) {
-      return LibraryCase.run(LibraryCase.bind(program, inventory, Map.of()), Natives.all(), connector, Clock.system());
+      return LibraryCase.run(LibraryCase.bind(program, inventory, Map.of()), Natives.all(), connector,
+          new LeapingClock());
     }
   }
 }
