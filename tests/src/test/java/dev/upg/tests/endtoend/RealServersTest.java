@@ -99,7 +99,7 @@ class RealServersTest {
       parameters.forEach((name, value) -> run.addAll(List.of("--set", name + "=" + value)));
       long start = System.nanoTime();
       var output = switch (test.scenario()) {
-        case "undisturbed" -> upg(0, run);
+        case "undisturbed", "withstood" -> upg(0, run);
         case "down" -> repair(run, cluster);
         case "refused" -> refuseAndFix(run, cluster, test.option("says").orElseThrow()) + upg(0, run);
         case "never-starts" -> failAndFix(run, cluster) + upg(0, List.of("resume", "--yes"));

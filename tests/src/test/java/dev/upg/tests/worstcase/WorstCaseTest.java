@@ -156,7 +156,9 @@ final class WorstCaseTest {
       }
     }
     // Two read a file of this machine, the other tells the summary.
-    assertEquals(Set.of("package.sha256", "package.contents", "package.damage", "report.version", "pegasus_upgrade._next_node"), unlimited);
+    assertEquals(
+        Set.of("package.sha256", "package.contents", "package.damage", "report.version", "pegasus_upgrade._next_node"),
+        unlimited);
   }
 
   private static CheckedProgram checked(String text, Path file) {
