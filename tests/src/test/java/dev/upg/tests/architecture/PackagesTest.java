@@ -65,7 +65,7 @@ final class PackagesTest {
           inventory: diagnostic host source vault
           bind: check diagnostic host inventory source tree type value vault
           json: diagnostic source
-          event: clock diagnostic host json value
+          event: clock diagnostic host json source value
           journal: clock diagnostic event json value
           store: clock host journal postgres
           lock: clock host
@@ -74,7 +74,7 @@ final class PackagesTest {
           effect: clock diagnostic event host journal source state tree value
           eval: bind check clock diagnostic effect event host journal source state tree type value
           builtin: dolphindb effect eval host http value
-          execute: bind check clock diagnostic effect eval event host journal library revision source state tree type value
+          execute: bind check clock diagnostic effect eval event host journal revision source state tree type value
           plan: bind check clock diagnostic effect eval event host journal source state tree value
           worstcase: bind check effect eval source tree type value
           session: bind builtin check clock compile diagnostic effect eval event execute host journal library lock plan revision source state store tree value worstcase
