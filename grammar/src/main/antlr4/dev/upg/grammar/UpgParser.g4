@@ -45,8 +45,8 @@ fieldSeparator: NEWLINE | SEMICOLON | COMMA;
 scopeBody: LBRACE scopeMember? (separator scopeMember?)* RBRACE;
 
 scopeMember
-  : ENTER (ON RESUME (RERUN | ENSURE condition=expression))? block             # enterMember
-  | LEAVE (ON FAILURE SKIP_OVER)? block                                        # leaveMember
+  : ENTER (ON RESUME (RERUN | ENSURE condition=expression))? (AS text=template)? block # enterMember
+  | LEAVE (ON FAILURE SKIP_OVER)? (AS text=template)? block                    # leaveMember
   | statement                                                                  # statementMember
   ;
 
@@ -92,7 +92,7 @@ statement
   | TRY body=block (RESCUE error=identifier rescue=block)? (ALWAYS always=block)? # tryStatement
   | IF conditionalBlock (ELSE IF conditionalBlock)* (ELSE otherwise=block)?    # ifStatement
   | FAIL message=expression                                                    # failStatement
-  | CONFIRM message=expression                                                 # confirmStatement
+  | CONFIRM (name=identifier COLON)? message=expression                        # confirmStatement
   | PAUSE duration=expression                                                  # pauseStatement
   | SAY message=expression                                                     # sayStatement
   | RETURN value=expression?                                                   # returnStatement
@@ -118,6 +118,7 @@ waitClause
   : count=INT TIMES                                                            # timesClause
   | EVERY interval=expression                                                  # everyClause
   | TIMEOUT limit=expression                                                   # timeoutClause
+  | AS text=template                                                           # textClause
   | REPEATING (EVERY interval=expression)? block                               # repeatingClause
   ;
 

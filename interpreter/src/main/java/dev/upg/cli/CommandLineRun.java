@@ -39,9 +39,10 @@ final class CommandLineRun {
     this.begun = begun;
     this.clock = parts.clock(options.practice());
     this.display = RunDisplay.of(environment, options, clock);
-    this.preparation = new Preparation(environment, options, parts, clock, display, continuation.isPresent()
-        ? compilation -> true
-        : new LintErrors(environment, options, display, clock)::permitRun,
+    this.preparation = new Preparation(environment, options, parts, clock, display,
+        compilation -> Approvals.areKnown(options.policy().approved(), compilation, display)
+            && (continuation.isPresent()
+                || new LintErrors(environment, options, display, clock).permitRun(compilation)),
         continuation.map(run -> run.aborting() ? Integer.MAX_VALUE : run.givenUp().size()).orElse(0));
   }
 

@@ -20,14 +20,16 @@ import java.util.Optional;
  * @param folder it lies in: paths in it are relative to that
  * @param profile of {@code profile:}
  * @param strict of {@code strict:}, whether warnings count as errors do for the exit status
+ * @param stopsRun of {@code stop-run:}, whether an error stops a run that nobody attends
  * @param maxWarnings of {@code max-warnings:}
  * @param rules of {@code rules:}; empty: off
  * @param paths of {@code paths:}; of several that fit a file the later one wins
  */
-record LintConfig(Path folder, Optional<Profile> profile, boolean strict, Optional<Integer> maxWarnings,
+record LintConfig(Path folder, Optional<Profile> profile, boolean strict, boolean stopsRun,
+    Optional<Integer> maxWarnings,
     Map<Code, Optional<Severity>> rules, List<PathRules> paths) {
   static final String FILE = ".upg-lint.yml";
-  static final LintConfig NONE = new LintConfig(Path.of(""), Optional.empty(), false, Optional.empty(), Map.of(),
+  static final LintConfig NONE = new LintConfig(Path.of(""), Optional.empty(), false, false, Optional.empty(), Map.of(),
       List.of());
 
   /** Other rules for some files. */

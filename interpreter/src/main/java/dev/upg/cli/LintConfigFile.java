@@ -59,9 +59,10 @@ final class LintConfigFile {
       if (root == null) {
         return LintConfig.NONE;
       }
-      var all = mapping(root, List.of("profile", "strict", "max-warnings", "rules", "paths"));
+      var all = mapping(root, List.of("profile", "strict", "stop-run", "max-warnings", "rules", "paths"));
       return new LintConfig(folder, Optional.ofNullable(all.get("profile")).flatMap(this::profile),
-          Optional.ofNullable(all.get("strict")).map(this::isTrue).orElse(false),
+          isTrue(all, "strict"),
+          isTrue(all, "stop-run"),
           Optional.ofNullable(all.get("max-warnings")).flatMap(this::number),
           Optional.ofNullable(all.get("rules")).map(this::rules).orElse(Map.of()),
           Optional.ofNullable(all.get("paths")).map(this::paths).orElse(List.of()));
@@ -139,11 +140,13 @@ final class LintConfigFile {
     return found;
   }
 
-  private boolean isTrue(Node node) {
-    if (!text(node).equals("true") && !text(node).equals("false")) {
-      report("`strict` must be true or false", node, "found `" + text(node) + "`", "");
+  /** An invalid value counts as true, which is the safe reading. */
+  private boolean isTrue(Map<String, Node> all, String key) {
+    var node = all.get(key);
+    if (node != null && !text(node).equals("true") && !text(node).equals("false")) {
+      report("`" + key + "` must be true or false", node, "found `" + text(node) + "`", "");
     }
-    return text(node).equals("true");
+    return node != null && !text(node).equals("false");
   }
 
   private Optional<Integer> number(Node node) {

@@ -33,7 +33,7 @@ final class LintErrors {
     return errors.size();
   }
 
-  /** Somebody at the terminal decides; without anybody the run begins all the same. */
+  /** Somebody at the terminal decides; without anybody, the settings do. */
   boolean permitRun(Compilation compilation) throws InterruptedException {
     int errors = show(compilation);
     if (errors == 0) {
@@ -49,6 +49,10 @@ final class LintErrors {
       }
     } catch (Confirmation.CannotAsk e) {
       // As with `--yes`: it is told, and the run begins.
+    }
+    if (LintConfig.nearest(environment, new Diagnostics()).stopsRun()) {
+      display.hint(found + "; not running, because " + LintConfig.FILE + " sets `stop-run`.");
+      return false;
     }
     display.hint(found + "; running anyway.");
     return true;

@@ -17,8 +17,11 @@ final class PolicyArguments {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
-  @Option(names = {"-y", "--yes"}, description = "Answer yes to the playbook's confirmation prompts.")
+  @Option(names = {"-y", "--yes"}, description = "Answer yes to all of the playbook's confirmation prompts.")
   private boolean yes;
+
+  @Option(names = "--approve", paramLabel = "NAME", split = ",", description = "Answer yes to the prompt with this name, or at this FILE:LINE. May be repeated.")
+  private List<String> approved = List.of();
 
   @Option(names = "--on-failure", paramLabel = "ask|stop|retry=N", converter = OnFailure.Converter.class, description = "What to do when a step fails: ask (the default; stops if there is no terminal), stop, or retry=N (retry N "
       + "times, 10 seconds apart, then ask).")
@@ -51,7 +54,8 @@ final class PolicyArguments {
       throw new ParameterException(spec.commandLine(),
           "`--take-over` expects a run name; check for an unset shell variable");
     }
-    return new RunPolicy(yes, onFailure, format, verbose.length, colour, takeOver, notify.targets(environment));
+    return new RunPolicy(yes, approved, onFailure, format, verbose.length, colour, takeOver,
+        notify.targets(environment));
   }
 
   /** Whether another process is to do it. */

@@ -47,6 +47,7 @@ final class RunFacts {
     if (options.policy().yes()) {
       lines.add("--yes");
     }
+    options.policy().approved().forEach(name -> lines.add("--approve " + name));
     var onFailure = options.policy().onFailure();
     if (!onFailure.equals(OnFailure.ASK)) {
       lines.add("--on-failure " + onFailure);

@@ -10,13 +10,15 @@ import java.util.List;
  * How a run deals with people and with other runs, whatever it does.
  *
  * @param yes whether all questions of the playbook are answered with yes
+ * @param approved those that are, by name
  * @param takeOver the runs that the cluster may be taken from
  * @param targets where people are told how it goes
  */
-record RunPolicy(boolean yes, OnFailure onFailure, Format format, int verbosity, Colour colour, List<String> takeOver,
+record RunPolicy(boolean yes, List<String> approved, OnFailure onFailure, Format format, int verbosity, Colour colour,
+    List<String> takeOver,
     List<Target> targets) {
   /** Of what only looks. */
   static RunPolicy looking(Format format, int verbosity, Colour colour) {
-    return new RunPolicy(false, OnFailure.ASK, format, verbosity, colour, List.of(), List.of());
+    return new RunPolicy(false, List.of(), OnFailure.ASK, format, verbosity, colour, List.of(), List.of());
   }
 }

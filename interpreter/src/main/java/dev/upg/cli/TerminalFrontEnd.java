@@ -67,6 +67,11 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
   }
 
   @Override
+  public List<String> approved() {
+    return options.policy().approved();
+  }
+
+  @Override
   public boolean attach(Stoppable work) {
     return signals.attach(work);
   }
@@ -126,6 +131,11 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
     /** A question that {@code --yes} answers waits for nobody, so it needs no notice. */
     private Confirmation withNotice(Confirmation confirmation) {
       return options.policy().yes() ? confirmation : new Confirmation() {
+        @Override
+        public boolean isApproved(String id) {
+          return approved().contains(id);
+        }
+
         @Override
         public boolean confirm(String question) throws CannotAsk, InterruptedException {
           notices.asked(clock.now(), question);

@@ -77,12 +77,12 @@ final class Keywords {
       case "ensure" -> List.of("timeout");
       default -> List.of();
     } : switch (bracket.head()) {
-      case "wait" -> plus(List.of("every", "timeout", "repeating", "else"),
+      case "wait" -> plus(List.of("every", "timeout", "as", "repeating", "else"),
           bracket.last().matches("\\d+") ? List.of("times") : List.of());
       case "require", "if" -> List.of("else");
       case "try" -> List.of("rescue", "always");
-      case "enter" -> bracket.has("{") ? List.of() : List.of("on resume rerun", "on resume ensure");
-      case "leave" -> bracket.has("{") ? List.of() : List.of("on failure skip");
+      case "enter" -> bracket.has("{") ? List.of() : List.of("on resume rerun", "on resume ensure", "as");
+      case "leave" -> bracket.has("{") ? List.of() : List.of("on failure skip", "as");
       default -> List.of();
     };
     return bracket.head().equals("if") && !bracket.fromEnd(3).equals("else") ? all : unused(all, bracket);

@@ -42,6 +42,17 @@ final class LintErrorsTest {
   }
 
   @Test
+  void aSettingStopsAnUnattendedRunEvenWithYes() throws IOException {
+    for (var value : new String[]{"true", "yes"}) {
+      write(".upg-lint.yml", "stop-run: " + value + "\n");
+      var result = run("run", "--yes");
+      assertEquals(Exit.REFUSED, result.code(), result.toString());
+      assertTrue(result.err().endsWith("not running, because .upg-lint.yml sets `stop-run`.\n"), result.err());
+      assertFalse(hasRun());
+    }
+  }
+
+  @Test
   void aPersonIsAskedUnlessYesIsGiven() throws IOException {
     var no = new Session(folder).answering("").run("run", "a.upg", "-i", "hosts.ini");
     assertEquals(Exit.REFUSED, no.code(), no.toString());

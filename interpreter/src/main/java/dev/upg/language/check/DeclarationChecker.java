@@ -253,6 +253,8 @@ final class DeclarationChecker {
     }
     scope.reentry().flatMap(Declaration.Reentry::unless)
         .ifPresent(held -> StatementChecker.condition(held, "the condition of `enter on resume ensure`", context));
+    scope.enterText().ifPresent(text -> WaitChecker.text(text, Set.of(), context));
+    scope.leaveText().ifPresent(text -> WaitChecker.text(text, Set.of(), context));
     StatementChecker.block(scope.enter(), context);
     StatementChecker.block(scope.leave(), context);
   }

@@ -2,13 +2,16 @@ package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Node;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type.Simple;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks {@code wait until}: a bool that only looks, and a limit. */
 final class WaitChecker {
@@ -30,6 +33,7 @@ final class WaitChecker {
             "may never become true").help("Add a timeout: `wait until … timeout 5m`.")));
     compare(wait.every(), wait.timeout(), context);
     often(wait, context);
+    wait.text().ifPresent(text -> text(text, wait.repeatedCalls().keySet(), context));
     wait.repeating().ifPresent(repeating -> {
       repeating.every().ifPresent(every -> {
         duration(every, "the interval of `repeating`", context);
@@ -38,6 +42,28 @@ final class WaitChecker {
       StatementChecker.block(repeating.body(), context);
     });
     wait.otherwise().ifPresent(otherwise -> StatementChecker.block(otherwise, context));
+  }
+
+  /** The text after {@code as}. Showing it must cost no request, so it can probe only by {@code repeated} calls. */
+  static void text(Expression.Template text, Set<Expression> repeated, Context context) {
+    StatementChecker.text(text, "the text after `as`", context);
+    refuseProbes(text, repeated, context);
+  }
+
+  private static void refuseProbes(Node node, Set<Expression> repeated, Context context) {
+    if (node instanceof Expression expression && repeated.contains(expression)) {
+      return;
+    }
+    if (node instanceof Expression.RemoteCommand
+        || node instanceof Expression.Call call && context.module().called(call)
+            .filter(function -> function.signature().kind().effect() == Effect.PROBE).isPresent()) {
+      context.report(Diagnostic
+          .error(Code.LOOK_IN_PURE, "The text after `as` can't probe a node", node.span(), "this probes")
+          .help(
+              "Store the value with `let` first. In a wait, you can also repeat a call exactly as the condition has it."));
+    } else {
+      Children.each(node, child -> refuseProbes(child, repeated, context));
+    }
   }
 
   static void duration(Expression expression, String purpose, Context context) {

@@ -89,9 +89,11 @@ final class DeclarationBuilder extends Family<Declaration> {
         building.statements(members.subList(0, firstBlock).stream().filter(StatementMemberContext.class::isInstance)
             .map(member -> ((StatementMemberContext) member).statement()).toList()),
         enter.flatMap(member -> reentry((EnterMemberContext) member)),
+        enter.map(member -> ((EnterMemberContext) member).text).map(building::template),
         enter.map(member -> ((EnterMemberContext) member).block()).map(building::block)
             .orElseGet(() -> missing("enter", context)),
         leave.filter(member -> ((LeaveMemberContext) member).FAILURE() != null).isPresent(),
+        leave.map(member -> ((LeaveMemberContext) member).text).map(building::template),
         leave.map(member -> ((LeaveMemberContext) member).block()).map(building::block)
             .orElseGet(() -> missing("leave", context)),
         doc(context));

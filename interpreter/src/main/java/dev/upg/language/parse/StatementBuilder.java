@@ -59,7 +59,8 @@ final class StatementBuilder extends Family<Statement> {
     var timeout = once(clauses, TimeoutClauseContext.class).map(clause -> building.expression(clause.limit));
     var repeating = once(clauses, RepeatingClauseContext.class).map(clause -> new WaitUntil.Repeating(
         Optional.ofNullable(clause.interval).map(building::expression), building.block(clause.block())));
-    return new WaitUntil(span(context), building.expression(context.condition), times, every, timeout, repeating,
+    var text = once(clauses, TextClauseContext.class).map(clause -> building.template(clause.text));
+    return new WaitUntil(span(context), building.expression(context.condition), times, every, timeout, text, repeating,
         optional(context.otherwise));
   }
 
@@ -140,7 +141,8 @@ final class StatementBuilder extends Family<Statement> {
 
   @Override
   public Statement visitConfirmStatement(ConfirmStatementContext context) {
-    return new Statement.Confirm(span(context), building.expression(context.message));
+    return new Statement.Confirm(span(context), Optional.ofNullable(context.name).map(given -> name(given).text()),
+        building.expression(context.message));
   }
 
   @Override

@@ -107,7 +107,9 @@ public final class Children {
         all(scope.parameters(), each);
         all(scope.before(), each);
         scope.reentry().flatMap(Declaration.Reentry::unless).ifPresent(each);
+        scope.enterText().ifPresent(each);
         each.accept(scope.enter());
+        scope.leaveText().ifPresent(each);
         each.accept(scope.leave());
       }
       case Declaration.Group group -> all(group.variables(), each);
@@ -168,7 +170,7 @@ public final class Children {
       }
       case WaitUntil wait -> {
         each.accept(wait.condition());
-        optionals(each, wait.times(), wait.every(), wait.timeout());
+        optionals(each, wait.times(), wait.every(), wait.timeout(), wait.text());
         wait.repeating().ifPresent(repeating -> {
           repeating.every().ifPresent(each);
           each.accept(repeating.body());

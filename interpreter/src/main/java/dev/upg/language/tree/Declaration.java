@@ -61,7 +61,8 @@ public sealed interface Declaration extends Node {
    * @param staysOnFailure {@code leave on failure skip}: what a failed block may have left half done stays under it
    */
   record Scope(Span span, Name name, List<Parameter> parameters, List<Statement> before, Optional<Reentry> reentry,
-      Block enter, boolean staysOnFailure, Block leave, String doc) implements Declaration {
+      Optional<Expression.Template> enterText, Block enter, boolean staysOnFailure,
+      Optional<Expression.Template> leaveText, Block leave, String doc) implements Declaration {
     public Scope {
       parameters = List.copyOf(parameters);
       before = List.copyOf(before);

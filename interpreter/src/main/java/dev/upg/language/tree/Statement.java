@@ -56,7 +56,13 @@ public sealed interface Statement extends Node
 
   record Fail(Span span, Expression message) implements Statement {}
 
-  record Confirm(Span span, Expression message) implements Statement {}
+  /** {@code confirm [name:] "question"}. */
+  record Confirm(Span span, Optional<String> name, Expression message) implements Statement {
+    /** What {@code --approve} calls it: its name, or else {@code FILE:LINE}. */
+    public String id() {
+      return name.orElseGet(() -> span.file().name().replaceAll(".*/", "") + ":" + span.line());
+    }
+  }
 
   record Pause(Span span, Expression duration) implements Statement {}
 

@@ -185,7 +185,8 @@ public final class LiveEffects implements Effects {
     long id = reporter.nextId();
     var node = effect.node().name();
     reporter
-        .report(now -> new RunEvent.CommandStarted(now, id, node, attempt.isPresent(), effect.text(), effect.input()));
+        .report(now -> new RunEvent.CommandStarted(now, id, node, attempt.isPresent(), effect.text(), effect.input(),
+            site.isDetail()));
     var start = run.clock().now();
     var code = new AtomicReference<Integer>();
     try {

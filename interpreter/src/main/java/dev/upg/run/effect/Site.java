@@ -32,6 +32,9 @@ public interface Site {
   /** The title of the innermost step. */
   Optional<String> step();
 
+  /** Whether this is inside a step or a scope of the library, whose own line stands for what happens there. */
+  boolean isDetail();
+
   /** True while settings are restored: a request to stop doesn't cut that short. */
   boolean shielded();
 

@@ -33,7 +33,8 @@ public final class Evaluator {
         yield named instanceof Closure closure ? closure.usedIn(frame) : named;
       }
       case Expression.Member member -> member(member, frame);
-      case Expression.Call call -> Calls.call(call, frame);
+      case Expression.Call call ->
+        frame.watched().flatMap(watched -> watched.recalled(call)).orElseGet(() -> Calls.call(call, frame));
       case Expression.Index index -> index(index, frame);
       case Expression.Unary unary -> unary(unary, frame);
       case Expression.Binary binary -> binary(binary, frame);

@@ -1,6 +1,7 @@
 package dev.upg.run.eval;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.library.Library;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
@@ -30,19 +31,23 @@ import java.util.function.BooleanSupplier;
  * @param looks inside a function that may only look: nothing is told of what a plan meets there
  */
 public record Frame(Context context, CheckedModule module, Environment environment, Optional<String> node,
-    Optional<String> step,
+    Section section,
     boolean shielded, BooleanSupplier cancelled, Optional<Watched> watched,
     Optional<Instant> deadline, List<Site.Guard> guards, Position position, boolean attended, boolean looks,
     Optional<Asking> asking) implements Site {
 
+  record Section(Optional<String> step, boolean isDetail) {}
+
   static Frame top(Context context, CheckedModule module, Environment environment) {
-    return new Frame(context, module, environment, Optional.empty(), Optional.empty(), false, () -> false,
+    return new Frame(context, module, environment, Optional.empty(), new Section(Optional.empty(), false), false,
+        () -> false,
         Optional.empty(),
         Optional.empty(), List.of(), Position.NOWHERE, true, false, Optional.empty());
   }
 
   public Frame at(Position position) {
-    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, position,
+    return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
+        position,
         attended,
         looks, asking);
   }
@@ -67,33 +72,51 @@ public record Frame(Context context, CheckedModule module, Environment environme
   }
 
   public Frame with(Environment inner) {
-    return new Frame(context, module, inner, node, step, shielded, cancelled, watched, deadline, guards, position,
+    return new Frame(context, module, inner, node, section, shielded, cancelled, watched, deadline, guards, position,
         attended, looks,
         asking);
   }
 
   /** Inside a function: its module, its names; the node, the step and the shield stay. */
   Frame called(CheckedModule callee, Environment own) {
-    return new Frame(context, callee, own, node, step, shielded, cancelled, watched, deadline, guards, position,
+    return new Frame(context, callee, own, node, section, shielded, cancelled, watched, deadline, guards, position,
         attended,
         looks,
         asking);
   }
 
   public Frame onNode(String name) {
-    return new Frame(context, module, environment, Optional.of(name), step, shielded, cancelled, watched, deadline,
+    return new Frame(context, module, environment, Optional.of(name), section, shielded, cancelled, watched, deadline,
         guards,
         position, attended, looks, asking);
   }
 
+  @Override
+  public Optional<String> step() {
+    return section.step();
+  }
+
+  @Override
+  public boolean isDetail() {
+    return section.isDetail();
+  }
+
   public Frame inStep(String title) {
-    return new Frame(context, module, environment, node, Optional.of(title), shielded, cancelled, watched, deadline,
-        guards,
+    return in(new Section(Optional.of(title), isInLibrary()));
+  }
+
+  /** In the {@code enter} or {@code leave} of a scope. */
+  public Frame inScope() {
+    return in(new Section(step(), isDetail() || isInLibrary()));
+  }
+
+  private Frame in(Section inner) {
+    return new Frame(context, module, environment, node, inner, shielded, cancelled, watched, deadline, guards,
         position, attended, looks, asking);
   }
 
   public Frame shield() {
-    return new Frame(context, module, environment, node, step, true, () -> false, watched, Optional.empty(),
+    return new Frame(context, module, environment, node, section, true, () -> false, watched, Optional.empty(),
         List.of(), position, attended, looks, asking);
   }
 
@@ -103,13 +126,14 @@ public record Frame(Context context, CheckedModule module, Environment environme
   }
 
   public Frame cancelledBy(AtomicBoolean flag) {
-    return new Frame(context, module, environment, node, step, shielded, () -> flag.get() || cancelled.getAsBoolean(),
+    return new Frame(context, module, environment, node, section, shielded,
+        () -> flag.get() || cancelled.getAsBoolean(),
         watched,
         deadline, guards, position, attended, looks, asking);
   }
 
   Frame watching(Watched condition) {
-    return new Frame(context, module, environment, node, step, shielded, cancelled, Optional.of(condition), deadline,
+    return new Frame(context, module, environment, node, section, shielded, cancelled, Optional.of(condition), deadline,
         guards,
         position, attended, looks, asking);
   }
@@ -117,20 +141,22 @@ public record Frame(Context context, CheckedModule module, Environment environme
   /** Inside a condition that is asked until then; a wait around this one may end sooner. */
   public Frame until(Instant end) {
     var sooner = deadline.filter(known -> known.isBefore(end)).orElse(end);
-    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, Optional.of(sooner),
+    return new Frame(context, module, environment, node, section, shielded, cancelled, watched, Optional.of(sooner),
         guards, position, attended, looks, asking);
   }
 
   /** Where the playbook itself says what becomes of a failure. */
   public Frame unattended() {
-    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, position,
+    return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
+        position,
         false,
         looks, asking);
   }
 
   /** Inside a function that may only look. */
   public Frame looking() {
-    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, position,
+    return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
+        position,
         attended,
         true, asking);
   }
@@ -138,27 +164,28 @@ public record Frame(Context context, CheckedModule module, Environment environme
   public Frame guardedBy(Site.Guard guarding) {
     var more = new ArrayList<>(guards);
     more.add(guarding);
-    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline,
+    return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline,
         List.copyOf(more), position,
         attended, looks, asking);
   }
 
   /** Where a guard asks: what it finds isn't for another guard to stop. */
   public Frame unguarded() {
-    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, List.of(),
+    return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, List.of(),
         Position.NOWHERE, false, looks, asking);
   }
 
   /** Where everything for an item of a list is evaluated. */
   Frame asking(Asking item) {
-    return new Frame(context, module, environment, node, step, shielded, cancelled, watched, deadline, guards, position,
+    return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
+        position,
         attended,
         looks, Optional.of(item));
   }
 
   /** The same for a thread that only asks ahead: what it finds out is told by the one that goes through the items. */
   Frame ahead(Asking item, BooleanSupplier unwanted) {
-    return new Frame(context, module, environment, node, step, shielded,
+    return new Frame(context, module, environment, node, section, shielded,
         () -> unwanted.getAsBoolean() || cancelled.getAsBoolean(), Optional
             .empty(),
         deadline, List.of(), Position.NOWHERE, false, looks, Optional.of(item));
@@ -166,7 +193,8 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   /** The same names in another context: for probes ahead of the run, or after it. */
   public Frame in(Context other) {
-    return new Frame(other, module, environment, node, step, shielded, cancelled, watched, deadline, guards, position,
+    return new Frame(other, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
+        position,
         attended, looks, asking);
   }
 
@@ -189,6 +217,10 @@ public record Frame(Context context, CheckedModule module, Environment environme
   /** Whether this is in the playbook itself, not in a module. */
   public boolean isInPlaybook() {
     return module == program().bound().program().module();
+  }
+
+  public boolean isInLibrary() {
+    return module.unit().span().file().name().startsWith(Library.PREFIX);
   }
 
   Program program() {

@@ -55,6 +55,7 @@ public final class Polling {
     this.times = wait.times().map(count -> ((Value.Int) Evaluator.evaluate(count, frame)).value())
         .orElse(1L);
     this.watch = Watch.of(wait.condition(), frame.unrecorded().until(start.plus(timeout)));
+    watch.repeat(wait.repeatedCalls());
   }
 
   private Duration duration(Optional<Expression> expression, Duration otherwise) {
@@ -85,7 +86,8 @@ public final class Polling {
 
   /** @return whether the condition held, often enough in a row, before the time was over or what it repeats returned */
   public boolean run() {
-    frame.reporter().report(now -> new RunEvent.WaitStarted(now, id, frame.node(), condition, timeout));
+    frame.reporter().report(now -> new RunEvent.WaitStarted(now, id, frame.node(), condition, timeout,
+        Caption.title(text()), frame.isDetail()));
     boolean held = false;
     try {
       held = poll();
@@ -95,8 +97,8 @@ public final class Polling {
       throw stopped;
     } finally {
       boolean ended = held;
-      frame.reporter().report(now -> new RunEvent.WaitEnded(now, id, frame.node(), condition, ended, values, polls,
-          elapsed()));
+      frame.reporter().report(
+          now -> new RunEvent.WaitEnded(now, id, frame.node(), condition, ended, values, polls, elapsed(), text()));
     }
   }
 
@@ -122,7 +124,7 @@ public final class Polling {
       var elapsed = elapsed();
       var left = timeout.minus(elapsed);
       frame.reporter().report(
-          now -> new RunEvent.WaitPolled(now, id, frame.node(), condition, values, elapsed, left));
+          now -> new RunEvent.WaitPolled(now, id, frame.node(), condition, values, elapsed, left, text()));
       if (!left.isPositive()) {
         // A check that began in time may be out of date, so one more follows, unless it has used up the time of a last one in vain.
         if (leftBefore.compareTo(wasAnswered() ? Duration.ZERO : Limits.LAST_LOOK) <= 0) {
@@ -156,20 +158,21 @@ public final class Polling {
         throw failure;
       }
       lastFailure = Optional.of(failure);
-      values = new LinkedHashMap<>(Map.of("not known", failure.getMessage()));
+      values = new LinkedHashMap<>(Map.of(RunEvent.WaitPolled.NOT_KNOWN, failure.getMessage()));
       return false;
     }
   }
 
   private Map<String, String> inARow(Map<String, String> shown) {
     var longer = new LinkedHashMap<>(shown);
-    longer.put("in a row", (inARow + 1) + " of " + times);
+    longer.put(RunEvent.WaitPolled.IN_A_ROW, (inARow + 1) + " of " + times);
     return longer;
   }
 
   public Failure timedOut() {
     var on = frame.node().map(node -> " on `" + node + "`").orElse("");
-    var diagnostic = Diagnostic.failed(Code.WAIT_TIMED_OUT, "A wait timed out" + on, wait.condition().span(),
+    var diagnostic = Diagnostic.failed(Code.WAIT_TIMED_OUT,
+        "A wait timed out" + on + (text().isEmpty() ? "" : ": " + text()), wait.condition().span(),
         "still false after " + Show.duration(timeout));
     diagnostic = Failures.located(watch.facts(diagnostic), frame);
     diagnostic = diagnostic.with(new Note("looked", polls + (polls == 1 ? " time" : " times")));
@@ -181,6 +184,11 @@ public final class Polling {
 
   public String condition() {
     return condition;
+  }
+
+  /** What its {@code as} clause says after the last check; empty without one. */
+  public String text() {
+    return Caption.text(wait.text(), watch.frame());
   }
 
   public long times() {

@@ -44,6 +44,10 @@ public final class Watch {
     return frame;
   }
 
+  void repeat(Map<Expression, Expression> calls) {
+    watched.repeat(calls);
+  }
+
   void forget() {
     watched.forget();
   }

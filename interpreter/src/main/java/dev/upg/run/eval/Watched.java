@@ -26,6 +26,9 @@ final class Watched {
   /** The outermost is the condition itself; then come the functions and elements that are being asked. */
   private final Deque<Inside> asked = new ArrayDeque<>();
 
+  /** The calls of a wait's text, each with the same call in its condition. */
+  private final Map<Expression, Expression> repeated = new IdentityHashMap<>();
+
   private static final class Inside {
     private final Optional<Boolean> needed;
     private final Map<Expression, Reason> reasons = new IdentityHashMap<>();
@@ -43,6 +46,20 @@ final class Watched {
 
   void keep(Expression part) {
     values.put(part, NOT_ASKED);
+  }
+
+  void repeat(Map<Expression, Expression> calls) {
+    repeated.putAll(calls);
+    calls.values().forEach(this::keep);
+  }
+
+  /** @throws NotKnown if the condition makes this call too, but the last check didn't get its value */
+  Optional<Value> recalled(Expression call) {
+    var seen = Optional.ofNullable(repeated.get(call)).map(values::get);
+    if (seen.filter(NOT_ASKED::equals).isPresent()) {
+      throw new NotKnown("the next check");
+    }
+    return seen;
   }
 
   void forget() {

@@ -24,25 +24,26 @@ final class Redaction {
       case RunEvent.LoopStarted e -> e;
       case RunEvent.NodeStarted e -> e;
       case RunEvent.NodeEnded e -> e;
-      case RunEvent.StepStarted e -> new RunEvent.StepStarted(e.at(), e.node(), secrets.hide(e.title()));
+      case RunEvent.StepStarted e -> new RunEvent.StepStarted(e.at(), e.node(), secrets.hide(e.title()), e.library());
       case RunEvent.StepEnded e ->
-        new RunEvent.StepEnded(e.at(), e.node(), secrets.hide(e.title()), e.succeeded(), e.took());
+        new RunEvent.StepEnded(e.at(), e.node(), secrets.hide(e.title()), e.succeeded(), e.took(), e.library());
       case RunEvent.CommandStarted e -> new RunEvent.CommandStarted(e.at(), e.id(), e.node(), e.changes(),
-          secrets.hide(e.text()), e.input().map(secrets::hide));
+          secrets.hide(e.text()), e.input().map(secrets::hide), e.detail());
       case RunEvent.CommandOutput e ->
         new RunEvent.CommandOutput(e.at(), e.id(), e.node(), e.stream(), secrets.hide(e.line()));
       case RunEvent.CommandEnded e -> e;
       case RunEvent.WaitStarted e -> e;
       case RunEvent.WaitPolled e -> new RunEvent.WaitPolled(e.at(), e.id(), e.node(), e.condition(),
-          hide(e.values(), secrets), e.elapsed(), e.left());
+          hide(e.values(), secrets), e.elapsed(), e.left(), e.text());
       case RunEvent.WaitEnded e -> new RunEvent.WaitEnded(e.at(), e.id(), e.node(), e.condition(), e.held(),
-          hide(e.values(), secrets), e.polls(), e.took());
+          hide(e.values(), secrets), e.polls(), e.took(), e.text());
       case RunEvent.ScopeEntered e -> e;
       case RunEvent.ScopeLeft e -> e;
       case RunEvent.GuardEntered e -> e;
       case RunEvent.GuardBroken e -> new RunEvent.GuardBroken(e.at(), e.id(), e.node(), e.condition(),
           secrets.hide(e.why()), hide(e.values(), secrets));
       case RunEvent.GuardLeft e -> e;
+      case RunEvent.Sleeping e -> e;
       case RunEvent.Said e -> new RunEvent.Said(e.at(), e.node(), secrets.hide(e.text()));
       case RunEvent.VersionSeen e -> new RunEvent.VersionSeen(e.at(), e.node(), e.before().map(secrets::hide),
           e.after().map(secrets::hide));

@@ -15,6 +15,9 @@ import java.util.Optional;
  * Something that happened in a run. {@code at} is the run's clock, which a practice cluster may speed up.
  *
  * <p>The names of these records and their components are their names in JSON, which other programs and stored runs rely on.
+ *
+ * <p>{@code detail} marks what happens inside the library, and is shown only on request. The {@code text} of a wait or a scope is what its
+ * {@code as} clause says; empty without one.
  */
 public sealed interface RunEvent {
   Instant at();
@@ -100,11 +103,19 @@ public sealed interface RunEvent {
   }
 
   /** @param node empty outside a loop over nodes */
-  record StepStarted(Instant at, Optional<String> node, String title) implements RunEvent {}
+  record StepStarted(Instant at, Optional<String> node, String title,
+      @JsonField(written = Written.IF_SET) boolean library) implements RunEvent {
+    public StepStarted(Instant at, Optional<String> node, String title) {
+      this(at, node, title, false);
+    }
+  }
 
-  record StepEnded(Instant at, Optional<String> node, String title, boolean succeeded, Duration took)
-      implements
-        RunEvent {}
+  record StepEnded(Instant at, Optional<String> node, String title, boolean succeeded, Duration took,
+      @JsonField(written = Written.IF_SET) boolean library) implements RunEvent {
+    public StepEnded(Instant at, Optional<String> node, String title, boolean succeeded, Duration took) {
+      this(at, node, title, succeeded, took, false);
+    }
+  }
 
   /**
    * @param id joins the command's events
@@ -114,9 +125,11 @@ public sealed interface RunEvent {
    * @param input what it reads, secrets hidden; empty: nothing, or a file
    */
   record CommandStarted(Instant at, long id, String node, boolean changes, @JsonField(name = "command") String text,
-      Optional<String> input)
-      implements
-        RunEvent {}
+      Optional<String> input, @JsonField(written = Written.IF_SET) boolean detail) implements RunEvent {
+    public CommandStarted(Instant at, long id, String node, boolean changes, String text, Optional<String> input) {
+      this(at, id, node, changes, text, input, false);
+    }
+  }
 
   record CommandOutput(Instant at, long id, String node, Stream stream, String line) implements RunEvent {}
 
@@ -128,31 +141,64 @@ public sealed interface RunEvent {
    * @param id joins the wait's events
    * @param condition as written in the playbook
    */
-  record WaitStarted(Instant at, long id, Optional<String> node, String condition, Duration timeout)
-      implements
-        RunEvent {}
+  record WaitStarted(Instant at, long id, Optional<String> node, String condition, Duration timeout,
+      @JsonField(written = Written.IF_SET) String text,
+      @JsonField(written = Written.IF_SET) boolean detail) implements RunEvent {
+    public WaitStarted(Instant at, long id, Optional<String> node, String condition, Duration timeout) {
+      this(at, id, node, condition, timeout, "", false);
+    }
+  }
 
   /** @param values the parts of the condition that change, as {@code cluster.primaries(node)} to {@code 3} */
   record WaitPolled(Instant at, long id, Optional<String> node, String condition, Map<String, String> values,
-      Duration elapsed, Duration left) implements RunEvent {}
+      Duration elapsed, Duration left, @JsonField(written = Written.IF_SET) String text) implements RunEvent {
+    /** Keys of {@code values} that aren't parts of the condition: why it couldn't be checked, and how often it has held. */
+    public static final String NOT_KNOWN = "not known";
+    public static final String IN_A_ROW = "in a row";
+
+    public WaitPolled(Instant at, long id, Optional<String> node, String condition, Map<String, String> values,
+        Duration elapsed, Duration left) {
+      this(at, id, node, condition, values, elapsed, left, "");
+    }
+  }
 
   /** @param values what was seen last, as in {@link WaitPolled}; when it held that isn't polled once more */
   record WaitEnded(Instant at, long id, Optional<String> node, String condition, boolean held,
-      Map<String, String> values, int polls, Duration took) implements RunEvent {}
+      Map<String, String> values, int polls, Duration took,
+      @JsonField(written = Written.IF_SET) String text) implements RunEvent {
+    public WaitEnded(Instant at, long id, Optional<String> node, String condition, boolean held,
+        Map<String, String> values, int polls, Duration took) {
+      this(at, id, node, condition, held, values, polls, took, "");
+    }
+  }
 
   /** @param scope the call as written: {@code cluster.meta_level("steady")} */
-  record ScopeEntered(Instant at, Optional<String> node, String scope) implements RunEvent {}
+  record ScopeEntered(Instant at, Optional<String> node, String scope, @JsonField(written = Written.IF_SET) String text,
+      @JsonField(written = Written.IF_SET) boolean detail) implements RunEvent {
+    public ScopeEntered(Instant at, Optional<String> node, String scope) {
+      this(at, node, scope, "", false);
+    }
+  }
 
-  record ScopeLeft(Instant at, Optional<String> node, String scope, boolean succeeded) implements RunEvent {}
+  record ScopeLeft(Instant at, Optional<String> node, String scope, boolean succeeded,
+      @JsonField(written = Written.IF_SET) String text,
+      @JsonField(written = Written.IF_SET) boolean detail) implements RunEvent {
+    public ScopeLeft(Instant at, Optional<String> node, String scope, boolean succeeded) {
+      this(at, node, scope, succeeded, "", false);
+    }
+  }
 
   /**
    * @param id joins the guard's events
    * @param condition as written in the playbook
    * @param every how often it is looked at in the background
    */
-  record GuardEntered(Instant at, long id, Optional<String> node, String condition, Duration every)
-      implements
-        RunEvent {}
+  record GuardEntered(Instant at, long id, Optional<String> node, String condition, Duration every,
+      @JsonField(written = Written.IF_SET) boolean detail) implements RunEvent {
+    public GuardEntered(Instant at, long id, Optional<String> node, String condition, Duration every) {
+      this(at, id, node, condition, every, false);
+    }
+  }
 
   /**
    * What is being done is finished, nothing more begins.
@@ -165,6 +211,10 @@ public sealed interface RunEvent {
 
   /** It held to the end of its block. */
   record GuardLeft(Instant at, long id, Optional<String> node, String condition) implements RunEvent {}
+
+  /** A {@code pause} statement begins. */
+  record Sleeping(Instant at, Optional<String> node, Duration duration,
+      @JsonField(written = Written.IF_SET) boolean detail) implements RunEvent {}
 
   record Said(Instant at, Optional<String> node, String text) implements RunEvent {}
 

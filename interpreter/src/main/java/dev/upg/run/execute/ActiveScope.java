@@ -3,6 +3,7 @@ package dev.upg.run.execute;
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.library.Library;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
@@ -14,6 +15,7 @@ import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.eval.Calls;
+import dev.upg.run.eval.Caption;
 import dev.upg.run.eval.Context;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Globals;
@@ -131,6 +133,16 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     return values;
   }
 
+  /** Whether the library has entered it for its own work. */
+  boolean isDetail() {
+    return at.file().name().startsWith(Library.PREFIX);
+  }
+
+  /** What {@code enter as} says; empty without it. */
+  String caption() {
+    return Caption.text(declaration().enterText(), inside);
+  }
+
   String text() {
     return new OpenScope(shown, inside.node(), before()).text();
   }
@@ -147,7 +159,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     ledger.keep(now -> new Entry.ScopeLeaving(now, place(), completed, over));
     var why = Optional.of("this is a bug in upg");
     try {
-      run.stopping().undisturbed(() -> inside.then(Step.Part.LEAVE).shield().run(declaration().leave()));
+      run.stopping().undisturbed(() -> inside.then(Step.Part.LEAVE).inScope().shield().run(declaration().leave()));
       why = Optional.empty();
       return Optional.empty();
     } catch (Failure failure) {
@@ -177,6 +189,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     }
     ledger.keep(now -> new Entry.ScopeLeft(now, place(), shown, completed, why.isEmpty()));
     inside.context().run().reporter()
-        .report(now -> new RunEvent.ScopeLeft(now, inside.node(), shown, why.isEmpty() && gone.isEmpty()));
+        .report(now -> new RunEvent.ScopeLeft(now, inside.node(), shown, why.isEmpty() && gone.isEmpty(),
+            Caption.text(declaration().leaveText().or(declaration()::enterText), inside), completed && isDetail()));
   }
 }

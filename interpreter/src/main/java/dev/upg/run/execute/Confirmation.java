@@ -10,6 +10,11 @@ public interface Confirmation {
    */
   boolean confirm(String question) throws CannotAsk, InterruptedException;
 
+  /** Whether the operator has approved this one {@code confirm} in advance. */
+  default boolean isApproved(String id) {
+    return false;
+  }
+
   /** False if {@link #confirm} returns or throws at once. */
   default boolean prompts() {
     return true;

@@ -226,6 +226,8 @@ final class Executor implements Interpreter {
       case Statement.Confirm confirm -> confirm(confirm, frame);
       case Statement.Pause pause -> {
         var length = Evaluator.duration(pause.duration(), frame);
+        reporter.report(now -> new RunEvent.Sleeping(now, frame.node(), length,
+            frame.isDetail() || frame.isInLibrary()));
         stopping.sleep(length, frame);
         yield Optional.empty();
       }
@@ -346,7 +348,7 @@ final class Executor implements Interpreter {
   private Optional<Value> step(Statement.Step step, Frame frame) {
     var title = Evaluator.text(step.title(), frame);
     var start = clock.now();
-    reporter.report(now -> new RunEvent.StepStarted(now, frame.node(), title));
+    reporter.report(now -> new RunEvent.StepStarted(now, frame.node(), title, frame.isInLibrary()));
     boolean succeeded = false;
     try {
       var returned = frame.inStep(title).run(step.body());
@@ -355,14 +357,15 @@ final class Executor implements Interpreter {
     } finally {
       boolean ended = succeeded;
       reporter.report(
-          now -> new RunEvent.StepEnded(now, frame.node(), title, ended, Duration.between(start, now)));
+          now -> new RunEvent.StepEnded(now, frame.node(), title, ended, Duration.between(start, now),
+              frame.isInLibrary()));
     }
   }
 
   private Optional<Value> confirm(Statement.Confirm confirm, Frame frame) {
     var question = reporter.hideSecrets(Evaluator.text(confirm.message(), frame));
     try {
-      if (!questions.ask(question, frame.node())) {
+      if (!questions.ask(confirm.id(), question, frame.node())) {
         throw Failure
             .of(Failures.located(Failures.failed(Code.UNANSWERED, "Confirmation declined: " + question, confirm.span(),
                 "not confirmed"), frame))
@@ -371,7 +374,9 @@ final class Executor implements Interpreter {
     } catch (Confirmation.CannotAsk e) {
       throw Failure
           .of(Failures.located(Failures.failed(Code.UNANSWERED, "Confirmation required: " + question, confirm.span(),
-              e.getMessage()).help("Run upg in a terminal, or pass `--yes` to confirm in advance."), frame))
+              e.getMessage())
+              .help("Run upg in a terminal, or pass `--approve " + confirm.id() + "` to answer only this question."),
+              frame))
           .decided();
     } catch (InterruptedException e) {
       throw new Stopped();

@@ -88,7 +88,7 @@ final class Guarding implements Site.Guard {
 
   /** From now on it is asked in the background, until what comes back is closed. */
   Looking lookInBackground() {
-    reporter.report(now -> new RunEvent.GuardEntered(now, id, frame.node(), condition, every));
+    reporter.report(now -> new RunEvent.GuardEntered(now, id, frame.node(), condition, every, frame.isInLibrary()));
     var alarm = clock.every(every, this::lookOnce);
     return () -> {
       over.set(true);

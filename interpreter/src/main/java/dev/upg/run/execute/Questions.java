@@ -26,9 +26,10 @@ final class Questions {
   }
 
   /** Asks a question of the playbook's own, and keeps who answered it. */
-  boolean ask(String question, Optional<String> node) throws Confirmation.CannotAsk, InterruptedException {
-    boolean yes = ask(question, operator.confirms());
-    record(question, node, yes, operator.beforehand());
+  boolean ask(String id, String question, Optional<String> node) throws Confirmation.CannotAsk, InterruptedException {
+    boolean isApproved = operator.confirms().isApproved(id);
+    boolean yes = isApproved || ask(question, operator.confirms());
+    record(question, node, yes, isApproved || operator.beforehand());
     return yes;
   }
 

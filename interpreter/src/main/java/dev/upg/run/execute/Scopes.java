@@ -117,7 +117,7 @@ final class Scopes {
   }
 
   private void enter(ActiveScope scope, boolean wasEntered) {
-    var entering = scope.inside().then(Step.Part.ENTER);
+    var entering = scope.inside().then(Step.Part.ENTER).inScope();
     var reentry = scope.declaration().reentry();
     try {
       // It may have expired since an earlier process entered it.
@@ -135,6 +135,7 @@ final class Scopes {
     } catch (Failure failure) {
       throw failure.calledAt(scope.at());
     }
-    reporter.report(now -> new RunEvent.ScopeEntered(now, scope.inside().node(), scope.shown()));
+    reporter.report(
+        now -> new RunEvent.ScopeEntered(now, scope.inside().node(), scope.shown(), scope.caption(), scope.isDetail()));
   }
 }

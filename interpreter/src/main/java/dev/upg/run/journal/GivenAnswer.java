@@ -7,7 +7,7 @@ import java.util.Optional;
  * An answer to a question of the playbook.
  *
  * @param by who gave it, as {@code user@host}
- * @param beforehand whether {@code --yes} gave it, and nobody was asked
+ * @param beforehand whether {@code --yes} or {@code --approve} gave it, and nobody was asked
  */
 public record GivenAnswer(Instant at, boolean yes, String by, boolean beforehand, String question) {
   private static final int WORDS = 4;
@@ -29,7 +29,7 @@ public record GivenAnswer(Instant at, boolean yes, String by, boolean beforehand
   /** As people read it. */
   public String text() {
     return question.strip().replaceAll("\\s+", " ") + " " + (yes ? "yes" : "no") + ", " + by + (beforehand
-        ? " (--yes)"
+        ? " (in advance)"
         : "");
   }
 }

@@ -28,12 +28,15 @@ public sealed interface PlanItem {
    * What would be waited for.
    *
    * @param condition as written
+   * @param text what its {@code as} clause says now; empty without one
+   * @param library whether the library waits
    * @param times so often in a row
    * @param values of the parts of the condition that look at the cluster, as of now
    * @param holds whether it holds now; empty when that can't be told
    * @param nudges what is repeated until it holds
    */
-  record Wait(String condition, long times, Duration every, Duration timeout, Map<String, String> values,
+  record Wait(String condition, String text, boolean library, long times, Duration every, Duration timeout,
+      Map<String, String> values,
       Optional<Boolean> holds, List<PlanItem> nudges, Optional<String> since) implements PlanItem {}
 
   /** A statement that isn't a change. */
@@ -61,6 +64,12 @@ public sealed interface PlanItem {
   record Block(Kind kind, String title, Map<String, String> facts, List<PlanItem> items, Optional<String> since)
       implements
         PlanItem {
+    /** A fact of a step, a guard or a scope that the library declares. */
+    public static final String LIBRARY = "library";
+    /** Facts of a scope: what {@code enter as} and {@code leave as} say. */
+    public static final String TEXT = "text";
+    public static final String RESTORES = "restores";
+
     public enum Kind {
       /** A loop over nodes: {@code nodes}, {@code skipped}, {@code batch}. */
       LOOP,

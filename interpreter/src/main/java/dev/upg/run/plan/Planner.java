@@ -14,6 +14,7 @@ import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Site;
 import dev.upg.run.eval.Calls;
+import dev.upg.run.eval.Caption;
 import dev.upg.run.eval.Context;
 import dev.upg.run.eval.Environment;
 import dev.upg.run.eval.Evaluator;
@@ -30,6 +31,7 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Step;
 import dev.upg.run.plan.PlanItem.Block;
 import dev.upg.run.plan.PlanItem.Remark;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,7 +136,7 @@ final class Planner implements Interpreter {
       case Statement.With with -> with(with, 0, frame);
       case Statement.Step step -> {
         var title = foresight.traced(() -> reporter.hideSecrets(Evaluator.text(step.title(), frame)));
-        yield foresight.block(Block.Kind.STEP, title.value(), Map.of(), title.since(),
+        yield foresight.block(Block.Kind.STEP, title.value(), origin(frame), title.since(),
             () -> frame.inStep(title.value()).run(step.body()));
       }
       case Statement.Try attempt -> Tries.run(attempt, frame);
@@ -229,7 +231,7 @@ final class Planner implements Interpreter {
               .span(),
           "condition is false")), frame));
     }
-    return foresight.block(Block.Kind.GUARD, shown(guard.condition().span()), Map.of(), holds.since(),
+    return foresight.block(Block.Kind.GUARD, shown(guard.condition().span()), origin(frame), holds.since(),
         () -> frame.run(guard.body()));
   }
 
@@ -304,9 +306,12 @@ final class Planner implements Interpreter {
       return foresight.block(Block.Kind.SCOPE, shown, Map.of(), Optional.of(unknown.since()),
           () -> with(with, index + 1, frame));
     }
-    return foresight.block(Block.Kind.SCOPE, shown, Map.of(), Optional.empty(), () -> {
+    var facts = new LinkedHashMap<>(origin(inside));
+    return foresight.block(items -> new Block(Block.Kind.SCOPE, shown, facts, items, Optional.empty()), () -> {
       try {
         inside.run(scope.before());
+        scope.enterText().ifPresent(text -> facts.put(Block.TEXT, Caption.text(scope.enterText(), inside)));
+        scope.leaveText().ifPresent(text -> facts.put(Block.RESTORES, Caption.text(scope.leaveText(), inside)));
         foresight.block(Block.Kind.ENTER, "", reentry(scope), Optional.empty(),
             () -> inside.then(Step.Part.ENTER).run(scope.enter()));
       } catch (Failure failure) {
@@ -318,6 +323,10 @@ final class Planner implements Interpreter {
           () -> inside.then(Step.Part.LEAVE).shield().run(scope.leave()));
       return returned;
     });
+  }
+
+  private static Map<String, String> origin(Frame frame) {
+    return frame.isInLibrary() ? Map.of(Block.LIBRARY, "true") : Map.of();
   }
 
   private static Map<String, String> reentry(Declaration.Scope scope) {
@@ -340,7 +349,9 @@ final class Planner implements Interpreter {
     boolean isKnown = polling.value().wasAnswered() && looked.value().isPresent();
     var holds = isKnown ? looked.value() : Optional.<Boolean>empty();
     foresight.block(
-        nudges -> new PlanItem.Wait(reporter.hideSecrets(polling.value().condition()), polling.value().times(),
+        nudges -> new PlanItem.Wait(reporter.hideSecrets(polling.value().condition()), polling.value().text(),
+            frame.isInLibrary(),
+            polling.value().times(),
             polling.value().every(), polling.value().timeout(), polling.value().values(), holds, nudges, since),
         () -> holds.orElse(false) && since.isEmpty() || wait.repeating().isEmpty()
             ? Optional.<Value>empty()

@@ -29,6 +29,11 @@ public interface FrontEnd {
   /** Whether the playbook's own questions will get an answer. */
   boolean canConfirm();
 
+  /** The {@code confirm} statements that the operator has approved by name. */
+  default List<String> approved() {
+    return List.of();
+  }
+
   /** From now on requests to stop go there. False when one has come already: then it must not start. */
   boolean attach(Stoppable work);
 

@@ -20,20 +20,21 @@ final class OpenQuestions {
    * @param answers that earlier processes of the run were given: these questions aren't asked again
    * @return what to say before anything is touched; empty when there are none
    */
-  static Optional<String> warning(Bound bound, Map<String, NativeFunction> natives, List<GivenAnswer> answers) {
+  static Optional<String> warning(Bound bound, Map<String, NativeFunction> natives, List<GivenAnswer> answers,
+      List<String> approved) {
     if (RunIdentity.files(bound).values().stream().noneMatch(text -> text.contains("confirm"))) {
       return Optional.empty();
     }
     var answered = answers.stream().filter(GivenAnswer::yes).map(GivenAnswer::question).collect(Collectors.toSet());
     var open = WorstCase.of(bound, natives).questions().stream()
-        .filter(question -> !answered.contains(text(question)))
-        .map(question -> "  " + question.span().file().name() + ":" + question.span().line() + ": " + text(question))
+        .filter(question -> !answered.contains(text(question)) && !approved.contains(question.id()))
+        .map(question -> "  " + question.id() + ": " + text(question))
         .toList();
     return open.isEmpty()
         ? Optional.empty()
         : Optional.of("There is no terminal for confirmation prompts. The run will stop if it reaches "
             + (open.size() == 1 ? "this one" : "one of these") + ":\n" + String.join("\n", open)
-            + "\nRun upg in a terminal, or pass `--yes` to confirm in advance.");
+            + "\nRun upg in a terminal, or confirm in advance: `--approve NAME` for one, `--yes` for all.");
   }
 
   private static String text(Statement.Confirm question) {

@@ -109,7 +109,7 @@ public final class RunSession {
   private RunResult lockAndRun(RunJournal journal, Connector connector, List<RunRecord> halfDone) throws IOException {
     if (!front.canConfirm() && !journal.recording().aborting()) {
       // That is better known now than when the first nodes are done.
-      OpenQuestions.warning(bound, natives, journal.record().answers()).ifPresent(front::hint);
+      OpenQuestions.warning(bound, natives, journal.record().answers(), front.approved()).ifPresent(front::hint);
     }
     var status = new RunStatus();
     var me = ClusterHold.holder(bound.program().title(), journal, clock.now());

@@ -19,7 +19,7 @@ final class LiveRun {
   private final Map<Long, Work.Waiting> waits = new LinkedHashMap<>();
   private final Map<Long, Work.Commanding> commands = new LinkedHashMap<>();
   private final List<Work.Stepping> steps = new ArrayList<>();
-  private final List<String> scopes = new ArrayList<>();
+  private final List<RunEvent.ScopeEntered> scopes = new ArrayList<>();
   /** The innermost loop first. */
   private final Deque<LiveLoop> loops = new ArrayDeque<>();
   private Optional<Instant> started = Optional.empty();
@@ -52,8 +52,12 @@ final class LiveRun {
       case RunEvent.WaitStarted e -> waits.put(e.id(), Work.Waiting.of(e));
       case RunEvent.WaitPolled e -> waits.computeIfPresent(e.id(), (id, wait) -> wait.polled(e));
       case RunEvent.WaitEnded e -> waits.remove(e.id());
-      case RunEvent.ScopeEntered e -> scopes.add(Cells.oneLine(e.scope()));
-      case RunEvent.ScopeLeft e -> scopes.remove(Cells.oneLine(e.scope()));
+      case RunEvent.ScopeEntered e -> scopes.add(e);
+      case RunEvent.ScopeLeft e ->
+        scopes.reversed().stream().filter(scope -> scope.scope().equals(e.scope()) && scope.node().equals(e.node()))
+            .findFirst().ifPresent(scopes::remove);
+      case RunEvent.Sleeping e -> {
+      }
       case RunEvent.Paused e -> paused.add(e.node());
       case RunEvent.WentOn e -> paused.remove(e.node());
       case RunEvent.GivenUp e -> {
@@ -118,7 +122,8 @@ final class LiveRun {
 
   /** Which settings are in force, the latest first. */
   List<String> scopes() {
-    return scopes.reversed();
+    return scopes.reversed().stream().map(scope -> Cells.oneLine(scope.text().isEmpty() ? scope.scope() : scope.text()))
+        .toList();
   }
 
   /** The nodes before which it waits for the person to go on. */

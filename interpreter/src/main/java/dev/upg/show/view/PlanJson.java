@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * <pre>
  * change  {item, node, text, user, directory, stdin, timeoutMillis, knownAfter}
- * wait    {item, condition, times, everyMillis, timeoutMillis, values, holds, nudges, knownAfter}
+ * wait    {item, condition, text, times, everyMillis, timeoutMillis, values, holds, nudges, knownAfter}
  * remark  {item, kind, text, knownAfter}   kind: holds, check, ask, pause, say, version or unknown
  * block   {item, kind, title, facts, items, knownAfter}   kind: loop, node, step, scope, enter, leave, guard, if, else, each or ensure
  * </pre>
@@ -67,6 +67,7 @@ public final class PlanJson {
   private static void wait(JsonGenerator json, PlanItem.Wait wait) throws IOException {
     json.writeStringField("item", "wait");
     json.writeStringField("condition", wait.condition());
+    optional(json, "text", Optional.of(wait.text()).filter(text -> !text.isEmpty()));
     json.writeNumberField("times", wait.times());
     millis(json, "everyMillis", wait.every());
     millis(json, "timeoutMillis", wait.timeout());

@@ -3,6 +3,7 @@ package dev.upg.show.view;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.machines.clock.TimeText;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.plan.Plan;
 import dev.upg.run.plan.PlanItem;
 import dev.upg.run.plan.PlanItem.Block;
@@ -15,7 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A plan as a person reads it: a line for each thing, what belongs together indented. */
 public final class PlanText {
@@ -43,6 +46,9 @@ public final class PlanText {
         case PlanItem.Change change -> change(change, depth);
         case PlanItem.Wait wait -> wait(wait, depth);
         case Remark remark -> remark(remark, depth);
+        case Block step when isFolded(step) && step.kind() == Block.Kind.STEP -> foldedStep(step, depth);
+        case Block guard when isFolded(guard) && guard.kind() == Block.Kind.GUARD -> add(guard.items(), depth);
+        case Block scope when isFolded(scope) && scope.facts().containsKey(Block.TEXT) -> foldedScope(scope, depth);
         case Block block -> block(block, depth);
       }
     });
@@ -65,17 +71,114 @@ public final class PlanText {
   }
 
   private void wait(PlanItem.Wait wait, int depth) {
-    var often = wait.times() == 1 ? "" : " " + wait.times() + " times";
-    var values = ShownValues.of(wait.condition(), wait.values());
-    var rest = values.isEmpty() ? "" : ": " + values;
-    var now = wait.holds().map(String::valueOf)
-        .map(holds -> "; currently " + (values.startsWith(holds) ? values : holds + rest)).orElse(rest);
-    line(depth, Mark.WAITS, Style.PLAIN, "until " + Cells.oneLine(wait.condition()) + often, "  every "
-        + TimeText.of(wait.every()) + ", timeout " + TimeText.of(wait.timeout()) + now, wait.since());
-    if (!wait.nudges().isEmpty()) {
+    var limit = "timeout " + TimeText.of(wait.timeout());
+    boolean isBrief = !whole && !wait.text().isEmpty();
+    if (isBrief) {
+      // After a change, the values of now say nothing about the run.
+      line(depth, Mark.WAITS, Style.PLAIN, Cells.oneLine(wait.since().isEmpty() ? wait.text() : title(wait)),
+          "  " + limit, wait.since());
+    } else {
+      var often = wait.times() == 1 ? "" : " " + wait.times() + " times";
+      var now = wait.holds().isEmpty() && !wait.values().containsKey(RunEvent.WaitPolled.NOT_KNOWN)
+          ? ""
+          : "; currently " + ShownValues.of(wait.condition(), wait.holds().orElse(false), wait.values());
+      line(depth, Mark.WAITS, Style.PLAIN, "until " + Cells.oneLine(wait.condition()) + often,
+          "  every " + TimeText.of(wait.every()) + ", " + limit + now, wait.since());
+    }
+    if (isBrief && wait.library()) {
+      // The library waits twice for one thing where a resume needs it.
+      if (lines.size() > 1 && lines.getLast().equals(lines.get(lines.size() - 2))) {
+        lines.removeLast();
+      }
+    } else if (!wait.nudges().isEmpty()) {
       lines.add(INDENT.repeat(depth + 1) + "repeated while waiting:");
       add(wait.nudges(), depth + 2);
     }
+  }
+
+  private static String title(PlanItem.Wait wait) {
+    return wait.text().split(": ", 2)[0];
+  }
+
+  /** One line for a step of the library: what it changes, by title. Questions and messages keep their own lines. */
+  private void foldedStep(Block step, int depth) {
+    var titles = titles(step.items()).distinct().collect(Collectors.joining(", "));
+    line(depth, Mark.BEGINS, Style.PLAIN, Cells.oneLine(step.title() + (titles.isEmpty() ? "" : ": " + titles)), "",
+        step.since().or(() -> new Plan(step.items()).all().flatMap(item -> item.since().stream()).findFirst()));
+    new Plan(step.items()).all().forEach(item -> {
+      if (item instanceof Remark remark && Set.of(Remark.Kind.ASK, Remark.Kind.SAY).contains(remark.kind())) {
+        remark(remark, depth + 1);
+      }
+    });
+  }
+
+  private Stream<String> titles(List<PlanItem> items) {
+    return items.stream().flatMap(item -> switch (item) {
+      case PlanItem.Change change -> Stream.of(CommandText.of(change.text(), change.stdin(), screen));
+      case PlanItem.Wait wait ->
+        wait.text().isEmpty() || wait.nudges().isEmpty() ? titles(wait.nudges()) : Stream.of(title(wait));
+      case Block block when block.kind() == Block.Kind.SCOPE && block.facts().containsKey(Block.TEXT) ->
+        Stream.concat(Stream.of("with " + block.facts().get(Block.TEXT)), titles(body(block)));
+      case Block block -> titles(block.items());
+      case Remark remark -> Stream.empty();
+    });
+  }
+
+  private static List<PlanItem> body(Block scope) {
+    return scope.items().stream()
+        .filter(
+            item -> !(item instanceof Block part && Set.of(Block.Kind.ENTER, Block.Kind.LEAVE).contains(part.kind())))
+        .toList();
+  }
+
+  /** A scope of the library is its text, which says what is set and restored. */
+  private void foldedScope(Block scope, int depth) {
+    line(depth, Mark.DONE, Style.GREEN, "with " + Cells.oneLine(scope.facts().get(Block.TEXT)),
+        Optional.ofNullable(scope.facts().get(Block.RESTORES)).map(text -> "; then restores " + Cells.oneLine(text))
+            .orElse(""),
+        scope.since());
+    add(body(scope), depth + 1);
+  }
+
+  /** Consecutive nodes for which the library takes the same steps share a line. */
+  private void nodes(List<PlanItem> items, int depth) {
+    var alike = new ArrayList<String>();
+    Optional<Block> model = Optional.empty();
+    for (var item : items) {
+      var node = Optional.of(item)
+          .filter(one -> one instanceof Block block && block.kind() == Block.Kind.NODE && hasFolded(block))
+          .map(Block.class::cast);
+      if (node.isPresent() && model.isPresent() && shape(node.get()).equals(shape(model.get()))) {
+        alike.add(node.get().title());
+      } else {
+        model.ifPresent(first -> sameSteps(alike, first, depth));
+        add(List.of(item), depth);
+        model = node;
+      }
+    }
+    model.ifPresent(first -> sameSteps(alike, first, depth));
+  }
+
+  private void sameSteps(List<String> nodes, Block model, int depth) {
+    if (!nodes.isEmpty()) {
+      line(depth, Mark.BEGINS, Style.BOLD, Cells.oneLine(Names.of(nodes) + ": the same steps as " + model.title()), "",
+          Optional.empty());
+    }
+    nodes.clear();
+  }
+
+  private boolean hasFolded(Block node) {
+    return new Plan(node.items()).all().anyMatch(item -> item instanceof Block block && isFolded(block));
+  }
+
+  private boolean isFolded(Block block) {
+    return !whole && block.facts().containsKey(Block.LIBRARY);
+  }
+
+  private List<String> shape(Block node) {
+    var plain = new PlanText(Screen.plain(true), false);
+    plain.add(node.items(), 0);
+    return plain.lines.stream().map(line -> line.replace(node.title(), "").replaceFirst("  ≈$", "")).toList();
   }
 
   private void remark(Remark remark, int depth) {
@@ -97,7 +200,8 @@ public final class PlanText {
       case LOOP -> loop(block, title, depth);
       case NODE -> header(block, depth, Mark.BEGINS, Style.BOLD, title);
       case STEP -> header(block, depth, Mark.BEGINS, Style.PLAIN, title);
-      case SCOPE -> header(block, depth, Mark.DONE, Style.GREEN, "with " + title);
+      case SCOPE -> header(block, depth, Mark.DONE, Style.GREEN,
+          "with " + Cells.oneLine(whole ? title : block.facts().getOrDefault(Block.TEXT, title)));
       case ENTER -> quiet(block, depth, "set" + Optional.ofNullable(block.facts().get("on resume")).map(again -> again
           .equals("rerun")
               ? ", again on resume"
@@ -121,7 +225,7 @@ public final class PlanText {
         + Cells.oneLine(block.facts().getOrDefault("at once", "")) + " at a time"
         + Optional.ofNullable(block.facts().get("skipped")).map(left -> "; skipped: " + names(left)).orElse(""),
         block.since());
-    add(block.items(), depth + 1);
+    nodes(block.items(), depth + 1);
   }
 
   /** A block has them in one text, which programs read, too. */

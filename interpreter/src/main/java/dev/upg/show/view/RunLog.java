@@ -92,11 +92,13 @@ public final class RunLog implements EventListener, AutoCloseable {
         line(e, e.node(), "wait " + e.id() + " started, timeout " + TimeText.of(e.timeout()) + ": " + e.condition());
       case RunEvent.WaitPolled e -> detail(e, e.node(),
           "wait " + e.id() + " polled: " + e.values() + " after " + TimeText.of(e.elapsed()) + ", "
-              + TimeText.of(e.left()) + " left");
+              + TimeText.of(e.left()) + " left" + text(e.text()));
       case RunEvent.WaitEnded e -> line(e, e.node(), "wait " + e.id() + (e.held() ? " passed" : " timed out")
           + " after " + TimeText.of(e.took()) + ", " + e.polls() + " polls: " + e.condition());
-      case RunEvent.ScopeEntered e -> line(e, e.node(), "scope entered: " + e.scope());
-      case RunEvent.ScopeLeft e -> line(e, e.node(), "scope left, " + ended(e.succeeded()) + ": " + e.scope());
+      case RunEvent.Sleeping e -> line(e, e.node(), "pause " + TimeText.of(e.duration()));
+      case RunEvent.ScopeEntered e -> line(e, e.node(), "scope entered: " + e.scope() + text(e.text()));
+      case RunEvent.ScopeLeft e ->
+        line(e, e.node(), "scope left, " + ended(e.succeeded()) + ": " + e.scope() + text(e.text()));
       case RunEvent.GuardEntered e -> line(e, e.node(),
           "guard " + e.id() + " started, checked every " + TimeText.of(e.every()) + ": " + e.condition());
       case RunEvent.GuardBroken e ->
@@ -113,7 +115,7 @@ public final class RunLog implements EventListener, AutoCloseable {
           ? ""
           : " (" + e.reason() + ")") + ": " + e.statement());
       case RunEvent.Answered e -> line(e, e.node(), "answered " + (e.yes() ? "yes" : "no") + " by " + e.by() + (e
-          .beforehand() ? " (--yes)" : "") + ": " + e.question());
+          .beforehand() ? " (in advance)" : "") + ": " + e.question());
       case RunEvent.Paused e -> line(e, Optional.empty(), "paused before " + e.node());
       case RunEvent.WentOn e -> line(e, Optional.empty(), "continuing with " + e.node() + " after " + TimeText.of(e
           .waited()));
@@ -126,6 +128,10 @@ public final class RunLog implements EventListener, AutoCloseable {
         e.status().ifPresent(status -> line(e, Optional.empty(), String.join("\n", StatusBlock.plain(status, zone))));
       }
     }
+  }
+
+  private static String text(String caption) {
+    return caption.isEmpty() ? "" : " [" + caption + "]";
   }
 
   private synchronized void started(RunEvent.CommandStarted event) {

@@ -35,6 +35,8 @@ public final class TextView implements EventListener {
   private static final int DETAILS = 2;
   /** Longer names aren't waited for by the others' column. */
   private static final int NODE_COLUMN = 24;
+  /** A pause this long is shown even inside the library. */
+  private static final int LONG_PAUSE_SECONDS = 30;
 
   private final PrintWriter out;
   private final Screen screen;
@@ -189,26 +191,42 @@ public final class TextView implements EventListener {
               ? "unfinished"
               : e.word() + (e.succeeded() && skipped.remove(e.node()) ? ", partly skipped" : ""),
           TimeText.of(e.took()));
+      // A step of the library gets one line: in a log when it begins, and on a terminal, where the live lines show it, when it ends.
+      case RunEvent.StepStarted e when isFolded(e.library()) && screen.live() -> {
+      }
+      case RunEvent.StepEnded e when isFolded(e.library()) && !screen.live() && e.succeeded() -> {
+      }
       case RunEvent.StepStarted e -> line(e.at(), e.node(), Mark.BEGINS, Style.PLAIN, Cells.oneLine(e.title()));
       case RunEvent.StepEnded e ->
         line(e.at(), e.node(), e.succeeded(), Cells.oneLine(e.title()), TimeText.of(e.took()));
       case RunEvent.CommandStarted e -> command(e);
       case RunEvent.CommandOutput e -> output(e);
       case RunEvent.CommandEnded e -> ended(e);
-      case RunEvent.WaitStarted e -> {
-      }
+      case RunEvent.WaitStarted e -> waits.started(e, isFolded(e.detail()));
       case RunEvent.WaitPolled e -> polled(e);
       case RunEvent.WaitEnded e -> {
-        waits.ended(e.id());
+        boolean isDetail = waits.ended(e.id());
         // One that holds at once held nothing up.
-        if (!e.held() || e.polls() > 1 || verbosity > 0) {
-          line(e.at(), e.node(), e.held(), Cells.oneLine(e.condition()), TimeText.of(e.took()));
+        if (!e.held() || (e.polls() > 1 && !isDetail) || verbosity > 0) {
+          line(e.at(), e.node(), e.held(), textOr(e.held() ? e.text().split(": ", 2)[0] : e.text(), e.condition()),
+              TimeText.of(e.took()));
         }
       }
+      case RunEvent.Sleeping e -> {
+        if (!isFolded(e.detail()) || e.duration().toSeconds() >= LONG_PAUSE_SECONDS) {
+          line(e.at(), e.node(), Mark.WAITS, Style.PLAIN, "pausing for " + TimeText.of(e.duration()));
+        }
+      }
+      case RunEvent.ScopeEntered e when isFolded(e.detail()) -> {
+      }
+      case RunEvent.ScopeLeft e when isFolded(e.detail()) && e.succeeded() -> {
+      }
+      case RunEvent.GuardEntered e when isFolded(e.detail()) -> {
+      }
       case RunEvent.ScopeEntered e ->
-        line(e.at(), e.node(), Mark.DONE, Style.GREEN, "with " + Cells.oneLine(e.scope()));
+        line(e.at(), e.node(), Mark.DONE, Style.GREEN, "with " + textOr(e.text(), e.scope()));
       case RunEvent.ScopeLeft e -> line(e.at(), e.node(), e.succeeded(),
-          (e.succeeded() ? "restored " : "NOT restored: ") + Cells.oneLine(e.scope()), "");
+          (e.succeeded() ? "restored " : "NOT restored: ") + textOr(e.text(), e.scope()), "");
       case RunEvent.GuardEntered e ->
         line(e.at(), e.node(), Mark.DONE, Style.GREEN, "guard " + Cells.oneLine(e.condition()));
       case RunEvent.GuardBroken e -> broken(e);
@@ -230,7 +248,7 @@ public final class TextView implements EventListener {
       case RunEvent.Answered e -> {
         // A person sees what was typed.
         if (e.beforehand()) {
-          line(e.at(), e.node(), Mark.DONE, Style.GREEN, Cells.oneLine(e.question()) + " yes (--yes)");
+          line(e.at(), e.node(), Mark.DONE, Style.GREEN, Cells.oneLine(e.question()) + " yes (in advance)");
         }
       }
       case RunEvent.StopAsked e -> stopping(e);
@@ -249,6 +267,15 @@ public final class TextView implements EventListener {
             .forEach(this::print);
       }
     }
+  }
+
+  private boolean isFolded(boolean isDetail) {
+    return isDetail && verbosity == 0;
+  }
+
+  /** The source is shown where there is no text, and beside it on request. */
+  private String textOr(String text, String source) {
+    return Cells.oneLine(text.isEmpty() ? source : verbosity > 0 ? text + " [" + source + "]" : text);
   }
 
   private void title(RunEvent.RunStarted e) {
@@ -312,7 +339,8 @@ public final class TextView implements EventListener {
 
   private void ended(RunEvent.CommandEnded e) {
     var command = outputs.ended(e);
-    if (command.isEmpty() || !command.get().changes() && verbosity == 0) {
+    if (command.isEmpty() || !command.get().changes() && verbosity == 0
+        || isFolded(command.get().detail()) && e.code().equals(Optional.of(0))) {
       return;
     }
     var code = e.code().map(c -> c == 0 ? "" : "exit " + c + ", ").orElse("no exit status, ");
@@ -322,17 +350,18 @@ public final class TextView implements EventListener {
   }
 
   private void polled(RunEvent.WaitPolled e) {
-    if (!screen.live() && waits.isWorthALine(e)) {
-      var values = ShownValues.of(e.condition(), e.values());
-      line(e.at(), e.node(), Mark.WAITS, Style.PLAIN, Cells.oneLine(e.condition()) + (values.isEmpty() ? "" : ": ")
-          + values, TimeText.whole(e.left()) + " left");
+    boolean isBrief = !e.text().isEmpty() && verbosity == 0;
+    if (!screen.live() && waits.isWorthALine(e, isBrief)) {
+      line(e.at(), e.node(), Mark.WAITS, Style.PLAIN,
+          isBrief ? ShownValues.text(e) : textOr(e.text(), e.condition() + ": " + ShownValues.of(e)),
+          "timeout in " + TimeText.whole(e.left()));
     }
   }
 
   private void broken(RunEvent.GuardBroken e) {
-    var values = ShownValues.of(e.condition(), e.values());
-    line(e.at(), e.node(), Mark.FAILED, Style.RED, "guard " + Cells.oneLine(e.condition())
-        + (values.isEmpty() ? "" : ": " + values) + ": " + Cells.oneLine(e.why()));
+    line(e.at(), e.node(), Mark.FAILED, Style.RED,
+        "guard " + Cells.oneLine(e.condition()) + ": " + ShownValues.of(e.condition(), false, e.values())
+            + ": " + Cells.oneLine(e.why()));
   }
 
   private void stopping(RunEvent.StopAsked e) {

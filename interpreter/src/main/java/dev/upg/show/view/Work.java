@@ -36,11 +36,14 @@ sealed interface Work {
     public String text(Instant now, Screen screen, int width) {
       var elapsed = last.map(poll -> poll.elapsed().plus(Duration.between(poll.at(), now)))
           .orElseGet(() -> Duration.between(started.at(), now));
-      var left = last.map(poll -> poll.left().minus(Duration.between(poll.at(), now)))
-          .orElseGet(() -> started.timeout().minus(elapsed));
-      var values = last.map(poll -> ShownValues.of(poll, first, moved, screen)).orElse("");
-      return Fit.line("", Cells.oneLine(started.condition()), (values.isEmpty() ? "" : ": " + values) + "  "
-          + TimeText.whole(elapsed) + ", " + TimeText.whole(left) + " left", screen, width);
+
+      var time = "  " + TimeText.whole(elapsed) + ", timeout " + TimeText.whole(started.timeout());
+      var text = last.filter(poll -> !poll.text().isEmpty()).map(ShownValues::text)
+          .orElse(Cells.oneLine(started.text()));
+      return text.isEmpty()
+          ? Fit.line("", Cells.oneLine(started.condition()),
+              last.map(poll -> ": " + ShownValues.of(poll, first, moved, screen)).orElse("") + time, screen, width)
+          : Fit.line("", text, time, screen, width);
     }
 
     @Override

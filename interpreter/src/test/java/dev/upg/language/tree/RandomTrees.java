@@ -66,7 +66,8 @@ public final class RandomTrees {
       case 0 -> new Declaration.Param(NOWHERE, name(), type(2), maybe(() -> expression(2)), doc());
       case 1 -> new Declaration.RecordDeclaration(NOWHERE, name(), fields(), doc());
       case 2 -> new Declaration.Scope(NOWHERE, name(), parameters(), some(2, () -> statement(1)),
-          maybe(() -> new Declaration.Reentry(maybe(() -> expression(2)))), block(2), random.nextBoolean(), block(2),
+          maybe(() -> new Declaration.Reentry(maybe(() -> expression(2)))), maybe(() -> template(1)), block(2),
+          random.nextBoolean(), maybe(() -> template(1)), block(2),
           doc());
       case 3 -> new Declaration.Function(NOWHERE, one(List.of(Declaration.Kind.values())), name(), List.of(),
           parameters(), maybe(() -> type(2)), Optional.empty(), Optional.of(block(3)), doc());
@@ -142,7 +143,7 @@ public final class RandomTrees {
       case 3 -> new Statement.Require(NOWHERE, expression(3), maybe(() -> expression(1)));
       case 4 -> new Statement.Fail(NOWHERE, expression(1));
       case 5 -> random.nextBoolean()
-          ? new Statement.Confirm(NOWHERE, expression(1))
+          ? new Statement.Confirm(NOWHERE, maybe(() -> name().text()), expression(1))
           : new Statement.Pause(NOWHERE, expression(1));
       case 6 -> new Statement.Say(NOWHERE, expression(2));
       case 7 -> new Statement.Return(NOWHERE, maybe(() -> expression(2)));
@@ -157,7 +158,8 @@ public final class RandomTrees {
       case 14 -> new Foreach(NOWHERE, name(), expression(2), maybe(() -> expression(2)), maybe(() -> expression(1)),
           maybe(this::batch), maybe(() -> expression(1)), maybe(() -> expression(1)), block(depth));
       default -> new WaitUntil(NOWHERE, expression(2), maybe(this::count), maybe(() -> expression(1)),
-          maybe(() -> expression(1)), maybe(() -> new WaitUntil.Repeating(maybe(() -> expression(1)), block(depth))),
+          maybe(() -> expression(1)), maybe(() -> template(1)),
+          maybe(() -> new WaitUntil.Repeating(maybe(() -> expression(1)), block(depth))),
           maybe(() -> block(depth)));
     };
   }

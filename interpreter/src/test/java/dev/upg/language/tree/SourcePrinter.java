@@ -74,8 +74,9 @@ public final class SourcePrinter {
           + maybe(scope.reentry(),
               again -> "on resume " + again.unless().map(held -> "ensure " + expression(held) + " ").orElse(
                   "rerun "))
-          + block(scope.enter())
-          + "\nleave " + (scope.staysOnFailure() ? "on failure skip " : "") + block(scope.leave()) + "\n}";
+          + maybe(scope.enterText(), text -> "as " + expression(text) + " ") + block(scope.enter())
+          + "\nleave " + (scope.staysOnFailure() ? "on failure skip " : "")
+          + maybe(scope.leaveText(), text -> "as " + expression(text) + " ") + block(scope.leave()) + "\n}";
       case Declaration.Group group -> "group " + group.name().text()
           + maybe(group.source(), SourcePrinter::source) + " { nodes " + group.min() + ".."
           + maybe(group.max(), String::valueOf) + each(group.variables(), "", field -> "; " + parameter(field)
@@ -155,7 +156,8 @@ public final class SourcePrinter {
       case Statement.If choice -> "if " + expression(choice.condition()) + " " + block(choice.then())
           + maybe(choice.otherwise(), otherwise -> " else " + block(otherwise));
       case Statement.Fail fail -> "fail " + expression(fail.message());
-      case Statement.Confirm confirm -> "confirm " + expression(confirm.message());
+      case Statement.Confirm confirm ->
+        "confirm " + maybe(confirm.name(), name -> name + ": ") + expression(confirm.message());
       case Statement.Pause pause -> "pause " + expression(pause.duration());
       case Statement.Say say -> "say " + expression(say.message());
       case Statement.Return result -> "return" + maybe(result.value(), value -> " " + expression(value));
@@ -170,6 +172,7 @@ public final class SourcePrinter {
           + maybe(wait.times(), count -> " " + expression(count) + " times")
           + maybe(wait.every(), every -> " every " + expression(every))
           + maybe(wait.timeout(), limit -> " timeout " + expression(limit))
+          + maybe(wait.text(), text -> " as " + expression(text))
           + maybe(wait.repeating(), nudge -> " repeating" + maybe(nudge.every(), every -> " every " + expression(every))
               + " " + block(nudge.body()))
           + maybe(wait.otherwise(), otherwise -> " else " + block(otherwise));

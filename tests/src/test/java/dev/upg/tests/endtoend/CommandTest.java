@@ -45,12 +45,14 @@ class CommandTest {
   }
 
   private void assertPutsBackAfter(String signal) throws Exception {
-    try (var upg = UpgProcess.start(folder, line("--practice"))) {
+    try (var upg = UpgProcess.start(folder, line("--practice", "-v"))) {
       upg.readUntil("drain").readUntil("secondaries(cluster, node)").signal(signal);
       assertEquals(3, upg.end(), upg.seen());
       assertTrue(upg.seen().contains("stopping (" + (signal.equals("INT") ? "Ctrl-C" : "SIGTERM") + ")"), upg.seen());
-      SCOPES.forEach(scope -> assertTrue(upg.seen().contains(" restored " + scope), upg.seen()));
-      assertFalse(upg.seen().contains("kill -TERM"), upg.seen());
+      SCOPES.forEach(scope -> assertTrue(
+          upg.seen().lines().anyMatch(line -> line.contains(" restored ") && line.contains("[" + scope + "]")),
+          upg.seen()));
+      assertFalse(upg.seen().contains("send SIGTERM"), upg.seen());
       assertTrue(upg.seen().contains("replica-2, replica-3, replica-4, replica-5"), upg.seen());
     }
   }
@@ -72,6 +74,17 @@ class CommandTest {
     assertTrue(upg.seen().contains("\"name\":\"without-primary\",\"title\":\"partitions without a primary\","
         + "\"totalMs\":0,\"partsMs\":{}}"), upg.seen());
     assertTrue(upg.seen().lines().reduce((first, last) -> last).orElseThrow().contains("\"run-ended\""));
+  }
+
+  @Thorough
+  @Test
+  void thePlanFitsInSixtyLines() {
+    var upg = new Session(folder).run("plan", PLAYBOOK, "--practice");
+    assertEquals(0, upg.code(), upg.seen());
+    assertTrue(upg.seen().lines().count() <= 60, upg.seen());
+    assertTrue(upg.seen().contains("replica-2, replica-3, replica-4, replica-5: the same steps as replica-1"),
+        upg.seen());
+    assertTrue(upg.seen().contains("drain: moving primaries away, dropping secondaries"), upg.seen());
   }
 
   @Test

@@ -41,6 +41,10 @@ class LauncherTest {
   void buildsOnceThenUpgradesAPracticeCluster() throws Exception {
     var seen = buildThenRun("playbooks/pegasus/high-availability.upg");
     assertEquals(9, upgraded(seen), seen);
+    for (var server : new String[]{"replica-1", "replica-5", "meta-1", "collector-1"}) {
+      assertTrue(seen.lines().filter(line -> line.matches("([\\d:]+ +\\S+ )?" + server + " .*")).count() <= 10, seen);
+    }
+    assertTrue(seen.matches("(?s).*recovering: \\d+ of 16 partitions.*restored meta level to steady.*"), seen);
     assertTrue(seen.matches("(?s).*restored \\(5[×x]\\) +cluster.restart_window\\(assign_delay\\).*"), seen);
   }
 

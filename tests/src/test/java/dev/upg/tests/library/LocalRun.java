@@ -83,7 +83,7 @@ public final class LocalRun {
         switch (event) {
           case RunEvent.Said(var at, var node, var text) -> said.add(text);
           case RunEvent.Failed(var at, var node, var diagnostic, var facts) -> failures.add(diagnostic);
-          case RunEvent.CommandStarted(var at, var id, var node, var changing, var text, var input) when changing ->
+          case RunEvent.CommandStarted(var at, var id, var node, var changing, var text, var input, var detail) when changing ->
             changes.add(text);
           default -> {
             // Not looked at.

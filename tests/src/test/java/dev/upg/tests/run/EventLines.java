@@ -46,12 +46,12 @@ final class EventLines implements EventListener {
       case RunEvent.WaitStarted e -> add(e.node(), time, "wait until " + e.condition() + ", at most "
           + Show.duration(e.timeout()));
       case RunEvent.WaitPolled e ->
-        add(e.node(), time, "  not yet " + e.values() + ", left " + Show.duration(e.left()));
+        add(e.node(), time, "  not yet " + e.values() + text(e.text()) + ", left " + Show.duration(e.left()));
       case RunEvent.WaitEnded e ->
         add(e.node(), time, "wait until " + e.condition() + (e.held() ? " held" : " didn't hold")
             + " after " + e.polls() + " looks");
-      case RunEvent.ScopeEntered e -> add(e.node(), time, "entered " + e.scope());
-      case RunEvent.ScopeLeft e -> add(e.node(), time, "left " + e.scope() + result(e.succeeded()));
+      case RunEvent.ScopeEntered e -> add(e.node(), time, "entered " + e.scope() + text(e.text()));
+      case RunEvent.ScopeLeft e -> add(e.node(), time, "left " + e.scope() + text(e.text()) + result(e.succeeded()));
       case RunEvent.GuardEntered e ->
         add(e.node(), time, "guard " + e.condition() + " every " + Show.duration(e.every()));
       case RunEvent.GuardBroken e ->
@@ -68,6 +68,9 @@ final class EventLines implements EventListener {
           : " (" + e.reason() + ")") + ": " + e.statement());
       case RunEvent.Answered e -> add(e.node(), time, "answered " + (e.yes() ? "yes" : "no"));
       case RunEvent.Paused e -> add(e.node(), time + "paused before " + e.node());
+      case RunEvent.Sleeping e -> {
+        // The times of the next lines show it.
+      }
       case RunEvent.WentOn e -> add(e.node(), time + "continuing with " + e.node());
       case RunEvent.StopAsked e -> add("", time + "stop asked by " + e.by());
       case RunEvent.RunEnded e -> {
@@ -76,6 +79,10 @@ final class EventLines implements EventListener {
             ZoneOffset.UTC).forEach(line -> add("\uFFFF", line)));
       }
     }
+  }
+
+  private static String text(String text) {
+    return text.isEmpty() ? "" : " as " + text;
   }
 
   private static String result(boolean succeeded) {
