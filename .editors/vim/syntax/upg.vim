@@ -21,7 +21,7 @@ syntax match upgConstant /\v<%(true|false|none)\k@!/
 syntax match upgKeyword /\v<%([-+*/<=] | \> |<in )@3<!%(where|batch|every|timeout|as|env|stdin|accept|from|%(order|spread)\s+by|stop\s+after)\ze\s+%(%(and|or|in|not in|matches|then|else)>)@!%(\k|["([]|-\k)/ nextgroup=upgClauseValue skipwhite
 syntax match upgClauseValue /\v%(where|batch|every|timeout|as|env|stdin|accept|from|failures)>/ contained
 syntax match upgKeyword /\v<on\s+%(resume|failure)%(\s+%(rerun|skip|ask))?>/
-syntax match upgKeyword /\v<%(<i[nf] )@3<!%(enter|leave|repeating|env)\ze%(\s*\{|\s+%(on|every)>)/
+syntax match upgKeyword /\v<%(<i[nf] )@3<!%(enter|leave|repeating|env)\ze%(\s*\{|\s+%(on|every|as)>)/
 syntax match upgKeyword /\v<nodes\ze\s+\d|<%(\d )@2<=times>/
 syntax match upgKeyword /\v<%(%(\k|[])%"]) )@5<=%(<%(in|return|say|else) )@7<!failures\ze\s*%([{#]|$|%(where|order|batch|spread)>)/
 syntax match upgKeyword /\v<type\ze\s+\k+\s*\=\=@!|<group\ze\s+\k+\s*%(\{|from>)|<native\ze\s+%(fun|probe|action)>/
