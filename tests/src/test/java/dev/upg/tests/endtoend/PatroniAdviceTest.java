@@ -74,7 +74,7 @@ final class PatroniAdviceTest {
         var failed = upg(3, run);
         assertTrue(failed.contains("pg-2 was not touched: it has become the primary"), failed);
         var resumed = upg(0, List.of("resume", "--yes"));
-        assertTrue(resumed.contains("✓ pg-2  switchover"), resumed);
+        assertTrue(resumed.contains("▸ pg-2  switchover"), resumed);
       } finally {
         proxy.stop(0);
       }
