@@ -1,8 +1,11 @@
 # Runs a job's command and records its exit status. It has its own session, so it outlives the SSH connection.
 #
-# Arguments: ID, the command's working directory, then the command's words.
-# Words that start with `simple DIRECTORY TEXT` are a program with literal arguments, followed by a shell to fall back on.
+# Its command line has only the job's id, so that a command that searches the process list doesn't find it. The environment has the rest:
+#   upg_o   the login's working directory
+#   upg_w   the quoted words that start the command's shell. `simple DIRECTORY TEXT SCRIPT` may precede them: TEXT is a program with
+#           literal arguments, and the shell runs SCRIPT if this one can't start it
 # The current directory is the job's. Descriptors 6, 8 and 9 are the command's stdin, stdout and stderr.
+# shellcheck disable=SC2154
 . ./program.sh
 
 echo pid $$
@@ -17,17 +20,19 @@ if ! { echo $$ >pid && [ -s pid ]; }; then
 fi
 set +C
 
+# shellcheck disable=SC2120 # It sets its own arguments.
 upg_run() {
-  cd -- "$2" || exit 126
-  unset OLDPWD
-  shift 2
+  cd -- "$upg_o" || exit 126
+  eval "set -- $upg_w"
+  unset OLDPWD upg_k upg_o upg_w
   if [ "$1" = simple ]; then
     upg_d=$2
     if [ -n "$upg_d" ]; then
       . ./prefix/cd.sh
     fi
     upg_is_program "${3%% *}" 2>/dev/null && eval "exec $3"
-    shift 3
+    export upg_u="$4"
+    shift 4
   fi
   # sudo closes all other descriptors. A mark on stderr separates its messages from the command's.
   [ "$1" != sudo ] || exec "$@"
@@ -35,7 +40,7 @@ upg_run() {
   exec "$@" 9>&2 2>/dev/null
 }
 
-(upg_run "$@") <&6 >&8 2>&9 6<&- 8>&- 9>&-
+(upg_run) <&6 >&8 2>&9 6<&- 8>&- 9>&-
 upg_code=$?
 upg_outcome=end
 

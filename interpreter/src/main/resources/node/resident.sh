@@ -1,11 +1,11 @@
 # Runs jobs and lock requests one after another on one SSH channel, so that a job needs no session, login shell or timer of its own.
-# Its argument is the text of keeper.sh. It exits at the end of its input.
+# It exits at the end of its input.
 #
 #   upg -> upg_dispatch -> upg_serve -> upg_respond -> upg
 #               `------ ticks, locks ------^
 #
 # upg sends an empty line every second while it waits, and `old` before each request once this shell is 15 seconds old. Any other line is a request:
-#   upg-request TOKEN run ARGUMENTS_OF_upg_start...[;export upg_u=SCRIPT]     a script with secrets travels in the environment
+#   upg-request TOKEN run ARGUMENTS_OF_upg_start...[;export upg_u=SCRIPT]     the script for the command's shell
 #   upg-request TOKEN forget ID...
 #   upg-request TOKEN lock COMMANDS     the commands set the arguments and environment of lock.sh
 #   upg-request TOKEN environment       prints this shell's environment, for comparison with that of recheck.sh
@@ -113,7 +113,6 @@ upg_respond() {
   trap - EXIT
 }
 
-upg_keeper=$1
 # Before the forks, so that one `date` serves both jobs and locks.
 upg_read_clock
 {

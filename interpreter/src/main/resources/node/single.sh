@@ -1,10 +1,8 @@
 # Runs one job on a channel of its own and exits with the job's status. For jobs that resident.sh can't take, such as those with large input.
-# Arguments: the text of keeper.sh, then those of upg_start.
+# The arguments are those of upg_start.
 . ./start.sh
 . ./relay.sh
 
-upg_keeper=$1
-shift
 {
   exec 2>/dev/null
   {

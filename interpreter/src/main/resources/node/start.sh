@@ -92,10 +92,14 @@ upg_prepare_and_run() {
   command -v setsid >/dev/null || { upg_setsid=; set -m; }
   # This must stay in the foreground: a background process ignores INT and QUIT, and the command would inherit that.
   # ksh passes on only the descriptors that the command line names, hence 6<&6.
-  $upg_setsid sh -c "$upg_keeper" upg-job "$upg_id" "$upg_origin" "$@" </dev/null 6<&6 7<&- 8>>out 9>>err
+  # progress.sh looks for a space after the id, hence the last word.
+  # shellcheck disable=SC2016 # The new shell expands it.
+  upg_k=$upg_keeper upg_o=$upg_origin upg_w=$1 \
+    $upg_setsid sh -c 'eval "$upg_k"' upg-job "$upg_id" - </dev/null 6<&6 7<&- 8>>out 9>>err
 }
 
-# upg_start ID USER INPUT_KIND INPUT [restore] WORD...
+# upg_start ID USER INPUT_KIND INPUT [restore] WORDS
+# WORDS is for keeper.sh.
 # Sets upg_code to the job's exit status, or to 255 if it has none.
 upg_start() {
   upg_id=$1
@@ -109,3 +113,6 @@ upg_start() {
 }
 
 upg_origin=$PWD
+# The environment has the text of keeper.sh, and that of this script.
+upg_keeper=${upg_k-}
+unset upg_k upg_x

@@ -8,7 +8,7 @@ import java.util.Locale;
 
 /** The POSIX scripts that run on a node, from the resource directory {@code node}. The build runs {@link ScriptCompactor} on them. */
 public enum NodeScript {
-  DETECT, CONNECT, BECOME, RESIDENT, RECHECK, SINGLE, KEEPER, STATUS, FOLLOW, FORGET, PROCESSES, SIGNAL, LOCK, JOURNAL, UPLOAD,
+  DETECT, CONNECT, RESIDENT, RECHECK, SINGLE, KEEPER, STATUS, FOLLOW, FORGET, PROCESSES, SIGNAL, LOCK, JOURNAL, UPLOAD,
   // These run before a command, in the shell that starts it. They are in the subdirectory `prefix`.
   PREFIX_LOGIN, PREFIX_READ, PREFIX_NEWLINE, PREFIX_PID, PREFIX_MARK, PREFIX_STDERR, PREFIX_CD, PREFIX_INPUT, PREFIX_UNSTARTED;
 

@@ -26,45 +26,48 @@ final class JobLaunch {
     var kind = command.restores() ? "restore " : "";
     var start = Start.of(command, profile, false);
     var source = (start.input.length == 0 ? "none " : "whole ") + start.input.length;
-    return launch(NodeScript.SINGLE, keeper() + " " + about + source + " " + kind + start.words, start.input,
+    return launch(NodeScript.SINGLE, about + source + " " + kind + start.words, start.exports, start.input,
         command.user().isPresent() ? 2 : 1, profile,
         Start.of(command, profile, true).inline(kind).map(words -> "run " + about + words));
   }
 
-  /** @param words what the keeper runs */
-  private record Start(String words, byte[] input, boolean needsFile) {
-    /** @param isPrivate whether the words reach the node without being on a command line */
+  /**
+   * @param words what the keeper runs, quoted as one argument
+   * @param exports commands that set its environment
+   */
+  private record Start(String words, String exports, byte[] input) {
+    /** @param isPrivate whether the words and exports reach the node without being on a command line */
     static Start of(Command command, ShellProfile profile, boolean isPrivate) {
       var sudo = command.user().map(Launch::sudo).orElse("");
       var first = (sudo.isEmpty() ? NodeScript.PREFIX_STDERR : NodeScript.PREFIX_PID).text();
       var script = Launch.script(command, profile);
-      var shell = sudo + profile.shell() + " -c ";
       var input = command.stdin().orElse("").getBytes(StandardCharsets.UTF_8);
+      boolean mayBeOnALine = Launch.mayBeOnALine(script, command, profile);
+      if (mayBeOnALine && SimpleCommand.is(command)) {
+        var simple = List.of("simple", Launch.directory(command), command.text(),
+            first + "unset upg_u;eval " + ShellQuote.word(command.text()));
+        return new Start(ShellQuote.word(ShellQuote.words(simple) + " " + profile.evaluatingShell()), "", input);
+      }
+      if (sudo.isEmpty() && (mayBeOnALine || isPrivate && script.length() <= LONGEST_INLINE_INPUT)) {
+        return new Start(
+            ShellQuote.word(profile.evaluatingShell()), "export upg_u=" + ShellQuote.word(first + script) + ";", input);
+      }
+      // The script precedes the input. sudo would clear it from the environment.
       boolean isShort = profile.hasBuiltinPrintf() && isShortText(command.stdin().orElse(""));
-      var moveInput = "upg_i=" + (isShort ? "short;" : "long;") + NodeScript.PREFIX_INPUT.text();
-      if (!Launch.mayBeOnALine(script, command, profile)) {
-        // sudo clears the environment, so there the script has to precede the input.
-        return isPrivate && sudo.isEmpty() && script.length() <= LONGEST_INLINE_INPUT
-            ? new Start(shell + "'eval \"$upg_u\"';export upg_u=" + ShellQuote.word(first + script), input, false)
-            : new Start(sudo + profile.waitingShell(),
-                Launch.together(Launch.line(Launch.onOneLine(first + moveInput + script)), input), false);
-      }
-      if (SimpleCommand.is(command)) {
-        return new Start("simple " + ShellQuote.words(List.of(Launch.directory(command), command.text())) + " " + shell
-            + ShellQuote.word(first + "eval " + ShellQuote.word(command.text())), input, false);
-      }
-      boolean isForAnotherUser = !sudo.isEmpty() && input.length > 0;
-      return new Start(shell + ShellQuote.word(first + (isForAnotherUser && isShort ? moveInput : "") + script), input,
-          isForAnotherUser && !isShort);
+      var moveInput = input.length == 0
+          ? Launch.NO_INPUT
+          : "upg_i=" + (isShort ? "short;" : "long;") + NodeScript.PREFIX_INPUT.text();
+      return new Start(ShellQuote.word(sudo + profile.waitingShell()), "",
+          Launch.together(Launch.line(Launch.onOneLine(first + moveInput + script)), input));
     }
 
-    /** The input and the words for a request; empty if the input is too long. */
+    /** The input and the arguments for a request; empty if the input is too long. */
     Optional<String> inline(String jobKind) {
       if (input.length > LONGEST_INLINE_INPUT) {
         return Optional.empty();
       }
-      var kind = needsFile || input.length > BUFFER_BYTES ? "file " : "text ";
-      return Optional.of((input.length == 0 ? "none 0" : kind + format(input)) + " " + jobKind + words);
+      var kind = input.length > BUFFER_BYTES ? "file " : "text ";
+      return Optional.of((input.length == 0 ? "none 0" : kind + format(input)) + " " + jobKind + words + ";" + exports);
     }
   }
 
@@ -76,21 +79,16 @@ final class JobLaunch {
 
   /** @param marks as the job was started with */
   static Launch following(JobPath job, int marks, ShellProfile profile) {
-    return launch(NodeScript.FOLLOW, job.arguments(), new byte[0], marks, profile, Optional.empty());
+    return launch(NodeScript.FOLLOW, job.arguments(), "", new byte[0], marks, profile, Optional.empty());
   }
 
   static Launch resident(ShellProfile profile) {
-    return launch(NodeScript.BECOME, ShellQuote.word(NodeScript.RESIDENT.text()) + " " + keeper(), new byte[0], 0,
-        profile, Optional.empty());
+    return launch(NodeScript.RESIDENT, "", "", new byte[0], 0, profile, Optional.empty());
   }
 
   /** A line for a waiting shell. */
   static byte[] asking(NodeScript script, String jobs) {
     return Launch.line("set -- " + jobs + ";" + script.text());
-  }
-
-  private static String keeper() {
-    return ShellQuote.word(NodeScript.KEEPER.text());
   }
 
   /** A quoted format for which printf prints exactly these bytes, in any locale. No digit follows an escape, since some shells would read it as a fourth. */
@@ -108,12 +106,16 @@ final class JobLaunch {
     return format.append('\'').toString();
   }
 
-  private static Launch launch(NodeScript script, String arguments, byte[] input, int marks, ShellProfile profile,
+  /** The login shell replaces itself with one that has the script and its arguments in the environment, where no search finds them. */
+  private static Launch launch(NodeScript script, String arguments, String exports, byte[] input, int marks,
+      ShellProfile profile,
       Optional<String> request) {
-    var line = "sh -c " + ShellQuote.word(script.text()) + " upg " + arguments;
-    var byStdin = Launch.together(Launch.line(Launch.onOneLine("exec " + line)), input);
+    var keeper = script == NodeScript.FOLLOW ? "" : " upg_k=" + ShellQuote.word(NodeScript.KEEPER.text());
+    var all = exports + "export upg_x=" + ShellQuote.word("set -- " + arguments + ";" + script.text()) + keeper + ";";
+    var shell = "sh -c 'eval \"$upg_x\"' upg";
+    var byStdin = Launch.together(Launch.line(Launch.onOneLine(all + "exec " + shell)), input);
     return profile.loginShellQuotes()
-        ? new Launch(profile.starting() + line, input, marks, byStdin, request)
+        ? new Launch(all + profile.starting() + shell, input, marks, byStdin, request)
         : new Launch(profile.waitingCommandLine(), byStdin, marks, byStdin, request);
   }
 }

@@ -25,6 +25,9 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
   /** What a shell prints, on a line of its own, when the text of the login shell is over and ours begins. */
   static final String MARK = "\u0001upg";
 
+  /** For a shell that has read its script from stdin: {@code /dev/stdin} could open that again. */
+  static final String NO_INPUT = "exec </dev/null;";
+
   private static final Pattern VARIABLE_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
   /** Linux takes arguments up to 128 KiB; quoting twice may double the text. */
   private static final int LONGEST_ON_A_LINE = 32 * 1024;
@@ -39,9 +42,14 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
     int marks = command.user().isPresent() ? 2 : 1;
     var lines = lines(script, command.user(), profile);
     var ahead = together(lines, input);
-    return mayBeOnALine(script, command, profile)
-        ? new Launch(onCommandLine(script, command, profile), input, marks, ahead, lockRequest(command))
-        : new Launch(profile.waitingCommandLine(), ahead, marks, ahead, lockRequest(command));
+    boolean hasInput = input.length > 0 || command.repl().isPresent();
+    if (!mayBeOnALine(script, command, profile) || command.user().isPresent() && hasInput) {
+      return new Launch(profile.waitingCommandLine(), ahead, marks, ahead, lockRequest(command));
+    }
+    return command.user().isPresent()
+        ? new Launch(throughSudo(script, command.user().get(), profile), line(onOneLine(script)), marks, ahead,
+            Optional.empty())
+        : new Launch(onCommandLine(script, command, profile), input, marks, ahead, lockRequest(command));
   }
 
   /** The same, but the SSH user runs this script first. */
@@ -69,15 +77,20 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
 
   /** The quick way: what is sent to stdin has to wait until the server has started the shell. */
   private static String onCommandLine(String script, Command command, ShellProfile profile) {
-    var shell = profile.shell() + " -c " + ShellQuote.word(script);
     if (SimpleCommand.is(command) && profile.group() == ShellProfile.Group.GIVEN) {
-      return "set -- " + ShellQuote.words(List.of(directory(command), command.text())) + " " + shell + ";"
-          + NodeScript.PREFIX_LOGIN.text() + command.text();
+      return "set -- " + ShellQuote.words(List.of(directory(command), command.text(), script)) + " "
+          + profile.evaluatingShell() + ";" + NodeScript.PREFIX_LOGIN.text() + command.text();
     }
-    var user = command.user();
-    return user.isPresent()
-        ? NodeScript.PREFIX_PID.text() + profile.starting() + sudo(user.get()) + shell
-        : profile.starting() + shell;
+    return "export upg_u=" + ShellQuote.word(script) + ";" + profile.starting() + profile.evaluatingShell();
+  }
+
+  /**
+   * sudo clears the environment, so the script is a here-document. If the login shell can't create that, as on a full disk, the command's
+   * shell reads the copy on stdin.
+   */
+  private static String throughSudo(String script, String user, ShellProfile profile) {
+    return "command exec <<'upg'\n" + onOneLine(NO_INPUT + script) + "\nupg\n" + NodeScript.PREFIX_PID.text()
+        + profile.starting() + sudo(user) + profile.waitingShell();
   }
 
   /** For a shell that waits. */

@@ -36,6 +36,11 @@ public record ShellProfile(String shell, boolean failsPipelines, boolean loginSh
     return shell + " -c " + ShellQuote.word(NodeScript.PREFIX_READ.text());
   }
 
+  /** The words that start a shell which runs the environment variable {@code upg_u}. */
+  String evaluatingShell() {
+    return shell + " -c 'eval \"$upg_u\"'";
+  }
+
   /** The line that starts a shell ahead of its command. */
   String aheadCommandLine() {
     return waitingCommandLine() + " sh";

@@ -9,7 +9,9 @@
  * (csh, fish) doesn't read quotes like sh, or the command is long, the line only starts a shell, which reads the rest as
  * the first line of its stdin, byte by byte, and leaves what follows to the command. Otherwise the command is part of the
  * line, since stdin can only be sent one round trip later.
- * <li>A {@link dev.upg.machines.shell.SimpleCommand} is started by the job's keeper, or by the login shell if that is bash.
+ * <li>While a command runs, no process of ours has its text, its directory or one of our scripts on its command line, so {@code pkill -f} doesn't
+ * find them. They travel in the environment, or on stdin through sudo. Only sudo's own command line names the user.
+ * <li>A {@link dev.upg.machines.shell.SimpleCommand} is started by the job's keeper, or by the login shell if that is bash 5.1 or newer.
  * <li>A pipeline fails when any part does ({@code pipefail}); a part ended by SIGPIPE ({@code yes | head -1}) is a part
  * that failed: 141. On a machine without a shell that can do this, a command with a pipeline is refused.
  * <li>A command has what its user's login shell exports, and the folder that it leaves, as by {@code ssh HOST COMMAND}. Its own
@@ -38,7 +40,7 @@
  * <li>It is known by the path of its directory, see {@link dev.upg.machines.shell.JobPath}. A login that can't enter that directory only sees whether it runs.
  * <li>Shell detection, lock requests and consecutive jobs share one channel and one {@link dev.upg.machines.shell.ResidentShell}. Concurrent jobs each
  * have one. Besides the command's own shell, a job starts two processes ({@code mkdir} and its keeper), and one {@code cat} if it has output.
- * Input over 4 KiB needs a file, which adds one {@code rm}. A job with input over 8 KiB gets a channel of its own.
+ * Input over 4 KiB needs a file, which adds one {@code rm}. A job with input over 8 KiB gets a channel of its own. With sudo, the script counts as input.
  * <li>Jobs can share a channel because their output goes to files. Other commands can't: a process that one leaves in the background would write
  * into the output of the next.
  * <li>The login environment of a command is at most 15 seconds old. After that, a new login shell runs {@code recheck.sh} before the next job,

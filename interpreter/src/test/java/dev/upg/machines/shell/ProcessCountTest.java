@@ -59,6 +59,10 @@ final class ProcessCountTest {
           () -> new Command("echo out", Optional.of("db"), Optional.empty(), Map.of("A", "b"),
               Optional.of("select 1;\n"),
               Optional.empty(), LONG, Optional.of(UUID.randomUUID().toString())));
+      var asUser = new Command("echo out", Optional.of("db"), Optional.empty(), Map.of(), Optional.empty(),
+          Optional.empty(), LONG, Optional.empty());
+      assertAtMost(0, runner, () -> asUser);
+      assertAtMost(3, runner, () -> asUser.asJob(UUID.randomUUID().toString()));
       assertAtMost(3, runner, () -> {
         machine.pause();
         return change("echo out; echo err >&2", Map.of("A", "b"));
@@ -77,7 +81,8 @@ final class ProcessCountTest {
       machine.start(JobLaunch.resident(machine.runner().profile()).commandLine(), Machine.Purpose.WORK);
       var session = machine.sessions.getLast();
       try (var requests = new PrintStream(session.getOutputStream(), true, StandardCharsets.UTF_8)) {
-        requests.println("upg-request t run a - none 0 sh -c 'echo one >&9; echo two; echo >printed; read line <gate'");
+        requests
+            .println("upg-request t run a - none 0 \"sh -c 'echo one >&9; echo two; echo >printed; read line <gate'\"");
         var job = home.resolve(".upg/jobs/a");
         var output = session.inputReader(StandardCharsets.UTF_8);
         assertEquals(Launch.MARK, output.readLine());

@@ -53,7 +53,7 @@ final class ResidentShellTest {
       var runner = machine.runner();
       var commandLine = run(runner, "a", "ps -ww -o args= -p $(ps -o ppid= -p $PPID)");
       assertTrue(commandLine.endsWith(" upg\n") && commandLine.length() < 200, commandLine);
-      assertEquals("", run(runner, "b", "printf %s \"$UPG_RESIDENT$UPG_KEEPER\""));
+      assertEquals("", run(runner, "b", "printf %s \"$upg_x$upg_k$upg_o$upg_w$upg_u\""));
     }
   }
 
@@ -243,8 +243,8 @@ final class ResidentShellTest {
     try (var machine = new ProcessMachine(home, "dash")) {
       var runner = machine.runner();
       var shell = machine.start(JobLaunch.resident(runner.profile()).commandLine(), Machine.Purpose.WORK);
-      shell.send(stream("upg-request t run a - none 0 timeout 60 sh -c 'cd .upg/jobs/a;"
-          + " until [ -e full ]; do rm -f more; mkdir more; sleep 0.1; done'\n"));
+      shell.send(stream("upg-request t run a - none 0 \"timeout 60 sh -c 'cd .upg/jobs/a;"
+          + " until [ -e full ]; do rm -f more; mkdir more; sleep 0.1; done'\"\n"));
       shell.ended().get();
       var result = assertInstanceOf(JobAnswer.Finished.class, runner.attach("a", LONG, OutputListener.NONE)).result();
       assertEquals("0 true", result.code() + " " + result.truncated());
@@ -255,7 +255,7 @@ final class ResidentShellTest {
   void aLineThatWasCutOffDoesNotRun() throws Exception {
     try (var machine = new ProcessMachine(home, "dash")) {
       var profile = machine.runner().profile();
-      var lines = Map.of(JobLaunch.resident(profile).commandLine(), "upg-request t run a - none 0 touch ran",
+      var lines = Map.of(JobLaunch.resident(profile).commandLine(), "upg-request t run a - none 0 'touch ran'",
           profile.aheadCommandLine(), "touch ran", profile.waitingCommandLine(), "touch ran");
       for (var line : lines.entrySet()) {
         for (var end : List.of("", "\n")) {

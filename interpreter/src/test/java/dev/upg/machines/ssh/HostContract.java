@@ -278,6 +278,44 @@ abstract class HostContract {
   }
 
   @Test
+  void aSearchOfTheProcessListDoesNotFindTheCommand() throws Exception {
+    assertFindsNothing(Optional.empty());
+  }
+
+  @Test
+  void aSearchAsAnotherUserDoesNotFindTheCommand() throws Exception {
+    assumeTrue(canSudo(), "sudo -n isn't possible for this user, so `as` can't be tried");
+    assertFindsNothing(Optional.of("nobody"));
+  }
+
+  private void assertFindsNothing(Optional<String> user) throws Exception {
+    var name = "no-such-server" + own;
+    var directory = Optional.of(Files.createDirectory(folder.resolve(name)).toString());
+    assertTrue(folder.toFile().setExecutable(true, false));
+    var none = Optional.<String>empty();
+    var script = "pgrep -af \"" + name + "\"\nexit $?";
+    for (var command : List.of(with("pgrep -af " + name, user, directory, Map.of(), none),
+        with("pkill -f " + name, user, none, Map.of(), none), with(script, user, directory, Map.of(), none),
+        with(script, user, none, Map.of("A", name), none), with(script, user, none, Map.of(), Optional.of(name)),
+        with(script, user, none, Map.of(), Optional.of("x".repeat(20_000))),
+        with("ps -efww | grep '[n]" + name.substring(1) + "' # " + name, user, none, Map.of(), none))) {
+      var result = run(command);
+      assertEquals("1 ", result.code() + " " + result.stdout() + result.stderr(), command.text());
+    }
+  }
+
+  /** They have words such as {@code sleep} and {@code kill}, and a search for those must not find them either. */
+  @Test
+  void ourScriptsAreOnNoCommandLine() throws Exception {
+    var ancestors = "p=$$; while [ $p -gt 1 ] && [ $p != " + ProcessHandle.current().pid()
+        + " ]; do ps -ww -o args= -p $p; p=$(($(ps -o ppid= -p $p))); done";
+    for (var input : List.of("", "x".repeat(20_000))) {
+      var lines = run(with(ancestors, Optional.empty(), Optional.empty(), Map.of(), Optional.of(input))).stdout();
+      assertTrue(lines.contains("eval") && !lines.contains("printf"), lines);
+    }
+  }
+
+  @Test
   void endsWhatRunsAsAnotherUser() throws Exception {
     assumeTrue(canSudo(), "sudo -n isn't possible for this user, so `as` can't be tried");
     var command = new Command("sleep 304" + own + "; echo \"$A\"", Optional.of("nobody"), Optional.of("/"), Map.of(),
