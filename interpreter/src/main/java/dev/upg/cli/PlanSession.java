@@ -70,6 +70,8 @@ final class PlanSession {
     try (var connector = preparation.connector(target)) {
       var line = new ProbeProgress(environment.err(), environment.errIsTerminal(), clock.now());
       var run = new Planning(new Program(bound, parts.natives()), connector, clock, line::on);
+      Credentials.toMask(environment, options, bound).forEach(run::mask);
+      store.secrets().forEach(run::mask);
       if (!signals.attach(run)) {
         return Exit.STOPPED;
       }

@@ -110,7 +110,7 @@ final class StoreOptions {
     }
   }
 
-  private static PostgresAddress parse(String url, Environment environment) throws StoreException {
+  static PostgresAddress parse(String url, Environment environment) throws StoreException {
     var variables = new HashMap<String, String>();
     PostgresAddress.variables()
         .forEach(name -> environment.variable().apply(name).ifPresent(value -> variables.put(name, value)));

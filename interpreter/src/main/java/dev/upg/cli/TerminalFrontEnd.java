@@ -2,7 +2,6 @@ package dev.upg.cli;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.FileErrors;
-import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.effect.Stoppable;
@@ -69,6 +68,11 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
   @Override
   public List<String> approved() {
     return options.policy().approved();
+  }
+
+  @Override
+  public List<String> credentials() {
+    return Credentials.toMask(environment, options, bound);
   }
 
   @Override
@@ -164,8 +168,7 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
 
     @Override
     public RunEvent.Outcome execute(Run run) {
-      options.policy().targets().stream().flatMap(webhook -> webhook.secrets().stream())
-          .filter(secret -> !plainInputs().contains(secret)).forEach(run::mask);
+      credentials().forEach(run::mask);
       mask = run::hideSecrets;
       var ticker = display.ticker();
       var keyboard = display.keyboard(run, signals);
@@ -175,12 +178,6 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
         keyboard.ifPresent(Keyboard::stop);
         ticker.stop();
       }
-    }
-
-    /** A webhook that the playbook itself uses in plain text isn't masked: its commands must match on a resume without `--notify`. */
-    private String plainInputs() {
-      return RunIdentity.files(bound).values() + " " + RunFacts.parameters(bound) + bound.groups().values().stream()
-          .flatMap(List::stream).map(Value.NodeRef::variables).toList();
     }
 
     @Override

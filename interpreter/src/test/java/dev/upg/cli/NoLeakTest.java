@@ -18,9 +18,12 @@ import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -92,6 +95,11 @@ final class NoLeakTest {
     var signs = Arbitraries.of(" ", "  ", "\t", "\n", "&", "'", "\"", "\\", "/", "%", "+", "$", "<", "ü", "密", "😀")
         .list().ofMaxSize(3).map(all -> String.join("", all));
     return Combinators.combine(word, signs, word, signs, word).as((a, b, c, d, e) -> a + b + c + d + e);
+  }
+
+  @Provide
+  Arbitrary<String> tokens() {
+    return Arbitraries.strings().withChars(LETTERS).ofMinLength(16).ofMaxLength(24);
   }
 
   @Thorough
@@ -175,6 +183,56 @@ final class NoLeakTest {
     }
   }
 
+  /** The variables aren't used here: a plan notifies nobody, and the flags override them. */
+  @Thorough
+  @Property(tries = 8, shrinking = ShrinkingMode.OFF)
+  void credentialsInTheEnvironmentAreMasked(@ForAll("tokens") String token, @ForAll("tokens") String password,
+      @ForAll Encoding encoding) throws IOException {
+    try (var site = new Site("unused", "")) {
+      site.variables.put("UPG_NOTIFY", "slack=" + site.url("/200/" + token) + " typo=" + site.url("/JJJJ"));
+      site.variables.put("UPG_STORE", "postgresql://upg:" + password + "@127.0.0.1/upg");
+      Files.writeString(site.root.resolve("echo"), encoding.of(site.variables.toString()));
+      site.playbook("let text = echo()\nsay text\nremote kv[0] \"echo ${text}\"");
+      var inputs = " -i hosts.ini --set-file ../secret.json --store local";
+      assertSays("hidden", site.upg("plan a.upg -v --out a.upgplan" + inputs));
+      assertSays("hidden", site.upg("plan a.upg --format json" + inputs));
+      var result = site.upg("run a.upgplan -vv --store local --notify " + site.url("/hook"));
+      assertEquals(Exit.FINE, result.code(), result.seen());
+      site.assertNoLeak();
+    }
+  }
+
+  @Thorough
+  @Test
+  void aPlanMasksThePasswordOfItsStore() throws IOException {
+    try (var site = new Site("unused", "")) {
+      var url = site.url("/upg").replace("http://", "postgresql://upg:JKQVWXZ0JKQ@");
+      site.server.stop(0);
+      Files.writeString(site.root.resolve("echo"), url);
+      site.playbook("say echo()");
+      assertSays("upg:<hidden>@", site.upg("plan a.upg -i hosts.ini --set-file ../secret.json --store " + url));
+    }
+  }
+
+  @Thorough
+  @Property(tries = 6, shrinking = ShrinkingMode.OFF)
+  void wrappedBase64IsMaskedInEveryOutput(@ForAll("secrets") String secret,
+      @ForAll @IntRange(min = 1, max = 2) int groups,
+      @ForAll boolean isPem) throws IOException {
+    int width = isPem ? 64 : 76;
+    // The line breaks inside the secret, after so many groups of four characters.
+    var bytes = ("\0".repeat((width / 4 - groups) * 3) + secret + "\0".repeat(9)).getBytes(UTF_8);
+    var wrapped = Base64.getMimeEncoder(width, new byte[]{'\n'}).encodeToString(bytes);
+    try (var site = new Site(secret, wrapped)) {
+      site.playbook("say echo()\nremote kv[0] in folder \"cat echo; false\"");
+      assertSays("AAAA<hidden>\n", site.upg("run a.upg -i hosts.ini --set-file ../secret.json -vv"));
+      site.assertNoLeak();
+      var parts = List.of(wrapped.substring(width - groups * 4, width), wrapped.substring(width + 1, width + 9));
+      site.seen.forEach(
+          text -> assertFalse(text.contains("AAAA" + parts.getFirst()) || text.contains(parts.getLast()), text));
+    }
+  }
+
   @Test
   void aWebhookThatThePlaybookUsesTooMayBeLeftOutOnResume() throws IOException {
     try (var site = new Site("unused", "")) {
@@ -197,6 +255,7 @@ final class NoLeakTest {
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final List<String> seen = new CopyOnWriteArrayList<>();
     private final List<String> logins = new CopyOnWriteArrayList<>();
+    private final Map<String, String> variables = new TreeMap<>();
 
     Site(String secret, String echo) throws IOException {
       Files.writeString(root.resolve("echo"), echo);
@@ -236,7 +295,9 @@ final class NoLeakTest {
     }
 
     Session.Result upg(String line) {
-      var result = new Session(folder).run(line.split(" "));
+      var session = new Session(folder);
+      variables.forEach(session::with);
+      var result = session.run(line.split(" "));
       seen.add(result.seen());
       assertFalse(result.seen().contains("error[UPG1") || result.code() == Exit.BUG, result.seen());
       return result;

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 
 /** A PostgreSQL database and how to log in to it. */
 public final class PostgresAddress {
+  private static final int SHORTEST_MASKED_PASSWORD = 8;
+
   private final ConnectionUrl url;
   private final ConnectionSettings settings;
 
@@ -62,6 +64,18 @@ public final class PostgresAddress {
         .concat(url.secrets().stream(),
             settings.servers().stream().map(server -> Password.find(settings, server).value))
         .filter(secret -> !secret.isEmpty()).distinct().toList();
+  }
+
+  /**
+   * What to mask in output, since a local command can print upg's environment. Masking a password like "upg" or "postgres" everywhere would garble
+   * commands and saved values, so it is masked only where it appears as a password.
+   */
+  public List<String> toMask() {
+    return secrets().stream()
+        .flatMap(password -> password.length() < SHORTEST_MASKED_PASSWORD || toString().contains(password)
+            ? Stream.of(":" + password + "@", "PASSWORD=" + password, "password=" + password)
+            : Stream.of(password))
+        .toList();
   }
 
   /** The URL as it was typed, without passwords. */

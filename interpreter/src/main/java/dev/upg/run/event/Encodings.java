@@ -16,10 +16,17 @@ final class Encodings {
 
   /** In hexadecimal, and as a part of something in Base64. {@link Escapes} covers JSON, shells and URLs. */
   static Set<String> of(String text) {
-    var found = new TreeSet<String>();
+    var found = base64(text);
     var bytes = text.getBytes(StandardCharsets.UTF_8);
     found.add(HexFormat.of().formatHex(bytes));
     found.add(HexFormat.of().withUpperCase().formatHex(bytes));
+    return found;
+  }
+
+  /** Alone, and as a part of something longer. */
+  static Set<String> base64(String text) {
+    var found = new TreeSet<String>();
+    var bytes = text.getBytes(StandardCharsets.UTF_8);
     if (text.length() >= SHORTEST_BASE64) {
       found.add(Base64.getEncoder().encodeToString(bytes));
       // What `echo "$PASSWORD" | base64` prints.

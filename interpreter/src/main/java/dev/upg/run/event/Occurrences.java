@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,14 +22,16 @@ final class Occurrences {
   private final int longest;
   private final Map<String, List<String>> byStart = new HashMap<>();
   private final BitSet firstBytes = new BitSet();
+  private final WrappedBase64 wrapped;
 
   /** From {@code begin} up to, but not including, {@code end}. */
-  private record Range(int begin, int end) {}
+  record Range(int begin, int end) {}
 
   /** So many bytes of a wanted text have matched, up to this index of the text. */
   private record Progress(int matched, int at) {}
 
-  private Occurrences(List<String> wanted) {
+  private Occurrences(List<String> wanted, WrappedBase64 wrapped) {
+    this.wrapped = wrapped;
     startLength = wanted.stream().mapToInt(String::length).reduce(LONGEST_START, Math::min);
     longest = wanted.stream().mapToInt(String::length).max().orElse(0);
     for (var bytes : wanted) {
@@ -37,9 +40,12 @@ final class Occurrences {
     }
   }
 
-  /** @param wanted none of them empty */
-  static Occurrences of(Collection<String> wanted) {
-    return new Occurrences(wanted.stream().map(Escapes::bytes).toList());
+  /**
+   * @param wanted none of them empty
+   * @param base64 those of them that may be broken over lines
+   */
+  static Occurrences of(Collection<String> wanted, Collection<String> base64) {
+    return new Occurrences(wanted.stream().map(Escapes::bytes).toList(), new WrappedBase64(base64));
   }
 
   /** Those that overlap are replaced as one: nothing of any is left. */
@@ -69,16 +75,21 @@ final class Occurrences {
   }
 
   private List<Range> ranges(String text) {
-    var ranges = new ArrayList<Range>();
+    var found = new ArrayList<>(wrapped.ranges(text));
     for (int at = 0; longest > 0 && at < text.length(); at++) {
       int end = at;
       for (var wanted : candidates(text, at)) {
         end = Math.max(end, end(wanted, text, at));
       }
       if (end > at) {
-        var before = !ranges.isEmpty() && at < ranges.getLast().end ? ranges.removeLast() : new Range(at, end);
-        ranges.add(new Range(before.begin, Math.max(before.end, end)));
+        found.add(new Range(at, end));
       }
+    }
+    found.sort(Comparator.comparingInt(Range::begin));
+    var ranges = new ArrayList<Range>();
+    for (var range : found) {
+      var before = !ranges.isEmpty() && range.begin < ranges.getLast().end ? ranges.removeLast() : range;
+      ranges.add(new Range(before.begin, Math.max(before.end, range.end)));
     }
     return ranges;
   }

@@ -11,6 +11,7 @@ final class Secrets {
   private static final int SHORTEST_LINE = 4;
 
   private final TreeSet<String> texts = new TreeSet<>();
+  private final TreeSet<String> base64 = new TreeSet<>();
   /** Made when it is first needed after a new secret. */
   private volatile Optional<Occurrences> occurrences = Optional.empty();
 
@@ -45,6 +46,7 @@ final class Secrets {
   private void add(String secret) {
     texts.add(secret);
     texts.addAll(Encodings.of(secret));
+    base64.addAll(Encodings.base64(secret));
   }
 
   String hide(String text) {
@@ -56,7 +58,7 @@ final class Secrets {
   }
 
   private synchronized Occurrences prepare() {
-    var all = Occurrences.of(texts);
+    var all = Occurrences.of(texts, base64);
     occurrences = Optional.of(all);
     return all;
   }

@@ -23,6 +23,11 @@ public interface RunStore extends AutoCloseable {
     return "";
   }
 
+  /** Its credentials, to mask in output. */
+  default List<String> secrets() {
+    return List.of();
+  }
+
   /** Whether other machines and clusters use it too. */
   default boolean isShared() {
     return false;

@@ -2,6 +2,7 @@ package dev.upg.run.plan;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.host.Connector;
 import dev.upg.run.effect.Failure;
@@ -28,6 +29,11 @@ public final class Planning implements Stoppable {
     this.program = program;
     this.run = RunServices.of(new Hosts(connector, program.bound().addresses(), false), clock, listener,
         Recording.none());
+  }
+
+  /** Masks a secret that isn't among the playbook's inputs. */
+  public void mask(String secret) {
+    run.reporter().keepSecrets(new Value.Secret(secret));
   }
 
   public Result execute() {

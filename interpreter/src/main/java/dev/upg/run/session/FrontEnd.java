@@ -34,6 +34,11 @@ public interface FrontEnd {
     return List.of();
   }
 
+  /** Secrets to mask that aren't among the playbook's inputs. */
+  default List<String> credentials() {
+    return List.of();
+  }
+
   /** From now on requests to stop go there. False when one has come already: then it must not start. */
   boolean attach(Stoppable work);
 

@@ -243,6 +243,8 @@ public final class RunSession {
   private Optional<String> planAgain(PlanFile plan) {
     try (var connector = connect.get()) {
       var planning = new Planning(new Program(bound, natives), connector, clock, event -> {});
+      front.credentials().forEach(planning::mask);
+      request.store().secrets().forEach(planning::mask);
       if (!front.attach(planning)) {
         return Optional.of("Stopped before the run started. Nothing was changed.");
       }

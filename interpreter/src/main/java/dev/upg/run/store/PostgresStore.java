@@ -127,6 +127,11 @@ public final class PostgresStore implements RunStore {
   }
 
   @Override
+  public List<String> secrets() {
+    return database.address().toMask();
+  }
+
+  @Override
   public boolean isShared() {
     return true;
   }

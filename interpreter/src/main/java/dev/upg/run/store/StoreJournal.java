@@ -17,13 +17,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The journal of a run in PostgreSQL, open for writing under a lease. Thread-safe. */
 public final class StoreJournal implements OpenJournal {
   /** How much unsent log and evidence is saved on the nodes when a run ends during an outage. */
   private static final int FALLBACK_LOG_BYTES = 4 * 1024 * 1024;
-  private static final int SHORTEST_MASKED_PASSWORD = 8;
 
   private final StoredRun run;
   private final Database database;
@@ -169,16 +167,9 @@ public final class StoreJournal implements OpenJournal {
     return lease.holderLost();
   }
 
-  /**
-   * What to mask in output, since a local command can print upg's environment. Masking a password like "upg" or "postgres" everywhere would garble
-   * commands and saved values, so it is masked only where it appears as a password.
-   */
+  /** What to mask in output. */
   public List<String> secrets() {
-    return database.address().secrets().stream()
-        .flatMap(password -> password.length() < SHORTEST_MASKED_PASSWORD || run.location().contains(password)
-            ? Stream.of(":" + password + "@", "PASSWORD=" + password, "password=" + password)
-            : Stream.of(password))
-        .toList();
+    return database.address().toMask();
   }
 
   void put(String file, byte[] bytes) {

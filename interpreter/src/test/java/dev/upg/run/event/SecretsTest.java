@@ -1,12 +1,20 @@
 package dev.upg.run.event;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.language.value.Value;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.CharRange;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.StringLength;
 import org.junit.jupiter.api.Test;
 
+import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 final class SecretsTest {
@@ -48,10 +56,36 @@ final class SecretsTest {
     assertEquals("", of("pass").hide(""));
   }
 
+  /** Output is masked line by line, and also whole or inside JSON. */
+  @Property(tries = 200)
+  void hidesBase64ThatIsWrapped(
+      @ForAll @CharRange(from = '!', to = '~') @StringLength(min = 8, max = 150) String secret,
+      @ForAll @IntRange(max = 120) int before, @ForAll @IntRange(max = 60) int after, @ForAll boolean isPem,
+      @ForAll boolean isEscaped) {
+    int width = isPem ? 64 : 76;
+    var separator = isEscaped ? "\\n" : "\n";
+    var text = Base64.getMimeEncoder(width, new byte[]{'\n'})
+        .encodeToString(("\0".repeat(before) + secret + "\0".repeat(after)).getBytes(UTF_8));
+    var secrets = of(secret);
+    for (var masked : List.of(secrets.hide(text.replace("\n", separator)),
+        text.lines().map(secrets::hide).collect(Collectors.joining(separator)))) {
+      // Zero bytes are `A`. At each end, up to three characters and one that is shared with a neighbor may remain.
+      for (var left : masked.replace(separator, "<hidden>").split("<hidden>", -1)) {
+        assertTrue(left.replaceAll("^A+|A*=*$", "").length() <= 4, masked);
+      }
+    }
+  }
+
+  @Test
+  void aWordThatOnlyResemblesBase64IsKept() {
+    // The secret is `cGFzc3dvcmQx`.
+    assertEquals("cGFz and cmQx\nc3dv", of("password1").hide("cGFz and cmQx\nc3dv"));
+  }
+
   @Test
   void comparesFewOfManyWithEachPlace() {
     var texts = IntStream.range(0, 3000).mapToObj(i -> Integer.toString(i * 7919 + 40_000_000, 36)).toList();
-    var occurrences = Occurrences.of(texts);
+    var occurrences = Occurrences.of(texts, List.of());
     var line = "2026-11-21 06:00:00 INFO replica-1 is alive, 15 partitions, decree 40000000 ".repeat(10);
     long compared = IntStream.rangeClosed(0, line.length() - 4).mapToLong(at -> occurrences.candidates(line, at).size())
         .sum();
