@@ -30,6 +30,14 @@ class StatusWordsTest extends CommandsInFolder {
         return all.where(node -> node.name != except?.name and not healthy(node)).map(node -> "${node.name} is down")
       }
       """;
+  private static final String COVERS = """
+      ## @gate
+      ## @covers of.stores
+      probe stores_up(of: Cluster) -> bool { return (probe of.metas[0] timeout 10s "true").code == 0 }
+      ## @gate
+      ## @covers metas
+      probe metas_up(metas: list<node>) -> bool { return (probe metas[0] timeout 10s "true").code == 0 }
+      """;
   private static final String STOP = """
       ## @disrupts
       action halt(node: node) {
@@ -44,7 +52,20 @@ class StatusWordsTest extends CommandsInFolder {
   }
 
   private String play(String playbook) throws IOException {
-    write("a.upg", (HEAD + playbook).replace("DIR", folder.toString()));
+    return play(HEAD, playbook);
+  }
+
+  /** The inventory also has the group {@code meta}. */
+  private String playWithRoles(String playbook) throws IOException {
+    write("hosts.ini", "[kv]\nkv-1\nkv-2\nkv-3\n[meta]\nmeta-1\nmeta-2\n[all:vars]\nansible_connection=local\n");
+    return play(HEAD.replace("3.. }", "3.. }\ngroup meta { nodes 2.. }"), """
+        record Cluster { stores: list<node>; metas: list<node> }
+        let cluster = Cluster(stores: kv, metas: meta)
+        """ + playbook);
+  }
+
+  private String play(String head, String playbook) throws IOException {
+    write("a.upg", (head + playbook).replace("DIR", folder.toString()));
     var result = run("run", "a.upg", "-i", "hosts.ini");
     assertTrue(result.code() == Exit.FINE || result.code() == Exit.STOPPED, result.toString());
     return result.out();
@@ -168,6 +189,85 @@ class StatusWordsTest extends CommandsInFolder {
         require is_green()
         fail "enough"
         """), "health check passes: is_green()");
+  }
+
+  @Test
+  void aMarkedProbeOfSeveralGroupsCoversOnlyWhatItProbes() throws IOException {
+    assertHas(playWithRoles("""
+        ## @gate
+        probe whole(of: Cluster) -> bool { return of.stores.all(node -> healthy(node)) }
+        ## @gate
+        probe is_green() -> bool { return healthy(meta[0]) }
+        require whole(cluster) and is_green()
+        fail "enough"
+        """), "health check unknown: whole(…) and is_green() holds, but doesn't cover meta-2");
+  }
+
+  @Test
+  void aProbeCoversWhatItsMarkNamesAndNotTheNodeThatItRunsOn() throws IOException {
+    assertHas(playWithRoles(COVERS + "require stores_up(cluster)\nfail \"enough\"\n"),
+        "health check unknown: stores_up(…) holds, but doesn't cover meta-1", "meta-2");
+  }
+
+  @Test
+  void probesOfEachGroupCoverTheClusterTogether() throws IOException {
+    assertHas(playWithRoles(COVERS + "require stores_up(cluster) and metas_up(meta)\nfail \"enough\"\n"),
+        "health check passes: stores_up(…) and metas_up(…)");
+  }
+
+  @Test
+  void aProbeOfAnotherGroupDoesNotShowThatANodeIsUp() throws IOException {
+    assertHas(playWithRoles(STOP + COVERS + """
+        foreach node in meta {
+          halt(node)
+          require stores_up(cluster)
+          fail "enough"
+        }
+        """), "meta-1: may be down");
+  }
+
+  @Test
+  void aCheckOfOneProcessDoesNotShowThatItsNodeIsUp() throws IOException {
+    assertHas(play(STOP + """
+        ## @gate
+        ## @covers none
+        probe has_quorum() -> bool { return in_window() }
+        ## @gate node
+        ## @covers none
+        probe agent_runs(node: node) -> bool { return (probe node timeout 10s "true").code == 0 }
+        foreach node in kv {
+          halt(node)
+          require agent_runs(node)
+          require has_quorum()
+          fail "enough"
+        }
+        """), "kv-1: may be down");
+  }
+
+  @Test
+  void theNodeThatAMarkedActionWasGivenMayBeDown() throws IOException {
+    var out = play(STOP + "foreach node in kv { halt(kv[2]); fail \"enough\" }\n");
+    assertHas(out, "kv-3: may be down", "kv-1: unfinished");
+  }
+
+  @Test
+  void aNodeThatIsStoppedAfterItsLoopIsNoLongerDone() throws IOException {
+    assertHas(play(STOP + "foreach node in kv { touch(node) }\nhalt(kv[0])\nfail \"enough\"\n"), "kv-1: may be down",
+        "kv-2, kv-3: done");
+  }
+
+  @Test
+  void thatNodeIsUpOnceItsCheckHasPassed() throws IOException {
+    var out = play(STOP + """
+        foreach node in kv {
+          halt(kv[2])
+          remote node timeout 10s "rm DIR/kv-3.down"
+          wait until healthy(kv[2]) timeout 1s
+          fail "enough"
+        }
+        """);
+    assertHas(out, "kv-3: changed");
+    assertLacks(out, "may be down");
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.upg.language.check.CheckedModule;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.tree.Name;
 import dev.upg.language.tree.Parameter;
+import dev.upg.language.type.Type;
 import dev.upg.language.value.Quantities;
 import dev.upg.language.value.Version;
 
@@ -23,6 +24,7 @@ import java.util.Set;
  * <pre>
  * &#64;disrupts                    its node, or the cluster, doesn't serve after it
  * &#64;gate, &#64;gate node            what it waits for, or its truth, says that the cluster, or only a node, is healthy
+ * &#64;covers PARAMETER[.FIELD], … the gate checks these nodes, and no others
  * &#64;undo NAME                   this function takes it back
  * &#64;scope NAME                  this scope does it and takes it back
  * &#64;takes DURATION              what it asks for takes so long: a shorter wait ends too early
@@ -102,9 +104,10 @@ public record Marks(List<Mark> all) {
             Word.DURATION), KEEPS("PARAMETER", 1, 1, Word.PARAMETER), LEADER_LAST("NAME", 1, 1,
                 Word.FUNCTION), AFTER("NAME, …", 1, Integer.MAX_VALUE, Word.FUNCTION), VERSIONS("PARAMETER FROM [TO]",
                     2,
-                    3, Word.PARAMETER, Word.VERSION), DEPRECATED("[use NAME] WHY", 1, Integer.MAX_VALUE, Word.TEXT);
+                    3, Word.PARAMETER, Word.VERSION), DEPRECATED("[use NAME] WHY", 1, Integer.MAX_VALUE,
+                        Word.TEXT), COVERS("PARAMETER[.FIELD], …", 1, Integer.MAX_VALUE, Word.FIELD);
 
-    private enum Word { NODE, FUNCTION, DURATION, PARAMETER, VERSION, TEXT }
+    private enum Word { NODE, FUNCTION, DURATION, PARAMETER, FIELD, VERSION, TEXT }
 
     private final String shown;
     private final int least;
@@ -162,10 +165,27 @@ public record Marks(List<Mark> all) {
         case VERSION -> isVersion(written) ? Optional.empty() : Optional.of("expected a version like `2.5.0`");
         case PARAMETER -> among(function.parameters().stream().map(Parameter::name).map(Name::text).toList(), written,
             "not a parameter of `" + function.signature().name() + "`");
+        case FIELD -> function.declaration().doc().lines().anyMatch(line -> line.matches("@gate( node)?"))
+            ? among(coverable(function), written, "expected `none`, or for a cluster's gate a parameter or its field")
+            : Optional.of("needs `@gate` on the same function");
         case FUNCTION ->
           among(functions(function.module()), written,
               "not defined in this module or any module it uses");
       };
+    }
+
+    private static Set<String> coverable(CheckedFunction function) {
+      var names = new LinkedHashSet<>(List.of("none"));
+      if (function.declaration().doc().lines().anyMatch("@gate node"::equals)) {
+        return names;
+      }
+      for (var parameter : function.signature().parameters()) {
+        names.add(parameter.name());
+        if (parameter.type() instanceof Type.RecordOf record) {
+          record.fields().forEach(field -> names.add(parameter.name() + "." + field.name()));
+        }
+      }
+      return names;
     }
 
     private static Set<String> functions(CheckedModule module) {

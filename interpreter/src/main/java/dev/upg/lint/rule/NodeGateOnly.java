@@ -1,6 +1,6 @@
 package dev.upg.lint.rule;
 
-import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Foreach;
 import dev.upg.lint.Listeners;
@@ -8,6 +8,7 @@ import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 
+import java.util.Comparator;
 import java.util.Optional;
 
 /** A loop that asks only the node, where the library knows how to ask the cluster. */
@@ -32,13 +33,12 @@ final class NodeGateOnly extends Rule {
   }
 
   private static Optional<String> clusterGate(Place at) {
-    for (CheckedModule module : at.module().uses().values()) {
-      for (var function : module.functions().values()) {
-        if (at.functions().marks(function).get("gate").filter(mark -> mark.rest().isEmpty()).isPresent()) {
-          return Optional.of(function.qualifiedName());
-        }
-      }
-    }
-    return Optional.empty();
+    // A gate that covers some of the nodes may be for another role.
+    return at.module().uses().values().stream().flatMap(module -> module.functions().values().stream())
+        .filter(
+            function -> at.functions().marks(function).get("gate").filter(mark -> mark.rest().isEmpty()).isPresent())
+        .min(Comparator.comparing(function -> at.functions().marks(function).get("covers")
+            .filter(mark -> !mark.rest().equals("none")).isPresent()))
+        .map(CheckedFunction::qualifiedName);
   }
 }

@@ -52,7 +52,7 @@ sealed interface HealthCheck {
       if (Evaluator.truth(condition, watch.frame())) {
         // A quorum check holds in spite of the nodes that it names.
         return new Finding(Optional.empty(),
-            probed(readOnly).filter(node -> !watch.named().contains(node)).collect(Collectors.toSet()));
+            probed(readOnly).stream().filter(node -> !watch.named().contains(node)).collect(Collectors.toSet()));
       }
       var values = watch.shown().entrySet().stream().filter(value -> !value.getValue().equals("false"))
           .map(value -> value.getKey().equals(title()) ? value.getValue() : value.getKey() + " is " + value.getValue());
@@ -60,7 +60,7 @@ sealed interface HealthCheck {
     }
   }
 
-  /** A call of a probe that is marked {@code @gate}. It covers the nodes in its arguments, or else all; a node that is passed alone only if it is probed. */
+  /** A call of a probe that is marked {@code @gate}. */
   record Gate(CheckedFunction function, List<Value> arguments, Expression.Call call,
       Frame frame) implements HealthCheck {
     /** A lambda belongs to the run that made it, so a call with one can't be repeated. */
@@ -101,6 +101,24 @@ sealed interface HealthCheck {
           .collect(Collectors.toSet());
     }
 
+    /**
+     * What its {@code @covers} mark names. Without one: the nodes that it has probed, and its group or else the whole inventory.
+     * If those span several groups, nothing says which roles it checks, so only the probed nodes count.
+     */
+    Set<String> covered(Set<String> probed) {
+      var declared = Marks.covered(function, arguments);
+      if (declared.isPresent()) {
+        return declared.get().stream().flatMap(value -> nodes(value).stream()).collect(Collectors.toSet());
+      }
+      var bound = frame.context().program().bound();
+      var given = group().isEmpty() ? bound.addresses().keySet() : group();
+      long groups = bound.groups().values().stream()
+          .filter(members -> members.stream().map(Value.NodeRef::name).anyMatch(given::contains)).count();
+      var alone = singledOut();
+      return Stream.concat(given.stream().filter(node -> groups == 1 && !alone.contains(node)), probed.stream())
+          .collect(Collectors.toSet());
+    }
+
     @Override
     public String title() {
       return function.qualifiedName() + (arguments.isEmpty() ? "()" : "(…)");
@@ -118,12 +136,9 @@ sealed interface HealthCheck {
         }
         problem = Optional.of(failure.bare().title());
       }
-      var group = group().isEmpty() ? frame.context().program().bound().addresses().keySet() : group();
-      var alone = singledOut();
       return new Finding(problem.map(text -> text.isEmpty() && !watch.named().isEmpty()
           ? "false for " + String.join(", ", watch.named().stream().sorted().toList())
-          : text), Stream.concat(group.stream().filter(node -> !alone.contains(node)), probed(readOnly))
-              .collect(Collectors.toSet()));
+          : text), covered(probed(readOnly)));
     }
 
     /** A gate passes by returning true or an empty list of problems, or by completing. */
@@ -136,7 +151,7 @@ sealed interface HealthCheck {
     }
   }
 
-  private static Stream<String> probed(Frame frame) {
-    return frame.context().run().ledger().verdicts().probedNodes(frame.position()).stream();
+  static Set<String> probed(Frame frame) {
+    return frame.context().run().ledger().verdicts().probedNodes(frame.position());
   }
 }

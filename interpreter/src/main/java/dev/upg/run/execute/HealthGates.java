@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Collects the health checks that a run makes, so that they can be repeated at its end, and records which nodes they find up again. Thread-safe. */
@@ -47,6 +46,9 @@ final class HealthGates {
 
   /** Runs the body of a function, and notes the call if it is a health check of the cluster. */
   Value call(CheckedFunction function, List<Value> arguments, Expression.Call call, Frame frame, Supplier<Value> body) {
+    if (Marks.has(function, Marks.DISRUPTS)) {
+      return marks.disrupting(frame.place(), new HealthCheck.Gate(function, arguments, call, frame).singledOut(), body);
+    }
     if (!HealthCheck.Gate.isCallable(function, arguments)) {
       return body.get();
     }
@@ -56,7 +58,9 @@ final class HealthGates {
     }
     var result = body.get();
     if (HealthCheck.Gate.problem(result).isEmpty() && gate.arguments().equals(arguments)) {
-      isUp(frame, node -> frame.node().map(node::equals).orElse(gate.group().isEmpty() || gate.group().contains(node)));
+      var checked = new HashSet<>(HealthCheck.probed(frame));
+      frame.node().filter(gate.singledOut()::contains).ifPresent(checked::add);
+      isUp(frame, gate.covered(checked), false);
     }
     return result;
   }
@@ -67,14 +71,17 @@ final class HealthGates {
     if (!LookingParts.looks(condition, frame.module()) || isNegated(condition)) {
       return;
     }
-    var probed = run.ledger().verdicts().probedNodes(frame.position());
+    var probed = HealthCheck.probed(frame);
     boolean isWide = probed.size() > 1 || frame.context().program().bound().addresses().size() == 1;
     boolean isOwn = frame.isInPlaybook();
     boolean isMarked = !Children.any(condition, HealthGates::isNegated)
         && Marks.reaches(condition, frame.module(), Marks.NODE_GATE);
-    boolean isOfLibrary = Marks.isInLibrary(condition.span().file());
-    if (holds && (isMarked || (!isOfLibrary && !marks.isDisrupting(frame.place(), condition.span())))) {
-      isUp(frame, node -> frame.node().map(node::equals).orElse(probed.contains(node)));
+    // The library marks its checks, and the call of a cluster gate records which nodes it covers.
+    boolean isUnmarked = !Marks.isInLibrary(condition.span().file())
+        && !isMarked && !Marks.reaches(condition, frame.module(), Marks.GATE);
+    if (holds && ((isMarked && Marks.checksNode(condition, frame.module()))
+        || (isUnmarked && !marks.isDisrupting(frame.place(), condition.span())))) {
+      isUp(frame, probed, true);
     }
     if (frame.shielded() || LookingParts.usesLambdas(condition, frame.environment())) {
       return;
@@ -93,10 +100,21 @@ final class HealthGates {
     }
   }
 
-  /** A resume goes through earlier checks again, so only one after the disruptive change counts. */
-  private void isUp(Frame frame, Predicate<String> checked) {
+  /**
+   * A resume goes through earlier checks again, so only one after the disruptive change counts. In the work on one node, a check
+   * counts for another only if the same work disrupted it.
+   *
+   * @param isOfItem whether it counts for the loop's node, wherever it has probed
+   */
+  private void isUp(Frame frame, Set<String> checked, boolean isOfItem) {
     Place check = frame.place();
-    run.ledger().status().disrupted(key -> key.isBefore(check) || key.isUnder(check)).stream().filter(checked)
+    var status = run.ledger().status();
+    var ofThisWork = status
+        .disrupted(key -> frame.node().stream().allMatch(node -> key.itemNames().anyMatch(node::equals)));
+    status.disrupted(key -> key.isBefore(check) || key.isUnder(check)).stream()
+        .filter(node -> frame.node().equals(Optional.of(node))
+            ? isOfItem || checked.contains(node)
+            : checked.contains(node) && ofThisWork.contains(node))
         .forEach(node -> run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.UP, node)));
   }
 

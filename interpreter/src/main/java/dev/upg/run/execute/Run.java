@@ -77,7 +77,8 @@ public final class Run implements Stoppable {
     this.permit = new ChangePermit(cluster.permission(), gates);
     this.executor = new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause),
         operator.onFailure());
-    this.context = new Context(program, run, new LiveEffects(run, permit::mayChange, gates.marks()::impact), executor);
+    this.context = new Context(program, run,
+        new LiveEffects(run, permit::mayChange, gates.marks()::impact, gates.marks()::target), executor);
   }
 
   /** Runs to the end; failures are told as events. Never throws for what a playbook or a host does. */

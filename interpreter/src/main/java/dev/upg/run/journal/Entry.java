@@ -70,23 +70,24 @@ public sealed interface Entry {
    * @param comment the script's opening comment. {@code what} is one line, so it doesn't show where the comment ends
    * @param request the fingerprint of what is sent; formats 1 and 2 have none
    * @param impact what the {@code @disrupts} marks say of it; empty if they say nothing
+   * @param target the node that the marked function was called for, which needn't be the loop's
    */
   record Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
       List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
-      Optional<String> request, Optional<Impact> impact) implements Entry {
+      Optional<String> request, Optional<Impact> impact, Optional<String> target) implements Entry {
     public enum Impact { DISRUPTIVE, HARMLESS }
 
     public Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
         List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
         Optional<String> request) {
       this(at, key, node, what, where, job, accept, timeoutMillis, onResume, within, comment, request,
-          Optional.empty());
+          Optional.empty(), Optional.empty());
     }
 
     /** The same change at another place. */
     public Intent moved(Place to, Optional<Place> settledBy) {
       return new Intent(at, to, node, what, where, job, accept, timeoutMillis, onResume, settledBy, comment, request,
-          impact);
+          impact, target);
     }
 
     /** In one line: the comment that a script begins with, else all of it. */

@@ -47,6 +47,7 @@ public final class StatusReader {
     private boolean isChanged;
     /** Whether its work has set a scope or changed another node. */
     private boolean hasSent;
+    private boolean isDisruptedSinceDone;
     private Optional<String> version = Optional.empty();
     private boolean changedSince;
 
@@ -54,7 +55,7 @@ public final class StatusReader {
       if (isGivenUp) {
         return State.GIVEN_UP;
       }
-      if (isDone && !hasMoreToCome && (wasChanged || disruptions.isEmpty())) {
+      if (isDone && !hasMoreToCome && ((wasChanged && !isDisruptedSinceDone) || disruptions.isEmpty())) {
         return State.DONE;
       }
       if (isRunning && isAtWork) {
@@ -78,6 +79,7 @@ public final class StatusReader {
       boolean isOver = work.state() == Entry.Node.State.DONE;
       isDone = work.helper() ? isDone : isOver;
       if (isOver) {
+        isDisruptedSinceDone &= work.helper();
         wasChanged |= !work.helper() && !changes.isEmpty();
         isChanged |= !changes.isEmpty();
         changes.clear();
@@ -156,7 +158,9 @@ public final class StatusReader {
     worker(key).or(() -> intent.node().map(nodes::get)).ifPresent(node -> {
       node.changes.add(key);
       if (isDisruptive) {
-        node.disruptions.add(key);
+        var target = intent.target().map(nodes::get).orElse(node);
+        target.disruptions.add(key);
+        target.isDisruptedSinceDone = true;
       } else if (intent.impact().isEmpty()) {
         node.unchecked.add(key);
       }
@@ -171,7 +175,11 @@ public final class StatusReader {
 
   private void moment(Entry.Moment moment) {
     switch (moment.what()) {
-      case Entry.Moment.UP -> node(moment.text()).disruptions.clear();
+      case Entry.Moment.UP -> {
+        var node = node(moment.text());
+        node.isChanged |= !node.disruptions.isEmpty();
+        node.disruptions.clear();
+      }
       case Entry.Moment.HEALTHY -> health = Optional.of(new Health(moment.at(), Optional.of(true), moment.text()));
       case Entry.Moment.UNHEALTHY -> health = Optional.of(new Health(moment.at(), Optional.of(false), moment.text()));
       case Entry.Moment.HEALTH_UNKNOWN ->
