@@ -73,7 +73,7 @@ Never hit (1 of 2 statements):
   a&amp;b.upg:2:1: restart(
 
 Note: Writes aren't checked.
-Down at once: 1 of 3 servers in the undisturbed run, and 2 (a majority) with slow:1.
+Down at once: 1 of 3 servers in the undisturbed run, and at least 2 with slow:1 (a majority of `kv`).
 Interrupted. Tried 30% and found 3 violations. The remaining 14 disasters would take about 3m.</system-out>
   </testsuite>
 </testsuites>

@@ -33,6 +33,8 @@ public record Violation(Invariant invariant, String subject, String message, Opt
     LIMIT("no node outside --limit taken down"),
     /** No secret is in the journal, or in upg's directories on a node. */
     SECRETS("no secret in a file that upg wrote"),
+    /** What a run says about nodes, settings and health when it exits is true. */
+    TRUE_SUMMARY("the run's summary matches the cluster"),
     /** The user's own. */
     CUSTOM("invariants in cluster.yml");
 

@@ -10,12 +10,12 @@ import dev.upg.rehearse.plan.Baseline;
 import dev.upg.rehearse.plan.SourceMap;
 import dev.upg.rehearse.plan.Takedown;
 import dev.upg.rehearse.plan.Trace;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +49,10 @@ public final class Inspection {
     this.sources = sources;
     this.state = state;
     this.dead = dead;
-    violations.addAll(monitor.brokenInvariants());
   }
 
   public List<Violation> violations() {
-    return violations.stream().sorted(Comparator.comparing(Violation::invariant)).toList();
+    return List.copyOf(violations);
   }
 
   /** @param exact whether only the playbook stopped servers, so that the simulation's own count applies too */
@@ -158,7 +157,33 @@ public final class Inspection {
             sources.statement(intent.key())));
   }
 
+  /** @param command the one that has just printed this summary */
+  public void summary(String command, RunEvent.RunEnded summary, List<Entry> entries, Trace trace) {
+    var stopped = monitor.stops().keySet();
+    var results = entries.stream()
+        .flatMap(entry -> entry instanceof Entry.Result result ? Stream.of(result.key()) : Stream.empty())
+        .collect(Collectors.toSet());
+    // A change without a job goes over a database's own protocol, where only the journal knows of it.
+    var calls = intents(entries).filter(intent -> intent.job().isEmpty()).toList();
+    // If upg is killed right after it records a change, it can't know that the change wasn't sent.
+    var failed = entries.stream()
+        .flatMap(entry -> entry instanceof Entry.Failed one ? Stream.of(one.key()) : Stream.empty())
+        .collect(Collectors.toSet());
+    var unanswered = intents(entries)
+        .filter(intent -> !results.contains(intent.key()) && !failed.contains(intent.key())).toList();
+    violations.addAll(new Claims(cluster.nodes(), baseline, state, entries,
+        Stream.of(trace.sent(), calls, unanswered).flatMap(List::stream).toList(),
+        Stream.concat(trace.changes().stream().map(Trace.Change::intent),
+            calls.stream().filter(call -> results.contains(call.key()))).toList(),
+        stopped, stopped.stream().filter(monitor::isDown).collect(Collectors.toSet()), monitor.external(),
+        changedSettings()).check(command, summary));
+  }
+
   public void settings() {
+    violations.addAll(changedSettings());
+  }
+
+  private List<Violation> changedSettings() {
     var expected = baseline.before().settings();
     var names = new TreeSet<>(state.settings().keySet());
     // A real server that is down can't report its settings.
@@ -167,20 +192,18 @@ public final class Inspection {
       names.addAll(expected.keySet());
     }
     names.removeIf(name -> Stream.of(name.split(" ")).anyMatch(dead::contains));
-    for (var name : names) {
-      if (!Objects.equals(expected.get(name), state.settings().get(name))) {
-        violations.add(new Violation(Invariant.SETTINGS_RESTORED, name.replaceFirst(" on \\S+$", ""),
+    return names.stream().filter(name -> !Objects.equals(expected.get(name), state.settings().get(name)))
+        .map(name -> new Violation(Invariant.SETTINGS_RESTORED, name.replaceFirst(" on \\S+$", ""),
             name + " is " + shown(state.settings().get(name)) + ", expected " + shown(expected.get(name)),
-            Optional.empty()));
-      }
-    }
+            Optional.empty()))
+        .toList();
   }
 
   private static String shown(String value) {
     return value == null ? "unset" : "`" + value + "`";
   }
 
-  private static Stream<Entry.Intent> intents(List<Entry> entries) {
+  static Stream<Entry.Intent> intents(List<Entry> entries) {
     return entries.stream().filter(Entry.Intent.class::isInstance).map(Entry.Intent.class::cast);
   }
 

@@ -53,6 +53,7 @@ public final class Monitor {
   /** Nodes that were confirmed as stopped, with their last change at that time. */
   private final Map<String, Entry.Intent> retired = new HashMap<>();
   private final List<Violation> broken = new ArrayList<>();
+  private final Set<String> external = new HashSet<>();
   private final Outages outages;
   private final boolean checksAll;
   private boolean disturbed;
@@ -157,7 +158,7 @@ public final class Monitor {
 
   /** The node that a change is for. It may run elsewhere, such as on an admin host. */
   private String subject(Entry.Intent intent) {
-    return intent.key().itemName().filter(nodes::containsValue).or(intent::node).orElse("");
+    return intent.target().or(intent.key()::itemName).filter(nodes::containsValue).or(intent::node).orElse("");
   }
 
   /** A simulation is always asked about all of its servers. */
@@ -206,7 +207,7 @@ public final class Monitor {
   }
 
   public synchronized Outage outage() {
-    return outages.peak();
+    return outages.peak(simulated || checksAll);
   }
 
   private Set<String> down() {
@@ -217,6 +218,7 @@ public final class Monitor {
   /** The disaster or the operator has stopped or started these servers, so the playbook is not to blame. */
   public synchronized void changedExternally(Collection<String> names) throws IOException {
     disturbed = true;
+    external.addAll(names);
     excused.addAll(batch);
     for (var name : names) {
       servers.put(name, cluster.server(name));
@@ -260,7 +262,11 @@ public final class Monitor {
         .flatMap(takedown -> sources.statement(takedown.by().key()));
   }
 
-  synchronized List<Violation> brokenInvariants() {
+  synchronized Set<String> external() {
+    return Set.copyOf(external);
+  }
+
+  public synchronized List<Violation> brokenInvariants() {
     return List.copyOf(broken);
   }
 

@@ -40,8 +40,8 @@ final class Outages {
   }
 
   /** The whole cluster's majority is listed only if no group had one. */
-  Outage peak() {
+  Outage peak(boolean isExact) {
     var ofGroups = majorities.values().stream().filter(one -> one.group().isPresent()).toList();
-    return new Outage(peak, nodes.size(), List.copyOf(ofGroups.isEmpty() ? majorities.values() : ofGroups));
+    return new Outage(peak, nodes.size(), isExact, List.copyOf(ofGroups.isEmpty() ? majorities.values() : ofGroups));
   }
 }

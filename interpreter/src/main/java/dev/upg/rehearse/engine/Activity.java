@@ -1,17 +1,19 @@
 package dev.upg.rehearse.engine;
 
+import dev.upg.machines.clock.TimeText;
 import dev.upg.rehearse.RehearsalListener;
 import dev.upg.rehearse.plan.Trace;
 import dev.upg.run.event.RunEvent;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reports what the runs in progress are waiting for: the oldest open wait, or else the oldest change. Thread-safe. */
+/** Reports what the runs in progress are waiting for: the oldest open wait or pause, or else the oldest change. Thread-safe. */
 final class Activity {
   /** In the order of precedence. */
-  private enum Type { WAIT, CHANGE }
+  private enum Type { WAIT, PAUSE, CHANGE }
 
   private record Key(Object process, Type type, long id) {}
 
@@ -24,11 +26,18 @@ final class Activity {
 
   /** @param process distinguishes the runs, whose events have the same IDs */
   synchronized void on(Object process, RunEvent event) {
+    // A pause has no event for its end, so that time is its ID.
+    List.copyOf(open.keySet()).stream()
+        .filter(
+            key -> key.type() == Type.PAUSE && key.process().equals(process) && key.id() <= event.at().toEpochMilli())
+        .forEach(this::remove);
     switch (event) {
+      case RunEvent.Sleeping e -> put(new Key(process, Type.PAUSE, e.at().plus(e.duration()).toEpochMilli()), e.node(),
+          "pausing for " + TimeText.of(e.duration()));
       case RunEvent.WaitStarted e ->
-        put(new Key(process, Type.WAIT, e.id()), e.node(), waiting(e.condition()));
+        put(new Key(process, Type.WAIT, e.id()), e.node(), waiting(e.text(), e.condition()));
       case RunEvent.WaitPolled e ->
-        put(new Key(process, Type.WAIT, e.id()), e.node(), waiting(e.condition()));
+        put(new Key(process, Type.WAIT, e.id()), e.node(), waiting(e.text(), e.condition()));
       case RunEvent.WaitEnded e -> remove(new Key(process, Type.WAIT, e.id()));
       case RunEvent.CommandStarted e when e.changes() ->
         put(new Key(process, Type.CHANGE, e.id()), Optional.of(e.node()), "running " + Trace.quoted(e.text()));
@@ -48,8 +57,8 @@ final class Activity {
     report();
   }
 
-  private static String waiting(String condition) {
-    return "waiting until " + condition;
+  private static String waiting(String text, String condition) {
+    return text.isEmpty() ? "waiting until " + condition : text;
   }
 
   private void put(Key key, Optional<String> node, String text) {

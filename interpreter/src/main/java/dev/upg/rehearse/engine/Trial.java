@@ -25,6 +25,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +71,11 @@ final class Trial implements AutoCloseable {
   private final ControlMachine upg;
   private final Optional<Set<String>> limit;
   private final boolean isModel;
+  private final List<Violation> violations = new ArrayList<>();
   private Optional<Baseline> baseline;
+  /** The command of the last process, and the summary that it printed. */
+  private String command = "";
+  private volatile Optional<RunEvent.RunEnded> summary = Optional.empty();
   /** A failure leaves scopes and may put changes in doubt, so the resume repeats some. */
   private boolean hasFailed;
   private volatile Remedy remedy = Remedy.NONE;
@@ -111,10 +117,14 @@ final class Trial implements AutoCloseable {
           cluster.maxDown().orElseGet(monitor::intendedDown), Map.copyOf(polls), Inspection.files(cluster),
           injector.trace().changes()));
     }
-    var violations = inspect(exit, state).stream().map(upg::withoutSecrets).toList();
+    checkSummary(state);
+    violations.addAll(monitor.brokenInvariants());
+    violations.addAll(inspect(exit, state));
+    violations.sort(Comparator.comparing(Violation::invariant));
     var hit = disaster.flatMap(Disaster::at).map(Set::of).orElseGet(() -> injector.struck().stream()
         .flatMap(point -> sources.statement(point.place()).stream()).collect(Collectors.toSet()));
-    return story.result(disaster, servers.isTriggered(state), hit, monitor.outage(), violations,
+    return story.result(disaster, servers.isTriggered(state), hit, monitor.outage(),
+        violations.stream().map(upg::withoutSecrets).toList(),
         violations.isEmpty() ? Optional.empty() : upg.keep(keepIn), wall.since(start));
   }
 
@@ -123,11 +133,15 @@ final class Trial implements AutoCloseable {
     var mode = ControlMachine.Mode.RESUME;
     while (true) {
       int strikes = story.strikes();
-      var command = upg.hasStarted() ? mode.command() : "the run";
+      summary = Optional.empty();
+      command = upg.hasStarted() ? mode.command() : "the run";
       var waits = new ConcurrentHashMap<Long, Integer>();
       var exit = upg.invoke(mode, event -> {
         monitor.on(event);
         activity.on(this, event);
+        if (event instanceof RunEvent.RunEnded ended) {
+          summary = Optional.of(ended);
+        }
         followWaits(event, waits);
       }, question -> story.intervened("the operator answers yes: " + question.replace('\n', ' ')));
       activity.ended(this);
@@ -142,6 +156,9 @@ final class Trial implements AutoCloseable {
         continue;
       }
       hasFailed = true;
+      if (disaster.isPresent()) {
+        checkSummary(cluster.state());
+      }
       var failure = command + " fails: " + exit.reason();
       if (story.strikes() > strikes) {
         story.add(failure);
@@ -161,6 +178,14 @@ final class Trial implements AutoCloseable {
       }
       mode = remedy == Remedy.RERUN && mode == ControlMachine.Mode.RESUME ? ControlMachine.Mode.RERUN : mode;
     }
+  }
+
+  /** Call it before the operator changes anything. */
+  private void checkSummary(PracticeState state) {
+    var inspection = new Inspection(cluster, baseline(), monitor, sources, state, servers.dead());
+    summary.ifPresent(ended -> inspection.summary(command, ended, upg.entries(), injector.trace()));
+    summary = Optional.empty();
+    violations.addAll(inspection.violations());
   }
 
   private void applyNextRemedy() throws IOException, InterruptedException {

@@ -85,6 +85,11 @@ public final class Trace {
     return point;
   }
 
+  /** The changes that upg has sent, whatever became of them. */
+  public synchronized List<Entry.Intent> sent() {
+    return sent.values().stream().map(Change::intent).toList();
+  }
+
   /** The changes that the nodes reported as successful, in that order. */
   public synchronized List<Change> changes() {
     return succeeded.stream().map(sent::get).toList();

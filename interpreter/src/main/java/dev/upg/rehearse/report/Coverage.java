@@ -64,20 +64,34 @@ record Coverage(RehearsalReport report) {
     return result().statements().stream().filter(statement -> hit.stream().noneMatch(statement::contains)).toList();
   }
 
-  /** The first run with the most servers down. */
+  /** The first run with the most servers down; among equals, one that lost a majority. */
   TrialResult worst() {
-    return report.runs().stream().max(Comparator.comparingInt(run -> run.outage().servers().size())).orElseThrow();
+    return report.runs().stream().max(Comparator.comparing(TrialResult::outage, Comparator
+        .comparingInt((Outage outage) -> outage.servers().size())
+        .thenComparing(outage -> !outage.majorities().isEmpty())))
+        .orElseThrow();
   }
 
   String downAtOnce() {
     var usual = result().undisturbed().outage();
     var worst = worst();
-    return "Down at once: " + usual.servers().size() + " of " + RunReport.count(usual.total(), "server")
+    var lost = worst.outage().majorities().stream().map(Coverage::group).toList();
+    return "Down at once: " + count(usual) + " of " + RunReport.count(usual.total(), "server")
         + " in the undisturbed run" + (worst.disaster().isEmpty()
             ? "."
-            : ", and " + worst.outage().servers().size()
-                + (worst.outage().majorities().isEmpty() ? "" : " (a majority)")
-                + " with " + RehearsalReport.id(worst) + ".");
+            : ", and " + count(worst.outage()) + " with " + RehearsalReport.id(worst)
+                + (lost.isEmpty() ? "" : " (a majority of " + String.join(" and of ", lost) + ")") + ".")
+        + (usual.isExact()
+            ? ""
+            : " The exact number is unknown: a real server is checked only after a change for its own node.");
+  }
+
+  private static String count(Outage outage) {
+    return (outage.isExact() ? "" : "at least ") + outage.servers().size();
+  }
+
+  private static String group(Outage.Majority majority) {
+    return majority.group().map(name -> "`" + name + "`").orElse("the cluster");
   }
 
   /** A disaster is meant to add to the servers that are down, so only the undisturbed run gets a warning. */
@@ -86,7 +100,7 @@ record Coverage(RehearsalReport report) {
   }
 
   private static String warning(Outage.Majority majority) {
-    return "A majority of " + majority.group().map(name -> "`" + name + "`").orElse("the cluster")
+    return "A majority of " + group(majority)
         + " was down at once: " + String.join(", ", majority.nodes()) + " (" + majority.nodes().size() + " of "
         + majority.size() + " nodes)" + majority.at().map(at -> ", after " + RehearsalReport.statement(at)).orElse("")
         + "\nUnless this outage is planned, take fewer nodes down at a time. `max_down` in cluster.yml enforces a limit.";

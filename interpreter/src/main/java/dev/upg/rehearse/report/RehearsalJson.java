@@ -27,7 +27,8 @@ public final class RehearsalJson {
     coverage.neverHit().forEach(at -> place(Optional.of(at),
         neverHit.addObject().put("statement", at.text().lines().findFirst().orElse(""))));
     json.put("servers", result.undisturbed().outage().total()).put("mostDown",
-        coverage.worst().outage().servers().size());
+        coverage.worst().outage().servers().size())
+        .put("mostDownIsExact", report.runs().stream().allMatch(run -> run.outage().isExact()));
     coverage.warnings().forEach(json.putArray("warnings")::add);
     var kinds = json.putObject("kinds");
     report.byKind().forEach((kind, trials) -> kinds.putObject(kind.id())

@@ -41,8 +41,8 @@ final class RehearsalReportTest {
   private static final SourceFile FILE = new SourceFile("a&b.upg", "balancer_off()\nrestart(\n  node)\n");
   private static final Optional<Span> OFF = Optional.of(new Span(FILE, 0, 14));
   private static final Optional<Span> RESTART = Optional.of(new Span(FILE, 15, 31));
-  private static final Outage ONE_DOWN = new Outage(List.of("kv-1"), 3, List.of());
-  private static final Outage TWO_DOWN = new Outage(List.of("kv-1", "kv-2"), 3,
+  private static final Outage ONE_DOWN = new Outage(List.of("kv-1"), 3, true, List.of());
+  private static final Outage TWO_DOWN = new Outage(List.of("kv-1", "kv-2"), 3, false,
       List.of(new Outage.Majority(Optional.of("kv"), List.of("kv-1", "kv-2"), 3, RESTART)));
   private static final TrialResult UNDISTURBED = undisturbed();
   private static final TrialResult SIMPLEST = trial("abort:2", Kind.ABORT, 1, 2, setting("balancer", "kv-2"));

@@ -252,6 +252,54 @@ final class InvariantsTest {
   }
 
   @Test
+  void theSummaryMissesASettingOutsideAScope() throws IOException {
+    afterDisaster(toy.run("remote kv[0] \"./kv balancer off\"\nremote kv[0] \"./kv balancer on\"", 1, "fail:25"),
+        Invariant.TRUE_SUMMARY,
+        "the run reported \"still set: nothing\", but balancer on kv-1 is `off`, expected `on`");
+  }
+
+  @Test
+  void theSummaryMissesAServerThatAnUnmarkedCommandStopped() throws IOException {
+    afterDisaster(toy.run("""
+        foreach node in [kv[0]] { remote node "./kv stop" }
+        remote kv[1] "true"
+        remote kv[0] "./kv start"; wait until healthy(kv) timeout 1m""", 1, "fail:25"), Invariant.TRUE_SUMMARY,
+        "the run took kv-1 down, and it is not healthy");
+  }
+
+  @Test
+  void theSummaryMissesANodeThatAnotherOnesWorkRestarted() throws IOException {
+    find(
+        List.of(
+            toy.run("foreach node in [kv[0]] { remote kv[1] \"./kv restart\"; wait until healthy(kv) timeout 1m }", 0)
+                .undisturbed()),
+        Invariant.TRUE_SUMMARY, "\"kv-2: not touched\", but the run stopped or restarted kv-2");
+  }
+
+  @Thorough
+  @Test
+  void theSummarySaysDoneAfterASwallowedFailure() throws IOException {
+    afterDisaster(toy.run("""
+        foreach node in [kv[0]] {
+          try { remote node "./kv install 2.0" } rescue e { say e }
+          restart(node); wait until healthy(kv) timeout 1m
+        }
+        require (probe kv[0] "./kv version").stdout.trim() == "2.0\"""", 1, "fail:25"), Invariant.TRUE_SUMMARY,
+        "\"kv-1: done\", but kv-1 runs 1.0 instead of 2.0");
+  }
+
+  @Test
+  void theSummaryRepeatsAHealthCheckThatMissesADownServer() throws IOException {
+    afterDisaster(toy.run("""
+        ## @gate
+        probe reachable(nodes: list<node { home: path }>) -> bool { return nodes.all(node -> status(node) != "") }
+        remote kv[0] "./kv stop"; require reachable(kv)
+        remote kv[1] "true"
+        remote kv[0] "./kv start"; wait until healthy(kv) timeout 1m""", 1, "fail:27"), Invariant.TRUE_SUMMARY,
+        "\"health check passes\", but kv-1 is not healthy");
+  }
+
+  @Test
   void aRunThatCannotBeResumed() throws IOException {
     afterDisaster(toy.run("""
         remote kv[0] "touch package"

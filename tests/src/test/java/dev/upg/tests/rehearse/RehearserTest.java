@@ -147,9 +147,22 @@ final class RehearserTest {
   }
 
   @Test
+  void aMarkedActionTakesDownTheNodeThatItWasGiven() throws IOException {
+    var run = toy.run("foreach node in [kv[0]] { restart(kv[1]); wait until healthy(kv) timeout 1m }", 0).undisturbed();
+    assertEquals(List.of(), run.violations());
+    assertEquals(List.of("kv-2"), run.outage().servers());
+  }
+
+  @Test
   void theListenerLearnsWhatTheRunIsWaitingFor() throws IOException {
     var seen = new ArrayList<String>();
-    new Rehearser(toy.request("foreach node in [kv[1]] { restart(node); wait until healthy(kv) timeout 1m }", 1, 0),
+    new Rehearser(toy.request("""
+        foreach node in [kv[1]] {
+          restart(node)
+          wait until healthy(kv) timeout 1m
+          pause 30s
+          wait until healthy(kv) timeout 1m as "settling"
+        }""", 1, 0),
         new RehearsalListener() {
           @Override
           public void waiting(Optional<String> what) {
@@ -157,7 +170,9 @@ final class RehearserTest {
           }
         }).execute();
     assertEquals(List.of("starting the practice cluster", "kv-2: running `./kv restart`",
-        "kv-2: waiting until healthy(kv)"), seen.stream().filter(text -> !text.isEmpty()).distinct().toList());
+        "kv-2: waiting until healthy(kv)", "kv-2: pausing for 30s", "kv-2: settling"),
+        seen.stream().filter(text -> !text.isEmpty()).distinct().toList());
+    assertEquals("", seen.get(seen.indexOf("kv-2: pausing for 30s") + 1));
     assertEquals("", seen.getLast());
   }
 
