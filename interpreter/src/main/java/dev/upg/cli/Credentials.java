@@ -26,7 +26,7 @@ final class Credentials {
   private static List<String> ofWebhook(String text) {
     try {
       return Target.of(text).secrets();
-    } catch (IllegalArgumentException unused) {
+    } catch (IllegalArgumentException e) {
       return ofInvalid(text);
     }
   }
@@ -34,7 +34,7 @@ final class Credentials {
   private static List<String> ofStore(String url, Environment environment) {
     try {
       return StoreOptions.parse(url, environment).toMask();
-    } catch (StoreException unused) {
+    } catch (StoreException e) {
       return ofInvalid(url);
     }
   }

@@ -37,7 +37,7 @@ public record Claims(Map<String, String> nodes, Baseline baseline, PracticeState
   /** One false statement. The subject is what the summary says, without the node. */
   private record Falsehood(String subject, String said, String truth) {}
 
-  /** @param command the one that printed the summary, such as {@code `upg resume`} */
+  /** The false statements in the summary that a command, such as {@code `upg resume`}, has printed. */
   public List<Violation> check(String command, RunEvent.RunEnded summary) {
     var found = new ArrayList<Falsehood>();
     boolean succeeded = summary.outcome() == RunEvent.Outcome.SUCCEEDED;
