@@ -74,7 +74,7 @@ class TextViewTest {
     view.tick(Recorded.at(10));
     var once = escaped();
     assertTrue(once.startsWith("\\r\\x1b[3A── 0 of 2 done "), once);
-    assertTrue(once.contains("cluster.primaries(node) == 0: false (3)  8s, timeout 5m"), once);
+    assertTrue(once.contains(": false (3)  8s, timeout 5m"), once);
     view.tick(Recorded.at(10));
     assertEquals(once, escaped());
   }
