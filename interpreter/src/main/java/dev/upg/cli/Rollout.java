@@ -3,10 +3,10 @@ package dev.upg.cli;
 import dev.upg.machines.host.ShellQuote;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.RunStore;
+import dev.upg.run.journal.RunSummary;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.store.PostgresStore;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -53,12 +53,15 @@ final class Rollout {
   }
 
   private static void checkFailures(String id, int allowed, PostgresStore store) throws IOException, Refusal {
-    var clusters = store.failed().stream().filter(run -> run.rollout().equals(id)).map(run -> run.cluster()).distinct()
-        .toList();
+    var runs = store.failed().stream().filter(run -> run.rollout().equals(id)).toList();
+    var clusters = runs.stream().map(RunSummary::cluster).distinct().toList();
+    boolean waits = runs.stream().anyMatch(run -> run.state().equals(RunSummary.WAITING));
     if (clusters.size() > allowed) {
-      throw new Refusal("Not started: rollout `" + id + "` has failed on " + String.join(", ", clusters)
+      throw new Refusal("Not started: rollout `" + id + "` has failed " + (waits ? "or is waiting for an answer " : "")
+          + "on " + String.join(", ", clusters)
           + ", and `--max-failed` is " + allowed
-          + ".\nupg: Resume or abort the failed runs, then retry this job. See `upg show" + store.option()
+          + ".\nupg: Resume or abort " + (waits ? "those" : "the failed") + " runs, then retry this job. See `upg show"
+          + store.option()
           + " --cluster "
           + ShellQuote.word(clusters.getFirst()) + "`.");
     }

@@ -10,7 +10,7 @@ import dev.upg.run.journal.RunRecord;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.show.view.RunJson;
 import dev.upg.show.view.RunPage;
-
+import dev.upg.show.view.Screen;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -106,16 +105,21 @@ final class ShowCommand implements Callable<Integer> {
       return Exit.PROBLEMS;
     }
     var record = found.record().get();
-    RunPage.lines(record, log, ZoneId.systemDefault()).forEach(environment.out()::println);
+    RunPage.lines(record, log, ZoneId.systemDefault(), screen()).forEach(environment.out()::println);
     return follow && record.state() != RunRecord.State.SUCCEEDED && record.state() != RunRecord.State.ABORTED
         ? Exit.STOPPED
         : Exit.FINE;
   }
 
+  private Screen screen() {
+    return environment.outScreen(Environment.Colour.auto);
+  }
+
   private void damaged(RunFiles folder, EarlierRuns.Found found, String log) {
     var damage = found.damage();
     found.before().ifPresentOrElse(
-        before -> RunPage.before(damage, before, log, ZoneId.systemDefault()).forEach(environment.out()::println),
+        before -> RunPage.before(damage, before, log, ZoneId.systemDefault(), screen())
+            .forEach(environment.out()::println),
         () -> environment.out().println(folder.name() + ": " + damage));
   }
 

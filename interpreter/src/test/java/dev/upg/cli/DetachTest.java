@@ -59,7 +59,7 @@ final class DetachTest {
       var followed = new Session(folder).run("show", "--follow");
       assertEquals(Exit.STOPPED, followed.code());
       assertEquals("enter begun second leave", log());
-      assertFalse(runFile("journal").contains(Entry.Moment.QUESTION), "nobody was prompted");
+      assertFalse(runFile("journal").contains("\"" + Entry.Moment.QUESTION + "\""), "nobody was prompted");
       Golden.compare(EXPECTED, Scrubbed.text(parent.seen() + "\n" + followed.shown("show --follow"), folder).replaceAll(
           "(, as process|kill) \\d+", "$1 1"));
     }

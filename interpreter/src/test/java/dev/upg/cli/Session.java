@@ -19,6 +19,7 @@ public final class Session {
   private final Map<String, String> variables = new HashMap<>();
   private Supplier<Parts> parts = QuickHashes::new;
   private byte[] input = {};
+  private boolean isTerminal;
   private Optional<Iterator<String>> answers = Optional.empty();
 
   public Session(Path folder) {
@@ -52,6 +53,12 @@ public final class Session {
   Session answering(String... texts) {
     answers = Optional.of(List.of(texts).iterator());
     return this;
+  }
+
+  /** The output goes to a terminal of 80 by 24, without colors. */
+  Session onTerminal() {
+    isTerminal = true;
+    return with("TERM", "xterm").with("NO_COLOR", "1");
   }
 
   /** What comes on stdin. */
@@ -94,7 +101,7 @@ public final class Session {
   }
 
   Environment environment(PrintWriter out, PrintWriter err) {
-    return new Environment(out, err, folder, name -> Optional.ofNullable(variables.get(name)), false, false, true,
+    return new Environment(out, err, folder, name -> Optional.ofNullable(variables.get(name)), isTerminal, false, true,
         new TerminalSize(() -> TerminalSize.USUAL), answers.map(left -> () -> left.hasNext() ? left.next() : null),
         new ByteArrayInputStream(input));
   }

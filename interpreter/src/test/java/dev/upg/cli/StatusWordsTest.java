@@ -80,6 +80,21 @@ class StatusWordsTest extends CommandsInFolder {
   }
 
   @Test
+  void aScopeThatFailsBothWaysMayNotHaveBeenSet() throws IOException {
+    var out = play("""
+        scope quiet() {
+          enter { remote kv[0] timeout 10s "false" }
+          leave { remote kv[0] timeout 10s "false" }
+        }
+        with quiet() { touch(kv[0]) }
+        """);
+    for (var text : List.of(out, run("show").out(), run("abort").out())) {
+      assertHas(text, "still set    quiet() (may not have been set)");
+      assertLacks(text, "NOT restored");
+    }
+  }
+
+  @Test
   void aCheckThatLeavesANodeOutDoesNotPass() throws IOException {
     assertHas(play("""
         foreach node in kv {

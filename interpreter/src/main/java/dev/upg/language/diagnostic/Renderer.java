@@ -31,16 +31,21 @@ public final class Renderer {
   /** One line: {@code file:line:col: error[UPG1001]: title}, without a line end. */
   public String concise(Diagnostic diagnostic) {
     var at = diagnostic.at().map(label -> Columns.clean(label.span().toString()) + ": ").orElse("");
-    return at + head(diagnostic);
+    return at + head(diagnostic, diagnostic.severity().word());
   }
 
   /** The whole message, each line with its end. */
   public String render(Diagnostic diagnostic) {
+    return render(diagnostic, diagnostic.severity().word());
+  }
+
+  /** @param word stands for the severity */
+  public String render(Diagnostic diagnostic, String word) {
     var labels = new ArrayList<Mark>();
     diagnostic.at().ifPresent(label -> labels.add(new Mark(label, true)));
     diagnostic.related().forEach(label -> labels.add(new Mark(label, false)));
     int gutter = labels.stream().mapToInt(mark -> String.valueOf(mark.line()).length()).max().orElse(1);
-    var text = new StringBuilder(head(diagnostic)).append('\n');
+    var text = new StringBuilder(head(diagnostic, word)).append('\n');
     var files = new LinkedHashMap<SourceFile, List<Mark>>();
     labels.forEach(mark -> files.computeIfAbsent(mark.file(), file -> new ArrayList<>()).add(mark));
     boolean first = true;
@@ -70,8 +75,8 @@ public final class Renderer {
     }
   }
 
-  private String head(Diagnostic diagnostic) {
-    var word = diagnostic.severity().word() + "[" + diagnostic.code().id() + "]";
+  private String head(Diagnostic diagnostic, String severity) {
+    var word = severity + "[" + diagnostic.code().id() + "]";
     return paint(colourOf(diagnostic.severity()), word) + paint(BOLD, ": " + Columns.clean(diagnostic.title()));
   }
 

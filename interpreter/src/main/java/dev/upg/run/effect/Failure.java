@@ -30,6 +30,8 @@ public final class Failure extends RuntimeException {
     record Guard(Site.Guard guarding) implements Kind {}
 
     record Gone(String node) implements Kind {}
+
+    record Unanswered(String confirm) implements Kind {}
   }
 
   private Failure(Diagnostic diagnostic, List<Span> calls, Kind kind) {
@@ -71,6 +73,15 @@ public final class Failure extends RuntimeException {
   /** The node was given up, or has left the inventory. */
   public static Failure ofGone(Diagnostic diagnostic, String node) {
     return new Failure(diagnostic, List.of(), new Kind.Gone(node));
+  }
+
+  /** Nobody could be asked the {@code confirm} with this name. The run stops there, but nothing went wrong. */
+  public static Failure ofUnanswered(Diagnostic diagnostic, String confirm) {
+    return new Failure(diagnostic, List.of(), new Kind.Unanswered(confirm)).decided();
+  }
+
+  public Optional<String> unanswered() {
+    return kind instanceof Kind.Unanswered(var confirm) ? Optional.of(confirm) : Optional.empty();
   }
 
   public Optional<String> goneNode() {

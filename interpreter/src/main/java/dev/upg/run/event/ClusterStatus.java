@@ -1,5 +1,6 @@
 package dev.upg.run.event;
 
+import dev.upg.machines.host.ShellQuote;
 import dev.upg.run.json.JsonField;
 import dev.upg.run.json.JsonField.Written;
 import java.time.Instant;
@@ -15,14 +16,17 @@ import java.util.Set;
  * @param settings temporary ones that nobody has restored, each with its node and old values
  * @param health what the last health check said; empty when the run had none
  * @param commands what can be typed now
+ * @param briefSettings the settings for the screen, without long values
  */
 public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List<String> settings,
     Optional<Health> health,
-    @JsonField(written = Written.NEVER) List<Command> commands) {
+    @JsonField(written = Written.NEVER) List<Command> commands,
+    @JsonField(written = Written.NEVER) List<String> briefSettings) {
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     settings = List.copyOf(settings);
     commands = List.copyOf(commands);
+    briefSettings = List.copyOf(briefSettings);
   }
 
   public enum State {
@@ -72,20 +76,27 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     /** Of a practice run: its cluster has ended with it. */
     public static final Command AGAIN = new Command("continue", "run the same command again", "");
 
+    /** The same command, so that it answers this {@code confirm}. */
+    public Command approving(String confirm) {
+      var option = "--approve " + ShellQuote.word(confirm);
+      return new Command(purpose, text + (equals(AGAIN) ? " with " : " ") + option, "answers yes to this question");
+    }
+
     /** Of a run that can be resumed. */
-    public static List<Command> toContinue(String resume, String remark, String abort) {
-      return List.of(new Command("continue", resume, remark), new Command("restore", abort,
-          "restores settings and abandons the run"));
+    public static List<Command> toContinue(String resume, String remark, String abort, Optional<String> waitingFor) {
+      var again = new Command("continue", resume, remark);
+      return List.of(waitingFor.map(again::approving).orElse(again),
+          new Command("restore", abort, "restores settings and abandons the run"));
     }
   }
 
   /** Without nodes that have left the inventory before anything was changed there. */
   public ClusterStatus onlyTouchedOr(Set<String> inventory) {
     return new ClusterStatus(nodes.stream().filter(node -> node.state() != State.NOT_TOUCHED || inventory.contains(node
-        .name())).toList(), settings, health, commands);
+        .name())).toList(), settings, health, commands, briefSettings);
   }
 
   public ClusterStatus with(List<Command> typed) {
-    return new ClusterStatus(nodes, settings, health, typed);
+    return new ClusterStatus(nodes, settings, health, typed, briefSettings);
   }
 }

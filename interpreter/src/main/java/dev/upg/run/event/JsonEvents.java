@@ -59,6 +59,8 @@ import java.util.Optional;
  * measured         name title totalMs partsMs{}                  on a practice cluster, before the end
  * run-ended        outcome (succeeded, failed, stopped) tookMs log? status?  {nodes[{name state version? changedSince}] stillSet[] health?{at passes? text}}
  * </pre>
+ *
+ * <p>When a run stops at a {@code confirm} that nobody can answer, {@code step-ended}, {@code node-ended} and {@code failed} have {@code waiting}, and {@code run-ended} has {@code waitingFor}: the name for {@code --approve}.
  */
 public final class JsonEvents implements EventListener {
   /** A diagnostic points into source text, which JSON doesn't have, so it can't be read back. */

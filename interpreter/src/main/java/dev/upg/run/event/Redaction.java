@@ -26,7 +26,8 @@ final class Redaction {
       case RunEvent.NodeEnded e -> e;
       case RunEvent.StepStarted e -> new RunEvent.StepStarted(e.at(), e.node(), secrets.hide(e.title()), e.library());
       case RunEvent.StepEnded e ->
-        new RunEvent.StepEnded(e.at(), e.node(), secrets.hide(e.title()), e.succeeded(), e.took(), e.library());
+        new RunEvent.StepEnded(e.at(), e.node(), secrets.hide(e.title()), e.succeeded(), e.took(), e.library(),
+            e.waiting());
       case RunEvent.CommandStarted e -> new RunEvent.CommandStarted(e.at(), e.id(), e.node(), e.changes(),
           secrets.hide(e.text()), e.input().map(secrets::hide), e.detail());
       case RunEvent.CommandOutput e ->
@@ -49,7 +50,7 @@ final class Redaction {
           e.after().map(secrets::hide));
       case RunEvent.Failed e ->
         new RunEvent.Failed(e.at(), e.node(), of(e.diagnostic(), secrets), e.facts().stream().map(
-            note -> hide(note, secrets)).toList());
+            note -> hide(note, secrets)).toList(), e.waiting());
       case RunEvent.Asked e -> new RunEvent.Asked(e.at(), e.node(), of(e.diagnostic(), secrets), e.person());
       case RunEvent.Decided e -> new RunEvent.Decided(e.at(), e.node(), secrets.hide(e.statement()), e.decision(),
           secrets.hide(e.reason()));
@@ -62,7 +63,7 @@ final class Redaction {
       case RunEvent.Measured e -> e;
       case RunEvent.RunEnded e ->
         new RunEvent.RunEnded(e.at(), e.outcome(), e.took(), e.status().map(status -> of(status, secrets)), e.nodes(),
-            e.unchanged());
+            e.unchanged(), e.waitingFor());
     };
   }
 
@@ -115,6 +116,6 @@ final class Redaction {
             .toList(),
         status.health().map(health -> new ClusterStatus.Health(health.at(), health.passes(), secrets.hide(health
             .text()))),
-        status.commands());
+        status.commands(), status.briefSettings().stream().map(secrets::hide).toList());
   }
 }

@@ -8,6 +8,7 @@ import dev.upg.run.json.JsonField.Written;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -77,12 +78,14 @@ public sealed interface RunEvent {
    * @param stopped whether it is unfinished since the run, or its batch, was stopped: then it didn't fail itself
    * @param unchanged whether this loop has sent no change for it
    * @param helper whether the loop only serves other work: it is in the work on another node, or in the library
+   * @param waiting whether it ended at a {@code confirm} that nobody could answer
    */
   record NodeEnded(Instant at, String node, boolean succeeded, @JsonField(written = Written.IF_SET) boolean stopped,
       Duration took, @JsonField(written = Written.IF_SET) boolean unchanged,
-      @JsonField(written = Written.IF_SET) boolean helper) implements RunEvent {
+      @JsonField(written = Written.IF_SET) boolean helper,
+      @JsonField(written = Written.IF_SET) boolean waiting) implements RunEvent {
     public NodeEnded(Instant at, String node, boolean succeeded, boolean stopped, Duration took) {
-      this(at, node, succeeded, stopped, took, false, false);
+      this(at, node, succeeded, stopped, took, false, false, false);
     }
 
     /** Whether this loop has done the node's own work. */
@@ -92,7 +95,7 @@ public sealed interface RunEvent {
 
     public String word() {
       if (!succeeded) {
-        return stopped ? "unfinished" : "failed";
+        return waiting ? "waiting" : stopped ? "unfinished" : "failed";
       }
       return unchanged ? "checked only" : helper ? "changed" : "done";
     }
@@ -111,9 +114,10 @@ public sealed interface RunEvent {
   }
 
   record StepEnded(Instant at, Optional<String> node, String title, boolean succeeded, Duration took,
-      @JsonField(written = Written.IF_SET) boolean library) implements RunEvent {
+      @JsonField(written = Written.IF_SET) boolean library,
+      @JsonField(written = Written.IF_SET) boolean waiting) implements RunEvent {
     public StepEnded(Instant at, Optional<String> node, String title, boolean succeeded, Duration took) {
-      this(at, node, title, succeeded, took, false);
+      this(at, node, title, succeeded, took, false, false);
     }
   }
 
@@ -180,11 +184,12 @@ public sealed interface RunEvent {
     }
   }
 
+  /** @param unsure whether it failed, and it is unknown if entering had set anything */
   record ScopeLeft(Instant at, Optional<String> node, String scope, boolean succeeded,
-      @JsonField(written = Written.IF_SET) String text,
-      @JsonField(written = Written.IF_SET) boolean detail) implements RunEvent {
+      @JsonField(written = Written.IF_SET) String text, @JsonField(written = Written.IF_SET) boolean detail,
+      @JsonField(written = Written.IF_SET) boolean unsure) implements RunEvent {
     public ScopeLeft(Instant at, Optional<String> node, String scope, boolean succeeded) {
-      this(at, node, scope, succeeded, "", false);
+      this(at, node, scope, succeeded, "", false, false);
     }
   }
 
@@ -224,11 +229,17 @@ public sealed interface RunEvent {
   /**
    * @param node one that failed while the loop goes on; empty for what ends the run
    * @param facts those of its notes that say how far the run has come, as {@link RunEnded} does
+   * @param waiting whether the run only waits for an answer
    */
   record Failed(Instant at, Optional<String> node, Diagnostic diagnostic,
-      @JsonField(written = Written.NEVER) List<Note> facts) implements RunEvent {
+      @JsonField(written = Written.NEVER) List<Note> facts,
+      @JsonField(written = Written.IF_SET) boolean waiting) implements RunEvent {
     public Failed(Instant at, Optional<String> node, Diagnostic diagnostic) {
-      this(at, node, diagnostic, List.of());
+      this(at, node, diagnostic, List.of(), false);
+    }
+
+    public String word() {
+      return waiting ? "waiting" : "failed";
     }
 
     /** What went wrong, without the facts. */
@@ -302,12 +313,18 @@ public sealed interface RunEvent {
    * @param status how the cluster is left; empty after success
    * @param nodes their states, also after success
    * @param unchanged whether no process of the run has sent a change
+   * @param waitingFor the name of the {@code confirm} that nobody could answer, if nothing else went wrong; the outcome is still {@code FAILED}
    */
   record RunEnded(Instant at, Outcome outcome, Duration took, Optional<ClusterStatus> status,
       @JsonField(written = Written.NEVER) List<ClusterStatus.Node> nodes,
-      @JsonField(written = Written.IF_SET) boolean unchanged) implements RunEvent {
+      @JsonField(written = Written.IF_SET) boolean unchanged, Optional<String> waitingFor) implements RunEvent {
+    /** The outcome, for people. */
+    public String word() {
+      return waitingFor.isPresent() ? "waiting" : outcome.name().toLowerCase(Locale.ROOT);
+    }
+
     public RunEnded(Instant at, Outcome outcome, Duration took, Optional<ClusterStatus> status) {
-      this(at, outcome, took, status, List.of(), false);
+      this(at, outcome, took, status, List.of(), false, Optional.empty());
     }
     public RunEnded(Instant at, Outcome outcome, Duration took) {
       this(at, outcome, took, Optional.empty());

@@ -122,7 +122,8 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     Stream.concat(ownNames(), groups).forEach(name -> values.put(name, inside.environment().get(name)));
     values.values().removeIf(Value.Function.class::isInstance);
     return new Entry.ScopeEntered(now, place(), inside.node(), shown, before(),
-        Optional.of(ledger().results().storedOften(new Value.Fields(name(function), values))));
+        Optional.of(ledger().results().storedOften(new Value.Fields(name(function), values))), caption(),
+        Caption.text(declaration().leaveText(), inside));
   }
 
   /** The saved values, for whoever has to restore them manually. */
@@ -143,8 +144,9 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     return Caption.text(declaration().enterText(), inside);
   }
 
-  String text() {
-    return new OpenScope(shown, inside.node(), before()).text();
+  OpenScope open() {
+    return new OpenScope(shown, inside.node(), before(), caption(), Caption.text(declaration().leaveText(), inside),
+        ledger().status().isUnsure(place()));
   }
 
   /** After a block that didn't complete. Returns why the scope isn't restored, if it isn't. */
@@ -179,10 +181,10 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   private void left(boolean completed, Optional<String> why) {
     var ledger = ledger();
     var gone = ledger.progress().leftOut(place()).stream().filter(ledger::isGivenUp).toList();
-    gone.forEach(node -> ledger.notRestored(node, text()));
+    gone.forEach(node -> ledger.notRestored(node, open().text()));
     ledger.unfinished(place(), why.isPresent());
     if (why.isPresent()) {
-      ledger.progress().notPutBack(place(), text() + ": " + why.get());
+      ledger.progress().notPutBack(place(), open(), why.get());
     } else {
       ledger.restored(place());
       ledger.progress().left(place(), gone.isEmpty() ? Optional.of(shown) : Optional.empty());
@@ -190,6 +192,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     ledger.keep(now -> new Entry.ScopeLeft(now, place(), shown, completed, why.isEmpty()));
     inside.context().run().reporter()
         .report(now -> new RunEvent.ScopeLeft(now, inside.node(), shown, why.isEmpty() && gone.isEmpty(),
-            Caption.text(declaration().leaveText().or(declaration()::enterText), inside), completed && isDetail()));
+            Caption.text(declaration().leaveText().or(declaration()::enterText), inside), completed && isDetail(),
+            why.isPresent() && ledger.status().isUnsure(place())));
   }
 }

@@ -350,15 +350,20 @@ final class Executor implements Interpreter {
     var start = clock.now();
     reporter.report(now -> new RunEvent.StepStarted(now, frame.node(), title, frame.isInLibrary()));
     boolean succeeded = false;
+    boolean unanswered = false;
     try {
       var returned = frame.inStep(title).run(step.body());
       succeeded = true;
       return returned;
+    } catch (Failure failure) {
+      unanswered = failure.unanswered().isPresent();
+      throw failure;
     } finally {
+      boolean waiting = unanswered;
       boolean ended = succeeded;
       reporter.report(
           now -> new RunEvent.StepEnded(now, frame.node(), title, ended, Duration.between(start, now),
-              frame.isInLibrary()));
+              frame.isInLibrary(), waiting));
     }
   }
 
@@ -373,11 +378,11 @@ final class Executor implements Interpreter {
       }
     } catch (Confirmation.CannotAsk e) {
       throw Failure
-          .of(Failures.located(Failures.failed(Code.UNANSWERED, "Confirmation required: " + question, confirm.span(),
-              e.getMessage())
+          .ofUnanswered(Failures.located(Failures
+              .failed(Code.UNANSWERED, "Confirmation required: " + question, confirm.span(),
+                  e.getMessage())
               .help("Run upg in a terminal, or pass `--approve " + confirm.id() + "` to answer only this question."),
-              frame))
-          .decided();
+              frame), confirm.id());
     } catch (InterruptedException e) {
       throw new Stopped();
     }

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,8 +25,10 @@ import java.util.stream.Stream;
  *
  * @param isReal whether the cluster lives on after the run
  * @param clusterLost whether a change was refused, as another run may hold the cluster
+ * @param waitingFor the {@code confirm} that it stopped at
  */
-record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isReal, boolean clusterLost) {
+record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isReal, boolean clusterLost,
+    Optional<String> waitingFor) {
   ClusterStatus status(Code code) {
     var known = bound.groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name).collect(Collectors
         .toSet());
@@ -35,7 +38,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
 
   private List<Command> commands(Code code) {
     if (!canResume()) {
-      return List.of(Command.AGAIN);
+      return List.of(waitingFor.map(Command.AGAIN::approving).orElse(Command.AGAIN));
     }
     var resume = "upg resume" + recording.resumeOptions();
     var abort = "upg abort" + recording.resumeOptions();
@@ -49,10 +52,11 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
       default -> Command.FIX_FIRST;
     };
     if (recording.aborting()) {
-      return List.of(new Command("restore", abort, remark));
+      var again = new Command("restore", abort, remark);
+      return List.of(waitingFor.map(again::approving).orElse(again));
     }
     return ledger.progress().notPutBack().isEmpty()
-        ? Command.toContinue(resume, remark, abort)
+        ? Command.toContinue(resume, remark, abort, waitingFor)
         : List.of(new Command("restore", abort, "tries again to restore the settings; or restore them manually"),
             new Command("continue",
                 resume, remark));
@@ -111,7 +115,8 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
     if (canResume()) {
       return first + switch (code) {
         case INTERRUPTED -> "Run " + upg("resume") + " to continue.";
-        case UNANSWERED -> "Run " + upg("resume") + " to get the prompt again.";
+        case UNANSWERED -> "Run " + upg("resume") + " to get the prompt again"
+            + waitingFor.map(confirm -> ", or add `--approve " + confirm + "` to answer yes").orElse("") + ".";
         default -> "Fix the cause, then run " + upg("resume") + ".";
       } + secrets;
     }

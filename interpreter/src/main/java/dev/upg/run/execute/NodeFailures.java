@@ -81,7 +81,7 @@ final class NodeFailures {
       told = note.name().equals("node") ? told : told.with(note);
     }
     for (var more : failures.subList(1, failures.size())) {
-      told = told.with(note(more));
+      told = told.with(withError(more));
     }
     return told;
   }
@@ -90,11 +90,18 @@ final class NodeFailures {
   synchronized Diagnostic beside(Diagnostic diagnostic) {
     return diagnostic.code() == Code.NODES_FAILED
         ? diagnostic
-        : tolerated.stream().map(NodeFailures::note).reduce(diagnostic, Diagnostic::with, (a, b) -> b);
+        : tolerated.stream().map(NodeFailures::withError).reduce(diagnostic, Diagnostic::with, (a, b) -> b);
   }
 
   static Note note(NodeFailure failure) {
     return new Note(failure.node(), failure.failure().text().lines().limit(1).collect(Collectors.joining()));
+  }
+
+  /** For a failure whose facts aren't listed: adds the last line of its command's error output. */
+  private static Note withError(NodeFailure failure) {
+    var error = failure.failure().bare().notes().stream().filter(note -> note.name().equals("stderr"))
+        .flatMap(note -> note.text().lines()).reduce((first, last) -> last);
+    return new Note(failure.node(), note(failure).text() + error.map(line -> ": " + line.strip()).orElse(""));
   }
 
   static Stream<String> names(List<NodeFailure> failures) {

@@ -16,6 +16,7 @@ import dev.upg.run.eval.Context;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Globals;
 import dev.upg.run.eval.Program;
+import dev.upg.run.event.Cause;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
@@ -27,8 +28,8 @@ import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Recording;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -55,8 +56,8 @@ public final class Run implements Stoppable {
   private final HealthGates gates;
   private final ChangePermit permit;
   private final NodeFailures nodeFailures = new NodeFailures();
-  private volatile String why = "";
-  private Optional<Code> cause = Optional.empty();
+  private volatile Optional<Diagnostic> failure = Optional.empty();
+  private volatile Optional<String> waitingFor = Optional.empty();
   private Optional<InterruptedChanges> interruptedChanges = Optional.empty();
   private volatile Optional<FinalHealthCheck> lastCheck = Optional.empty();
 
@@ -119,6 +120,7 @@ public final class Run implements Stoppable {
       requireComplete();
       return recording.aborting() ? Outcome.ABORTED : Outcome.SUCCEEDED;
     } catch (Failure failure) {
+      waitingFor = failure.unanswered().filter(any -> isAllElseWell(failure));
       failed(nodeFailures.beside(failure.diagnostic()));
       return Outcome.FAILED;
     } catch (Stopped stopped) {
@@ -126,6 +128,11 @@ public final class Run implements Stoppable {
           "The " + (recording.aborting() ? "abort" : "run") + " was stopped", program.title(), "did not finish")));
       return recording.aborting() ? Outcome.FAILED : Outcome.STOPPED;
     }
+  }
+
+  private boolean isAllElseWell(Failure question) {
+    return nodeFailures.and(List.of()).isEmpty() && ledger.progress().notPutBack().isEmpty()
+        && question.bare().notes().stream().noneMatch(note -> note.name().equals("also"));
   }
 
   private Optional<RunKey> key() {
@@ -138,7 +145,7 @@ public final class Run implements Stoppable {
   private void requireComplete() {
     if (!ledger.progress().notPutBack().isEmpty()) {
       throw Failure.of(Code.LEAVE_FAILED, "Some settings were not restored", program.title(),
-          recording.aborting() ? "they are listed below" : "the playbook continued anyway");
+          recording.aborting() ? "they are listed under `still set`" : "the playbook continued anyway");
     }
     var failedNodes = nodeFailures.and(List.of());
     if (!failedNodes.isEmpty()) {
@@ -217,17 +224,21 @@ public final class Run implements Stoppable {
     return reporter.hideSecrets(text);
   }
 
-  /** The title of what ended the run; empty when it succeeded. */
-  public String why() {
-    return why;
+  /** What ended the run, with secrets masked; empty when it succeeded. */
+  public Optional<Cause> cause() {
+    return failure.map(diagnostic -> Cause.of(diagnostic).masked(reporter::hideSecrets));
+  }
+
+  /** The name of the {@code confirm} that the run stopped at, if nothing else went wrong. */
+  public Optional<String> waitingFor() {
+    return waitingFor;
   }
 
   private void failed(Diagnostic diagnostic) {
-    why = reporter.hideSecrets(diagnostic.title());
-    cause = Optional.of(diagnostic.code());
+    failure = Optional.of(forReport(diagnostic));
     var facts = report().facts(diagnostic.code());
-    var told = facts.stream().reduce(forReport(diagnostic), Diagnostic::with, (one, other) -> other);
-    reporter.report(now -> new RunEvent.Failed(now, Optional.empty(), told, facts));
+    var told = facts.stream().reduce(failure.get(), Diagnostic::with, (one, other) -> other);
+    reporter.report(now -> new RunEvent.Failed(now, Optional.empty(), told, facts, waitingFor.isPresent()));
   }
 
   /** Drops the unrestored settings, which are among the facts, and completes the commands in the help. */
@@ -240,7 +251,8 @@ public final class Run implements Stoppable {
   }
 
   private FinalReport report() {
-    return new FinalReport(program.bound(), ledger, recording, cluster.practice().isEmpty(), permit.clusterLost());
+    return new FinalReport(program.bound(), ledger, recording, cluster.practice().isEmpty(), permit.clusterLost(),
+        waitingFor);
   }
 
   private Outcome end(Outcome outcome, Instant start) {
@@ -248,13 +260,13 @@ public final class Run implements Stoppable {
     lastCheck = cluster.lastCheck().map(limit -> new FinalHealthCheck(run, limit));
     if (outcome == Outcome.SUCCEEDED) {
       lastCheck.ifPresent(this::reportFailingNodes);
-    } else if (cause.isPresent() && !gates.isEmpty()) {
+    } else if (failure.isPresent() && !gates.isEmpty()) {
       lastCheck.ifPresent(this::checkHealth);
     }
-    var status = cause.map(report()::status);
-    audit().report(cause.isEmpty());
+    var status = failure.map(Diagnostic::code).map(report()::status);
+    audit().report(failure.isEmpty());
     reporter.report(now -> new RunEvent.RunEnded(now, outcome, took, status, ledger.status().nodes(false),
-        !ledger.status().hasSent(Place.ROOT)));
+        !ledger.status().hasSent(Place.ROOT), waitingFor));
     return outcome;
   }
 

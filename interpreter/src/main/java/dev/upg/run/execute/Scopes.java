@@ -109,10 +109,10 @@ final class Scopes {
   /** @param isRepeated whether its block begins again at once */
   private void stay(ActiveScope scope, boolean isRepeated) {
     ledger.unfinished(scope.place(), true);
-    ledger.progress().stays(scope.place(), scope.text());
+    ledger.progress().stays(scope.place(), scope.open().text());
     if (!isRepeated) {
       reporter.report(now -> new RunEvent.Said(now, scope.inside().node(),
-          "left in place because the block failed after a change: " + scope.text()));
+          "left in place because the block failed after a change: " + scope.open().brief()));
     }
   }
 

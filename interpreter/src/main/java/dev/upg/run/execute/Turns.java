@@ -81,7 +81,7 @@ final class Turns {
     try {
       return one(work, item, index, work.frame, () -> {});
     } catch (Failure failure) {
-      throw ended(List.of(item.value()), List.of(failure));
+      throw failure.unanswered().isPresent() ? failure : ended(List.of(item.value()), List.of(failure));
     }
   }
 
@@ -128,6 +128,7 @@ final class Turns {
     boolean succeeded = false;
     boolean continues = false;
     boolean stopped = false;
+    boolean unanswered = false;
     try {
       ledger.write(now -> new Entry.Node(now, node.name(), Entry.Node.State.STARTED, isHelper));
       var onNode = frame.onNode(node.name());
@@ -141,6 +142,7 @@ final class Turns {
       stopped = true;
       throw stop;
     } catch (Failure failure) {
+      unanswered = failure.unanswered().isPresent();
       boolean isGone = failure.goneNode().equals(Optional.of(node.name()));
       continues = isGone || isTolerated(failure, node.name(), work);
       if (isGone || !continues) {
@@ -153,6 +155,7 @@ final class Turns {
     } finally {
       boolean ended = succeeded;
       boolean unfinished = stopped;
+      boolean waiting = unanswered;
       if (!ended && !continues) {
         onFailure.run();
       }
@@ -161,7 +164,7 @@ final class Turns {
       boolean unchanged = ended && !ledger.hasChanged(frame.position()) && !ledger.status().hasSent(frame.place());
       ledger.progress().ended(node.name(), ended);
       reporter.report(now -> new RunEvent.NodeEnded(now, node.name(), ended, unfinished, Duration.between(start, now),
-          unchanged, isHelper));
+          unchanged, isHelper, waiting));
     }
   }
 
@@ -171,9 +174,9 @@ final class Turns {
     }
   }
 
-  /** A broken guard or an unrestored setting affects the whole cluster, so neither is tolerated. */
+  /** A broken guard or an unrestored setting affects the whole cluster, so neither is tolerated. Nor does a loop pass an unanswered question. */
   private boolean isTolerated(Failure failure, String node, Work work) {
-    return !failure.isGuard() && ledger.progress().notPutBack().isEmpty()
+    return !failure.isGuard() && failure.unanswered().isEmpty() && ledger.progress().notPutBack().isEmpty()
         && nodeFailures.tolerate(new NodeFailure(node, failure), work.frame.place(), work.limit);
   }
 
@@ -221,8 +224,11 @@ final class Turns {
     var failures = new ArrayList<Failure>();
     var again = new LinkedHashSet<Place>();
     Optional<RuntimeException> other = Optional.empty();
+    Optional<Failure> question = Optional.empty();
     for (var outcome : outcomes.entrySet()) {
-      if (outcome.getValue() instanceof Failure failure) {
+      if (outcome.getValue() instanceof Failure failure && failure.unanswered().isPresent()) {
+        question = question.or(() -> Optional.of(failure));
+      } else if (outcome.getValue() instanceof Failure failure) {
         items.add(batch.get(outcome.getKey()));
         failures.add(failure);
       } else if (outcome.getValue() instanceof Rerun rerun) {
@@ -233,6 +239,9 @@ final class Turns {
     }
     if (!failures.isEmpty()) {
       throw ended(items, failures);
+    }
+    if (question.isPresent() && other.filter(bug -> !(bug instanceof Stopped)).isEmpty()) {
+      throw question.get();
     }
     if (!again.isEmpty() && other.filter(bug -> !(bug instanceof Stopped)).isEmpty()) {
       throw new Rerun(List.copyOf(again));

@@ -114,13 +114,14 @@ final class Undo {
   /** Its node has left the inventory, its declaration the playbook, or its values can't be decrypted. */
   private void askOperator(Entry.ScopeEntered scope) {
     var where = OpenScope.of(scope).node().map(node -> " on " + node).orElse("");
+    var name = scope.enterText().isEmpty() ? scope.shown() : scope.enterText();
     var givenUp = scope.node().filter(ledger::isGivenUp);
     givenUp.ifPresent(node -> ledger.notRestored(node, OpenScope.of(scope).text()));
-    if (givenUp.isEmpty() && !questions.answer("`" + scope.shown() + "`" + where
+    if (givenUp.isEmpty() && !questions.answer("`" + name + "`" + where
         + " was set earlier in this run and can't be restored automatically.\nWas it restored manually, or is it no longer needed?")
         .orElse(false)) {
       ledger.progress().notPutBack(scope.place(),
-          scope.shown() + where + ": set earlier in this run and can't be restored automatically" + why(scope)
+          OpenScope.of(scope), "set earlier in this run and can't be restored automatically" + why(scope)
               + "; restore it manually, then run `upg abort"
               + selector + "` in a terminal to confirm");
       return;
@@ -128,7 +129,7 @@ final class Undo {
     ledger.progress().left(scope.place(), Optional.empty());
     ledger.keep(now -> new Entry.ScopeLeft(now, scope.place(), scope.shown(), false, true));
     if (givenUp.isEmpty()) {
-      run.reporter().report(now -> new RunEvent.Drifted(now, scope.shown() + where + ": restored manually"));
+      run.reporter().report(now -> new RunEvent.Drifted(now, name + where + ": restored manually"));
     }
   }
 

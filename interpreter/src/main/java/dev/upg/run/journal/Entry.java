@@ -1,5 +1,6 @@
 package dev.upg.run.journal;
 
+import dev.upg.run.event.Cause;
 import dev.upg.run.json.JsonField;
 import java.time.Instant;
 import java.util.Collections;
@@ -175,9 +176,16 @@ public sealed interface Entry {
    * @param shown the call as written
    * @param before the saved values for people, by name
    * @param saved all that {@code leave} needs: a record with the scope's name, arguments and saved values. Lambdas are left out. Empty in formats 1 and 2
+   * @param enterText what {@code enter as} says; may be empty, like {@code leaveText}
    */
   record ScopeEntered(Instant at, Place place, Optional<String> node, String shown, Map<String, String> before,
-      Optional<Answer> saved) implements Entry {
+      Optional<Answer> saved, @JsonField(written = JsonField.Written.IF_SET) String enterText,
+      @JsonField(written = JsonField.Written.IF_SET) String leaveText) implements Entry {
+    public ScopeEntered(Instant at, Place place, Optional<String> node, String shown, Map<String, String> before,
+        Optional<Answer> saved) {
+      this(at, place, node, shown, before, saved, "", "");
+    }
+
     public ScopeEntered {
       before = Collections.unmodifiableMap(new LinkedHashMap<>(before));
     }
@@ -283,6 +291,13 @@ public sealed interface Entry {
    *
    * @param outcome {@code succeeded}, {@code failed}, {@code stopped} or {@code aborted}
    * @param why the title of the failure; empty when it succeeded
+   * @param cause that failure with its facts; older journals have none
+   * @param waitingFor the name of the {@code confirm} that nobody could answer, if nothing else went wrong
    */
-  record Ended(Instant at, String outcome, String why) implements Entry {}
+  record Ended(Instant at, String outcome, String why, Optional<Cause> cause,
+      Optional<String> waitingFor) implements Entry {
+    public Ended(Instant at, String outcome, String why) {
+      this(at, outcome, why, Optional.empty(), Optional.empty());
+    }
+  }
 }

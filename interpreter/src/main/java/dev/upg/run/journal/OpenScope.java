@@ -1,8 +1,10 @@
 package dev.upg.run.journal;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A scope that was entered and not put back.
@@ -10,21 +12,67 @@ import java.util.Optional;
  * @param shown the call as written
  * @param node in whose work it was entered
  * @param before what it had looked up before it was entered, by name: whoever puts it back by hand needs that
+ * @param enterText what its {@code enter as} says; may be empty
+ * @param leaveText the same of {@code leave as}
+ * @param isUnsure whether no change of its {@code enter} is known to have succeeded
  */
-public record OpenScope(String shown, Optional<String> node, Map<String, String> before) {
+public record OpenScope(String shown, Optional<String> node, Map<String, String> before, String enterText,
+    String leaveText, boolean isUnsure) {
+  /** A longer value isn't shown on the screen. */
+  private static final int LONGEST = 40;
+
+  /** A scope that couldn't be left. */
+  public record Unrestored(OpenScope scope, String why) {
+    public String text(Function<OpenScope, String> shown) {
+      return shown.apply(scope) + ": " + why;
+    }
+  }
+
   public static OpenScope of(Entry.ScopeEntered entered) {
-    return new OpenScope(entered.shown(), entered.node().or(entered.place()::itemName), entered.before());
+    return new OpenScope(entered.shown(), entered.node().or(entered.place()::itemName), entered.before(),
+        entered.enterText(), entered.leaveText(), false);
   }
 
+  OpenScope unsure(boolean unsure) {
+    return new OpenScope(shown, node, before, enterText, leaveText, unsure);
+  }
+
+  /** Its texts go too, since they may hold values. */
   public OpenScope withoutValues() {
-    return new OpenScope(shown, node, Map.of());
+    return new OpenScope(shown, node, Map.of(), "", "", isUnsure);
   }
 
-  /** In one line: {@code drained(node) (on kv-2, weight was 100)}. */
+  /** For files and programs: the call with every saved value, as {@code drained(node) (on kv-2, weight was 100)}. */
   public String text() {
+    return line(shown, values(Integer.MAX_VALUE));
+  }
+
+  /** For the screen: its texts, or else the call and the short values. */
+  public String brief() {
+    var facts = leaveText.isEmpty() ? values(LONGEST) : List.of("restore " + leaveText);
+    return line(enterText.isEmpty() ? shown : enterText, facts);
+  }
+
+  private List<String> values(int longest) {
+    var values = new ArrayList<String>();
+    before.forEach((name, value) -> {
+      if (value.length() <= longest) {
+        values.add(name + " was " + value.strip().replaceAll("\\s+", " "));
+      }
+    });
+    if (values.size() < before.size()) {
+      values.add("old values in the report");
+    }
+    return values;
+  }
+
+  private String line(String name, List<String> details) {
     var facts = new ArrayList<String>();
-    node.ifPresent(name -> facts.add("on " + name));
-    before.forEach((name, value) -> facts.add(name + " was " + value.strip().replaceAll("\\s+", " ")));
-    return facts.isEmpty() ? shown : shown + " (" + String.join(", ", facts) + ")";
+    node.ifPresent(known -> facts.add("on " + known));
+    if (isUnsure) {
+      facts.add("may not have been set");
+    }
+    facts.addAll(details);
+    return facts.isEmpty() ? name : name + " (" + String.join(", ", facts) + ")";
   }
 }

@@ -145,7 +145,8 @@ public record Renumbering(Map<Place, Place> places, Collection<Place> again, Col
         new Entry.Edited(e.at(), to.apply(e.key()), e.node(), e.where(), e.was(), e.now(), e.choice());
       case Entry.Done e -> new Entry.Done(e.at(), to.apply(e.place()));
       case Entry.ScopeEntered e ->
-        new Entry.ScopeEntered(e.at(), to.apply(e.place()), e.node(), e.shown(), e.before(), e.saved());
+        new Entry.ScopeEntered(e.at(), to.apply(e.place()), e.node(), e.shown(), e.before(), e.saved(), e.enterText(),
+            e.leaveText());
       case Entry.ScopeLeaving e -> new Entry.ScopeLeaving(e.at(), to.apply(e.place()), e.completed(), e.over());
       case Entry.ScopeLeft e ->
         new Entry.ScopeLeft(e.at(), to.apply(e.place()), e.shown(), e.completed(), e.succeeded());

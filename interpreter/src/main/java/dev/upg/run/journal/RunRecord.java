@@ -1,6 +1,8 @@
 package dev.upg.run.journal;
 
+import dev.upg.run.event.Cause;
 import dev.upg.run.event.ClusterStatus;
+import dev.upg.run.event.ClusterStatus.Command;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -28,11 +31,13 @@ import java.util.stream.Stream;
  * @param isIncomplete whether it ended well, and the journal doesn't know all that led there
  * @param status how the cluster is, as far as the journal knows
  * @param edited completed changes that were edited and not repeated
+ * @param cause the failure that ended its last process, if the journal has it
+ * @param waitingFor the {@code confirm} that its last process stopped at, if nothing else went wrong
  */
 public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> processes, State state, Instant last,
     String why, List<NodeRecord> nodes, List<OpenScope> scopes, List<Entry.Intent> cut, List<Entry.Skipped> skipped,
     List<GivenAnswer> answers, Optional<String> waits, boolean stopping, boolean isIncomplete, ClusterStatus status,
-    List<Entry.GivenUp> givenUp, List<Entry.Edited> edited) {
+    List<Entry.GivenUp> givenUp, List<Entry.Edited> edited, Optional<Cause> cause, Optional<String> waitingFor) {
 
   /** Before the name of a secret parameter among the facts of a run. */
   public static final String SECRET = "secret ";
@@ -69,7 +74,9 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     var nodes = new LinkedHashMap<String, NodeRecord>();
     var processes = new ArrayList<Entry.Began>();
     var skipped = new ArrayList<Entry.Skipped>();
-    var scopes = history.enteredScopes().values().stream().map(OpenScope::of).toList();
+    var status = StatusReader.of(entries);
+    var scopes = history.enteredScopes().values().stream()
+        .map(scope -> OpenScope.of(scope).unsure(status.isUnsure(scope.place()))).toList();
     var questions = new ArrayList<String>();
     var answers = new ArrayList<GivenAnswer>();
     boolean stopping = false;
@@ -112,7 +119,6 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     var open = scopes.stream().sorted(Comparator.comparing(scope -> scope.node().map(order::indexOf).orElse(
         -1))).toList();
     var state = state(ended, held);
-    var status = StatusReader.of(entries);
     nodes.values().stream().filter(node -> status.hasMoreToCome(node.name())).forEach(NodeRecord::hasMoreToCome);
     // Such a run has put everything back, or it would have failed: what says so is missing, as on a full disk.
     boolean endedWell = state == State.SUCCEEDED || state == State.ABORTED;
@@ -124,13 +130,18 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
         List.copyOf(answers),
         questions.stream().findFirst().filter(question -> state == State.RUNNING),
         stopping && state == State.RUNNING, isIncomplete, status.status(held, Map.of()),
-        List.copyOf(history.givenUp().values()), List.copyOf(history.edited().values()));
+        List.copyOf(history.givenUp().values()), List.copyOf(history.edited().values()),
+        ended.flatMap(Entry.Ended::cause).filter(any -> !held),
+        ended.flatMap(Entry.Ended::waitingFor).filter(any -> !held));
   }
 
   /** What was entered and not put back: each with its node and its old values, as far as they are known. */
   public List<String> openScopes() {
-    return Stream
-        .concat(scopes.stream().map(OpenScope::text), givenUp.stream().flatMap(node -> node.notRestored().stream()))
+    return openScopes(OpenScope::text);
+  }
+
+  public List<String> openScopes(Function<OpenScope, String> shown) {
+    return Stream.concat(scopes.stream().map(shown), givenUp.stream().flatMap(node -> node.notRestored().stream()))
         .toList();
   }
 
@@ -148,6 +159,16 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
       return State.RUNNING;
     }
     return ended.map(end -> State.valueOf(end.outcome().toUpperCase(Locale.ROOT))).orElse(State.DIED);
+  }
+
+  /** Its state, for people. */
+  public String word() {
+    return waits.isPresent() || waitingFor.isPresent() ? RunSummary.WAITING : state.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** What the operator can type to continue it or to end it. */
+  public List<Command> commands() {
+    return Command.toContinue(resume(), state == State.FAILED ? Command.FIX_FIRST : "", abort(), waitingFor);
   }
 
   /** The state of each node in words, by name. */

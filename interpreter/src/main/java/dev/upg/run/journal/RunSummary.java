@@ -1,7 +1,6 @@
 package dev.upg.run.journal;
 
 import java.time.Instant;
-import java.util.Locale;
 
 /**
  * A run's line in {@code upg runs}.
@@ -11,8 +10,15 @@ import java.util.Locale;
  * @param rollout may be empty
  */
 public record RunSummary(String state, Instant last, String progress, String cluster, String rollout, String title) {
+  public static final String WAITING = "waiting";
+
+  /** For programs, of a run that has ended: one that waits for an answer has failed. */
+  public String outcome() {
+    return state.equals(WAITING) ? "failed" : state;
+  }
+
   public static RunSummary of(RunRecord run) {
-    return new RunSummary(run.waits().isPresent() ? "waiting" : run.state().name().toLowerCase(Locale.ROOT), run.last(),
+    return new RunSummary(run.word(), run.last(),
         run.nodes().isEmpty() ? "" : run.nodes(NodeRecord.State.DONE).size() + "/" + run.nodes().size(),
         run.cluster().orElse(""), run.rollout().orElse(""), run.opened().facts().getOrDefault("title", ""));
   }

@@ -4,14 +4,17 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Health;
 import dev.upg.run.event.ClusterStatus.State;
+import dev.upg.run.journal.OpenScope.Unrestored;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +33,9 @@ public final class StatusReader {
 
   /** The keys of the changes that may have reached a node, once for each attempt. */
   private final List<Place> sent = new ArrayList<>();
+
+  /** Those that are known to have succeeded in the {@code enter} of a scope that is still open. */
+  private final Set<Place> set = new HashSet<>();
 
   private static final class Node {
     private boolean isDone;
@@ -96,6 +102,9 @@ public final class StatusReader {
 
   public synchronized void on(Entry entry) {
     loops.take(entry);
+    if (entry instanceof Entry.Result result && result.key().isIn(Step.Part.ENTER)) {
+      set.add(result.key());
+    }
     switch (entry) {
       case Entry.Opened opened -> opened(opened.identity());
       case Entry.Planned planned -> planned.nodes().forEach(this::node);
@@ -113,7 +122,8 @@ public final class StatusReader {
         node.isChanged |= node.changes.removeIf(result.key()::equals);
         node.unchecked.removeIf(key -> key.equals(result.key()) && key.items().isEmpty());
       });
-      case Entry.Dropped dropped when dropped.is(Entry.Dropped.NEVER_TOLD) -> {
+      case Entry.Dropped dropped when dropped.is(Entry.Dropped.NEVER_TOLD)
+          || dropped.is(Entry.Dropped.NEVER_STARTED) -> {
         sent.remove(dropped.place());
         nodes.values().forEach(
             node -> Stream.of(node.changes, node.unchecked, node.disruptions)
@@ -125,7 +135,10 @@ public final class StatusReader {
         node.changedSince = false;
       }
       case Entry.ScopeEntered entered -> scopes.put(entered.place(), OpenScope.of(entered));
-      case Entry.ScopeLeft left when left.succeeded() -> scopes.remove(left.place());
+      case Entry.ScopeLeft left when left.succeeded() -> {
+        scopes.remove(left.place());
+        set.removeIf(key -> key.isUnder(left.place()));
+      }
       case Entry.Moment moment -> moment(moment);
       // What was said then says nothing of now.
       case Entry.Began process -> health = Optional.empty();
@@ -203,6 +216,12 @@ public final class StatusReader {
     return sent.reversed().stream().anyMatch(key -> key.isUnder(place));
   }
 
+  /** Whether a scope's {@code enter} has sent changes, and none is known to have succeeded. */
+  public synchronized boolean isUnsure(Place scope) {
+    var enter = scope.then(Step.Part.ENTER);
+    return hasSent(enter) && set.stream().noneMatch(key -> key.isUnder(enter));
+  }
+
   /** The nodes that were taken down by such a change, and haven't passed a health check since. */
   public synchronized List<String> disrupted(Predicate<Place> by) {
     return nodes.entrySet().stream()
@@ -258,13 +277,18 @@ public final class StatusReader {
 
   /**
    * @param isRunning whether a process works on the run
-   * @param notRestored what is told of scopes that couldn't be left, by place
+   * @param notRestored why scopes couldn't be left, by place
    */
-  public synchronized ClusterStatus status(boolean isRunning, Map<Place, String> notRestored) {
+  public synchronized ClusterStatus status(boolean isRunning, Map<Place, Unrestored> notRestored) {
+    return new ClusterStatus(nodes(isRunning), settings(notRestored, OpenScope::text), health.map(this::doubted),
+        List.of(),
+        settings(notRestored, OpenScope::brief));
+  }
+
+  private List<String> settings(Map<Place, Unrestored> notRestored, Function<OpenScope, String> shown) {
     var settings = new LinkedHashMap<Place, String>();
-    scopes.forEach((place, scope) -> settings.put(place, scope.text()));
-    settings.putAll(notRestored);
-    return new ClusterStatus(nodes(isRunning), Stream.concat(settings.values().stream(), abandoned.stream()).toList(),
-        health.map(this::doubted), List.of());
+    scopes.forEach((place, scope) -> settings.put(place, shown.apply(scope.unsure(isUnsure(place)))));
+    notRestored.forEach((place, failed) -> settings.put(place, failed.text(shown)));
+    return Stream.concat(settings.values().stream(), abandoned.stream()).toList();
   }
 }

@@ -70,7 +70,7 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
   /** They are restored when the run ends, or manually if their declaration is gone too. */
   private static List<String> removedScopes(List<Entry> entries) {
     return History.of(entries).enteredScopes().values().stream().filter(scope -> scope.place().isRemoved())
-        .map(scope -> "Still set, but removed from the playbook: " + OpenScope.of(scope).text()).toList();
+        .map(scope -> "Still set, but removed from the playbook: " + OpenScope.of(scope).brief()).toList();
   }
 
   private static Optional<CheckedProgram> before(Sources sources, Bound bound, Path playbook) {

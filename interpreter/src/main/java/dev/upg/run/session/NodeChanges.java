@@ -62,7 +62,7 @@ public final class NodeChanges {
   }
 
   private String state(String node) {
-    var stillSet = scopes.stream().filter(scope -> scope.node().equals(Optional.of(node))).map(OpenScope::text)
+    var stillSet = scopes.stream().filter(scope -> scope.node().equals(Optional.of(node))).map(OpenScope::brief)
         .toList();
     return (halfDone.contains(node) ? "; it was unfinished" : "")
         + (stillSet.isEmpty() ? "" : "; still set: " + String.join(", ", stillSet));

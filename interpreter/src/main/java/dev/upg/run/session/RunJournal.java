@@ -1,6 +1,7 @@
 package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
+import dev.upg.run.event.Cause;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.GroupLoops;
 import dev.upg.run.journal.Entry;
@@ -123,8 +124,10 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
   }
 
   /** The last entry: how the run ended. */
-  void end(RunEvent.Outcome outcome, String why, Instant now) throws IOException {
-    recording.journal().keep(new Entry.Ended(now, outcome.name().toLowerCase(Locale.ROOT), why));
+  void end(RunEvent.Outcome outcome, Optional<Cause> cause, Optional<String> waitingFor, Instant now)
+      throws IOException {
+    recording.journal().keep(new Entry.Ended(now, outcome.name().toLowerCase(Locale.ROOT),
+        cause.map(Cause::title).orElse(""), cause, waitingFor));
   }
 
   @Override

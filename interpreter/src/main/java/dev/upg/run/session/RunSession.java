@@ -223,7 +223,7 @@ public final class RunSession {
     fencing.ifPresent(stored -> stored.attach(run));
     var outcome = observer.execute(run);
     try {
-      journal.end(outcome, run.why(), clock.now());
+      journal.end(outcome, run.cause(), run.waitingFor(), clock.now());
     } catch (IOException e) {
       front.error("Can't write the run's result to its journal: " + FileErrors.reason(e)
           + (e instanceof StoreException

@@ -5,8 +5,8 @@ import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.NodeRecord;
+import dev.upg.run.journal.OpenScope;
 import dev.upg.run.journal.RunRecord;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,9 +48,9 @@ final class RunStatus implements EventListener {
         Entry.Intent::where);
   }
 
-  /** The same in full. */
+  /** The same with values and commands. */
   static String leftBehind(RunRecord record) {
-    return left(record, record.openScopes(), Entry.Intent::what);
+    return left(record, record.openScopes(OpenScope::brief), Entry.Intent::what);
   }
 
   private static String left(RunRecord record, List<String> scopes, Function<Entry.Intent, String> shown) {

@@ -1,5 +1,7 @@
 package dev.upg.run.state;
 
+import dev.upg.run.journal.OpenScope;
+import dev.upg.run.journal.OpenScope.Unrestored;
 import dev.upg.run.journal.Place;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +27,7 @@ public final class Progress {
   private final Set<String> begun = new LinkedHashSet<>();
   private final List<String> putBack = new ArrayList<>();
   /** By place: what could be put back after all isn't among them any more. */
-  private final Map<Place, String> notPutBack = new LinkedHashMap<>();
+  private final Map<Place, Unrestored> notPutBack = new LinkedHashMap<>();
   /** By place: scopes that remain on purpose after their blocks failed. */
   private final Map<Place, String> staying = new LinkedHashMap<>();
 
@@ -94,9 +96,8 @@ public final class Progress {
     return List.copyOf(staying.values());
   }
 
-  /** @param told the scope, its old values and why */
-  public synchronized void notPutBack(Place place, String told) {
-    notPutBack.put(place, told);
+  public synchronized void notPutBack(Place place, OpenScope scope, String why) {
+    notPutBack.put(place, new Unrestored(scope, why));
   }
 
   public synchronized List<String> done() {
@@ -124,12 +125,12 @@ public final class Progress {
     }).toList();
   }
 
-  public synchronized Map<Place, String> notPutBackByPlace() {
+  public synchronized Map<Place, Unrestored> notPutBackByPlace() {
     return new LinkedHashMap<>(notPutBack);
   }
 
   public synchronized List<String> notPutBack() {
-    return List.copyOf(notPutBack.values());
+    return notPutBack.values().stream().map(failed -> failed.text(OpenScope::text)).toList();
   }
 
   /** It is neither done, nor failed, nor left. */

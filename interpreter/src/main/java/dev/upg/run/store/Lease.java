@@ -103,7 +103,7 @@ final class Lease {
           ON CONFLICT (run, file, number) DO UPDATE SET data = excluded.data)
         SELECT %s FROM run""".formatted(EXPIRY, Database.DURABLE), row -> true, fence, token, Database.bytes(me.name()),
         Database.bytes(me.system()), me.pid(), release ? null : millis(), batch.to(),
-        ended.map(RunSummary::state).orElse(null),
+        ended.map(RunSummary::outcome).orElse(null),
         ended.map(StoredRun::encode).orElse(null), run, token, batch.from(), batch.to(), batch.from() == 0, fence,
         chunks.stream().map(Chunk::file).toArray(String[]::new), chunks.stream().mapToLong(Chunk::number).toArray(),
         connection.createArrayOf("bytea", chunks.stream().map(Chunk::data).toArray(byte[][]::new)))).isEmpty();

@@ -50,11 +50,11 @@ public record Evidence(List<Process> processes, Optional<String> practice, List<
    */
   public record Time(int process, Instant start, Optional<Instant> end) {}
 
-  /** The work on a node of a loop. */
-  public record Visit(Time time, String node, Optional<Boolean> succeeded) {}
+  /** The work on a node of a loop. It is {@code waiting} if it ended at a question that nobody could answer. */
+  public record Visit(Time time, String node, Optional<Boolean> succeeded, boolean waiting) {}
 
   /** @param node empty outside a loop over nodes */
-  public record Step(Time time, Optional<String> node, String title, Optional<Boolean> succeeded) {}
+  public record Step(Time time, Optional<String> node, String title, Optional<Boolean> succeeded, boolean waiting) {}
 
   /**
    * @param node where it ran

@@ -61,13 +61,14 @@ final class Intervals {
   void on(Object line, Instant at) {
     var now = new Time(process, at, Optional.empty());
     switch (line) {
-      case RunEvent.NodeStarted e -> visits.begin(e.node(), new Evidence.Visit(now, e.node(), Optional.empty()));
+      case RunEvent.NodeStarted e -> visits.begin(e.node(), new Evidence.Visit(now, e.node(), Optional.empty(), false));
       case RunEvent.NodeEnded e -> visits.end(e.node(), visit -> new Evidence.Visit(ended(visit.time(), at), e.node(),
-          e.stopped() ? Optional.empty() : Optional.of(e.succeeded())));
+          e.stopped() ? Optional.empty() : Optional.of(e.succeeded()), e.waiting()));
       case RunEvent.StepStarted e ->
-        steps.begin(List.of(e.node(), e.title()), new Evidence.Step(now, e.node(), e.title(), Optional.empty()));
+        steps.begin(List.of(e.node(), e.title()), new Evidence.Step(now, e.node(), e.title(), Optional.empty(), false));
       case RunEvent.StepEnded e -> steps.end(List.of(e.node(), e.title()),
-          step -> new Evidence.Step(ended(step.time(), at), e.node(), e.title(), Optional.of(e.succeeded())));
+          step -> new Evidence.Step(ended(step.time(), at), e.node(), e.title(), Optional.of(e.succeeded()),
+              e.waiting()));
       case RunEvent.CommandStarted e -> commands.begin(e.id(), new Evidence.Command(now, e.id(), e.node(), e.changes(),
           e.text(), e.input(), Optional.empty(), new ArrayList<>(), 0, 0));
       case EvidenceLine.CommandOutput e -> commands.change(e.id(), command -> printed(command, e));

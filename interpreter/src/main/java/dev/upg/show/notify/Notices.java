@@ -6,7 +6,6 @@ import dev.upg.run.journal.Caveats;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Makes notices of what happens in a run: its start, each node that is done, questions that wait, failures, its end. */
@@ -48,9 +47,11 @@ public final class Notices implements EventListener, AutoCloseable {
       case RunEvent.Asked e when e.person() ->
         send(Notice.Kind.QUESTION, e.at(), e.node(), "waiting for a decision in the terminal: "
             + e.diagnostic().title());
-      case RunEvent.Failed e -> send(Notice.Kind.FAILED, e.at(), e.node(), e.diagnostic().title());
+      case RunEvent.Failed e ->
+        send(Notice.Kind.FAILED, e.at(), e.node(), (e.waiting() ? "waiting: " : "") + e.diagnostic().title());
       case RunEvent.RunEnded e -> {
-        var text = new StringBuilder(e.outcome().name().toLowerCase(Locale.ROOT));
+        var text = new StringBuilder(e.word());
+        e.waitingFor().ifPresent(confirm -> text.append(" for an answer; resume with `--approve " + confirm + "`"));
         caveats.forEach((label, lines) -> lines.forEach(line -> text.append("\n" + label + ": " + line)));
         send(Notice.Kind.ENDED, e.at(), Optional.empty(), text.toString());
       }

@@ -75,7 +75,7 @@ final class Facts {
     html.close().close().open("tbody");
     report.nodes().forEach(node -> {
       html.open("tr").text("th", node.name(), "scope", "row").open("td").text("span", node.label(), "class",
-          "badge " + kind(node.result())).close();
+          "badge " + (node.waiting() ? "warn" : kind(node.result()))).close();
       version(node.before().orElse(""), "unknown");
       version(node.after().orElse(""), node.result() == NodeRow.Result.DONE ? "unknown" : "");
       html.text("td", node.took().map(TimeText::whole).orElse("")).text("td", node.why().isEmpty()

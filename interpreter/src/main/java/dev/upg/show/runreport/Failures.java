@@ -32,7 +32,8 @@ final class Failures {
     var standing = report.failures().stream().filter(report::stands).toList();
     var others = report.failures().stream().filter(problem -> !report.stands(problem)).toList();
     if (!standing.isEmpty()) {
-      section("failures", "What failed", standing, "problem bad");
+      section("failures", report.isWaiting() ? "Waiting for an answer" : "What failed", standing,
+          report.isWaiting() ? "problem warn" : "problem bad");
     } else if (!report.state().isGood() && report.state() != RunReport.State.RUNNING) {
       html.open("section", "id", "failures").text("h2", "What failed").open("article", "class", "problem bad").text(
           "h3",
@@ -118,8 +119,10 @@ final class Failures {
 
   private void next(RunRecord record) {
     if (record.state().canGoOn() && report.evidence().practice().isEmpty()) {
-      html.open("p").write("Next: run ").text("code", record.resume()).write(" to continue, or ").text("code",
-          record.abort()).write(" to restore settings and abandon the run.").close();
+      html.open("p").write("Next: run ").text("code", record.commands().getFirst().text()).write(" to continue, or ")
+          .text("code",
+              record.abort())
+          .write(" to restore settings and abandon the run.").close();
     }
   }
 

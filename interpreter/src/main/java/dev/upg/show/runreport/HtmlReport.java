@@ -41,7 +41,7 @@ public final class HtmlReport {
     html.empty("meta", "http-equiv", "Content-Security-Policy", "content",
         "default-src 'none'; style-src 'unsafe-inline'; img-src data:");
     html.empty("link", "rel", "icon", "href", "data:,").empty("meta", "name", "color-scheme", "content", "light dark");
-    html.text("title", title(report) + ": " + (violations.isEmpty() ? report.state().word() : REHEARSAL_FAILED))
+    html.text("title", title(report) + ": " + (violations.isEmpty() ? report.label() : REHEARSAL_FAILED))
         .style(css()).close().open("body");
     header(report, !violations.isEmpty(), times, html);
     html.open("main");
@@ -95,7 +95,8 @@ public final class HtmlReport {
     if (violated) {
       html.text("span", REHEARSAL_FAILED, "class", "badge bad").text("span", "the run " + report.state().word());
     } else {
-      html.text("span", report.state().word(), "class", "badge " + kind(report.state()));
+      html.text("span", report.label(), "class",
+          "badge " + kind(report.isWaiting() ? RunReport.State.STOPPED : report.state()));
     }
     html.text("span", report.worked().map(worked -> (report.state() == RunReport.State.RUNNING ? "for " : "after ")
         + TimeText.of(worked)).orElse("") + (report.why().isEmpty() || report.state() == RunReport.State.ABORTED

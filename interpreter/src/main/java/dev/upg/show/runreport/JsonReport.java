@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.journal.Caveats;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.RunRecord;
 import dev.upg.run.json.JsonOutput;
 import dev.upg.show.evidence.Evidence;
 import java.io.IOException;
@@ -42,6 +43,7 @@ public final class JsonReport {
   private void head() {
     json.put("version", VERSION).put("made", report.made().toString()).put("by", report.upg()).put("run", report.run())
         .put("title", report.title()).put("state", report.state().word()).put("why", report.why());
+    report.record().flatMap(RunRecord::waitingFor).ifPresent(confirm -> json.put("waitingFor", confirm));
     evidence.practice().ifPresent(text -> json.put("practice", text));
     report.began().ifPresent(at -> json.put("began", at.toString()));
     report.last().ifPresent(at -> json.put("last", at.toString()));

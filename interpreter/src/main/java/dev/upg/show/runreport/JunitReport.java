@@ -101,7 +101,8 @@ public final class JunitReport {
       case SUCCEEDED -> "";
       case RUNNING -> "it isn't over";
       case DIED -> "the process died before the run's end";
-      case ABORTED, FAILED, STOPPED, DAMAGED -> report.why().isEmpty() ? report.state().word() : report.why();
+      case ABORTED, FAILED, STOPPED, DAMAGED ->
+        report.why().isEmpty() ? report.state().word() : (report.isWaiting() ? "waiting: " : "") + report.why();
     };
     var text = report.state() == RunReport.State.ABORTED
         ? "aborted: only settings were restored"

@@ -19,10 +19,11 @@ import java.util.Optional;
  * @param took what was worked on it, all loops and processes together; empty when that isn't known
  * @param steps their titles, each once; those that failed and weren't made later end in {@code (failed)}
  * @param why it was left out; empty otherwise
+ * @param waiting whether its work last ended at a question that nobody could answer
  */
 record NodeRow(String name, Result result, String status, Optional<String> before, Optional<String> after,
     Optional<Duration> took,
-    List<String> steps, String why) {
+    List<String> steps, String why, boolean waiting) {
 
   enum Result {
     FAILED, HALF_DONE, NOT_STARTED, DONE, LEFT_OUT, GIVEN_UP,
@@ -46,7 +47,9 @@ record NodeRow(String name, Result result, String status, Optional<String> befor
   }
 
   String label() {
-    return result == Result.FAILED && !status.equals(result.label()) ? "failed, " + status : status;
+    return result == Result.FAILED && !status.equals(result.label())
+        ? (waiting ? "waiting, " : "failed, ") + status
+        : status;
   }
 
   /** Whether the run has left work there. */
@@ -95,15 +98,14 @@ record NodeRow(String name, Result result, String status, Optional<String> befor
     var took = visits.isEmpty()
         ? Optional.<Duration>empty()
         : Optional.of(visits.stream().map(visit -> evidence.took(visit.time())).reduce(Duration.ZERO, Duration::plus));
-    Map<String, Boolean> steps = new LinkedHashMap<>();
+    Map<String, String> steps = new LinkedHashMap<>();
     evidence.steps().stream().filter(step -> step.node().equals(Optional.of(node))).forEach(
-        step -> steps.put(step.title(), step.succeeded().orElse(false)));
+        step -> steps.put(step.title(),
+            step.succeeded().orElse(false) ? "" : step.waiting() ? " (waiting)" : " (failed)"));
     var why = result == Result.LEFT_OUT ? evidence.leftOut().get(node) : "";
     return new NodeRow(node, result, status, versions.flatMap(Evidence.Versions::before), versions.flatMap(
         Evidence.Versions::after), took,
-        steps.entrySet().stream().map(step -> step.getKey() + (step.getValue()
-            ? ""
-            : " (failed)")).toList(),
-        why);
+        steps.entrySet().stream().map(step -> step.getKey() + step.getValue()).toList(), why,
+        !visits.isEmpty() && visits.getLast().waiting());
   }
 }

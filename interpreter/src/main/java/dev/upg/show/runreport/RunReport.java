@@ -57,6 +57,16 @@ public record RunReport(String run, String title, State state, String why, Optio
         made, upg);
   }
 
+  /** Whether it stopped at a question that nobody could answer. */
+  boolean isWaiting() {
+    return record.flatMap(RunRecord::waitingFor).isPresent();
+  }
+
+  /** Its state, for people. */
+  String label() {
+    return isWaiting() ? "waiting" : state.word();
+  }
+
   /** To the playbook's questions. */
   List<GivenAnswer> answers() {
     return record.map(RunRecord::answers).orElse(List.of());

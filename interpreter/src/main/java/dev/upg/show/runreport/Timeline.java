@@ -129,12 +129,14 @@ final class Timeline {
 
   private void draw(Lane one, int y) {
     boolean roomy = lane == ROOMY;
-    one.visits.forEach(visit -> bar("visit" + result(visit.succeeded()), visit.time(), y + 2, lane - 4, "", visit.node()
-        + ": " + span(visit.time())));
+    one.visits.forEach(visit -> bar("visit" + result(visit.succeeded().filter(any -> !visit.waiting())), visit.time(),
+        y + 2, lane - 4, "", visit.node()
+            + ": " + span(visit.time())));
     one.scopes.stream().filter(scope -> scope.node().isPresent()).forEach(scope -> bar("scope" + (scope.putBack()
         .orElse(false) ? "" : " open"), scope.time(), y + 2, 2, "", title(scope)));
-    one.steps.forEach(step -> bar("step" + result(step.succeeded()), step.time(), y + (roomy ? 6 : 4), roomy ? 11 : 7,
-        roomy ? step.title() : "", step.title() + ": " + span(step.time()) + word(step.succeeded())));
+    one.steps.forEach(step -> bar("step" + result(step.succeeded().filter(any -> !step.waiting())), step.time(),
+        y + (roomy ? 6 : 4), roomy ? 11 : 7,
+        roomy ? step.title() : "", step.title() + ": " + span(step.time()) + word(step)));
     one.changes.forEach(command -> bar("cmd", command.time(), y + (roomy ? 19 : 12), roomy ? 3 : 2, "", command.text()
         .lines().findFirst().orElse("") + ": " + span(command.time())));
     one.waits.forEach(wait -> bar("wait" + result(wait.held()), wait.time(), y + (roomy ? 23 : 15), roomy ? 4 : 3, "",
@@ -176,7 +178,7 @@ final class Timeline {
     html.close().close().open("tbody");
     var rows = evidence.steps().stream().limit(ROWS).toList();
     rows.forEach(step -> row(times.clock(step.time().start()), evidence.took(step.time()), step.node(),
-        step.title(), word(step.succeeded()).replace(", ", "")));
+        step.title(), word(step).replace(", ", "")));
     html.close().close().close();
     if (evidence.steps().size() > rows.size()) {
       html.text("p", RunReport.count(evidence.steps().size() - rows.size(), "more step")
@@ -200,8 +202,9 @@ final class Timeline {
   }
 
   private static boolean failed(Lane lane) {
-    return lane.visits.stream().anyMatch(visit -> !visit.succeeded().orElse(true)) || lane.steps.stream().anyMatch(
-        step -> !step.succeeded().orElse(true));
+    return lane.visits.stream().anyMatch(visit -> !visit.succeeded().orElse(true) && !visit.waiting())
+        || lane.steps.stream().anyMatch(
+            step -> !step.succeeded().orElse(true) && !step.waiting());
   }
 
   private String title(Evidence.Scope scope) {
@@ -218,8 +221,9 @@ final class Timeline {
     return succeeded.map(made -> made ? " ok" : " bad").orElse(" cut");
   }
 
-  private static String word(Optional<Boolean> succeeded) {
-    return succeeded.map(made -> made ? ", done" : ", failed").orElse(", interrupted");
+  private static String word(Evidence.Step step) {
+    return step.succeeded().map(made -> made ? ", done" : step.waiting() ? ", waiting" : ", failed")
+        .orElse(", interrupted");
   }
 
   private static String percent(double at) {

@@ -22,6 +22,7 @@ import java.util.Locale;
  * why        the title of what ended it; empty when nothing failed
  * takenOver  {run user host at} who took the cluster from it, for which run; only until it goes on
  * waits      the question whose answer it waits for; only while it does
+  * waitingFor the name for {@code --approve}; only if it stopped at a question that nobody could answer. Its state is failed
  * stopping   whether it was asked to stop, and is at work still
  * incomplete whether it ended well and the journal lacks its last records
  * practice   whether its cluster was a model
@@ -56,6 +57,7 @@ public final class RunJson {
     record.rollout().ifPresent(id -> json.put("rollout", id));
     TakenOver.of(record.folder()).ifPresent(taken -> json.putObject("takenOver").put("run", taken.run()).put("user",
         taken.user()).put("host", taken.host()).put("at", taken.at().toString()));
+    record.waitingFor().ifPresent(confirm -> json.put("waitingFor", confirm));
     record.waits().ifPresent(question -> json.put("waits", question));
     json.put("stopping", record.stopping()).put("incomplete", record.isIncomplete())
         .put("practice", record.opened().facts().containsKey("practice")).put("last", record.last()

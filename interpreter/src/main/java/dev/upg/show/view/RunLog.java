@@ -19,6 +19,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -83,7 +84,8 @@ public final class RunLog implements EventListener, AutoCloseable {
             "node " + (e.isDone() ? "succeeded" : e.word()) + " after " + TimeText.of(e.took()));
       case RunEvent.StepStarted e -> line(e, e.node(), "step started: " + e.title());
       case RunEvent.StepEnded e ->
-        line(e, e.node(), "step " + ended(e.succeeded()) + " after " + TimeText.of(e.took()) + ": " + e.title());
+        line(e, e.node(), "step " + (e.waiting() ? "waiting" : ended(e.succeeded())) + " after " + TimeText.of(e.took())
+            + ": " + e.title());
       case RunEvent.CommandStarted e -> started(e);
       case RunEvent.CommandOutput e ->
         detail(e, node(e.node()), e.id() + (e.stream() == Stream.STDOUT ? "| " : "! ") + e.line());
@@ -107,7 +109,7 @@ public final class RunLog implements EventListener, AutoCloseable {
       case RunEvent.Said e -> line(e, e.node(), "message: " + e.text());
       case RunEvent.VersionSeen e ->
         line(e, node(e.node()), "version before " + e.before().orElse("?") + ", after " + e.after().orElse("?"));
-      case RunEvent.Failed e -> line(e, e.node(), new Renderer(false).render(e.cause()));
+      case RunEvent.Failed e -> line(e, e.node(), new Renderer(false).render(e.cause(), e.word()));
       case RunEvent.Asked e ->
         line(e, e.node(), (e.person() ? "asking the operator about\n" : "failed, handled by --on-failure:\n")
             + new Renderer(false).render(e.diagnostic()));
@@ -124,7 +126,8 @@ public final class RunLog implements EventListener, AutoCloseable {
       case RunEvent.Measured e ->
         line(e, Optional.empty(), "measured: " + e.title() + ": " + TimeText.of(e.total()) + parts(e));
       case RunEvent.RunEnded e -> {
-        line(e, Optional.empty(), "run finished: " + e.outcome() + " after " + TimeText.of(e.took()));
+        line(e, Optional.empty(),
+            "run finished: " + e.word().toUpperCase(Locale.ROOT) + " after " + TimeText.of(e.took()));
         e.status().ifPresent(status -> line(e, Optional.empty(), String.join("\n", StatusBlock.plain(status, zone))));
       }
     }

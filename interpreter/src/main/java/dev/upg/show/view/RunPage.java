@@ -6,9 +6,11 @@ import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.journal.Caveats;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.NodeRecord;
+import dev.upg.run.journal.OpenScope;
 import dev.upg.run.journal.Reasons;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.session.TakenOver;
+import dev.upg.show.view.Screen.Style;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -28,9 +30,11 @@ public final class RunPage {
   private final Optional<String> damage;
   private final String log;
   private final ZoneId zone;
+  private final Screen screen;
   private final List<String> lines = new ArrayList<>();
 
-  private RunPage(RunRecord record, Optional<String> damage, String log, ZoneId zone) {
+  private RunPage(RunRecord record, Optional<String> damage, String log, ZoneId zone, Screen screen) {
+    this.screen = screen;
     this.record = record;
     this.damage = damage;
     this.log = log;
@@ -38,13 +42,13 @@ public final class RunPage {
   }
 
   /** @param log where its log is, as seen from here */
-  public static List<String> lines(RunRecord record, String log, ZoneId zone) {
-    return lines(new RunPage(record, Optional.empty(), log, zone));
+  public static List<String> lines(RunRecord record, String log, ZoneId zone, Screen screen) {
+    return lines(new RunPage(record, Optional.empty(), log, zone, screen));
   }
 
   /** What a journal says up to its damage. */
-  public static List<String> before(String damage, RunRecord record, String log, ZoneId zone) {
-    return lines(new RunPage(record, Optional.of(damage), log, zone));
+  public static List<String> before(String damage, RunRecord record, String log, ZoneId zone, Screen screen) {
+    return lines(new RunPage(record, Optional.of(damage), log, zone, screen));
   }
 
   private static List<String> lines(RunPage page) {
@@ -77,6 +81,9 @@ public final class RunPage {
   }
 
   private String state() {
+    if (record.waitingFor().isPresent()) {
+      return "waiting for an answer";
+    }
     var word = record.state().name().toLowerCase(Locale.ROOT);
     if (isRunning()) {
       return word
@@ -133,14 +140,18 @@ public final class RunPage {
 
   private void end() {
     var status = new ClusterStatus(record.status().nodes(), record.openScopes(),
-        record.status().health().map(RunPage::dated), commands());
-    lines.addAll(StatusBlock.plain(status, zone));
+        record.status().health().map(RunPage::dated), commands(), record.openScopes(OpenScope::brief));
+    var below = new ArrayList<>(StatusBlock.commands(status.commands(), screen));
     if (canGoOn() && !record.secrets().isEmpty()) {
-      row("", "FILE must set " + String.join(", ", record.secrets()) + ": secrets aren't stored");
+      below.addAll(StatusBlock.row("",
+          "FILE must set " + String.join(", ", record.secrets()) + ": secrets aren't stored", Style.PLAIN, screen));
     }
-    row("log", log);
-    row("report",
-        "upg report " + record.folder().name() + record.folder().storeOption() + "   generates an HTML report");
+    below.addAll(StatusBlock.commands(List.of(new Command("log", log, ""),
+        new Command("report", "upg report " + record.folder().name() + record.folder().storeOption(),
+            "generates an HTML report")),
+        screen));
+    lines.addAll(Ending.lines(StatusBlock.lines(status, screen, zone),
+        record.cause().map(cause -> new CauseText(cause, record.waitingFor().isPresent(), screen)), below, 0, screen));
   }
 
   /** A check that passed when the run ended says nothing of now. */
@@ -161,11 +172,10 @@ public final class RunPage {
                   : ", like Ctrl-C")));
     }
     if (record.state().canGoOn() && isOfPractice()) {
-      return List.of(Command.AGAIN);
+      return List.of(record.waitingFor().map(Command.AGAIN::approving).orElse(Command.AGAIN));
     }
     return canGoOn()
-        ? Command.toContinue(record.resume(), record.state() == RunRecord.State.FAILED ? Command.FIX_FIRST : "", record
-            .abort())
+        ? record.commands()
         : List.of();
   }
 
@@ -189,6 +199,6 @@ public final class RunPage {
 
   private void row(String title, String text) {
     // Old values, and what failed, may hold what a command printed.
-    lines.add("%-13s%s".formatted(title, Cells.visible(text)).stripTrailing());
+    lines.addAll(StatusBlock.row(title, Cells.visible(text), Style.PLAIN, screen));
   }
 }

@@ -21,6 +21,11 @@ public record Screen(boolean live, boolean colour, boolean unicode, IntSupplier 
     return new Screen(false, false, unicode, () -> USUAL_WIDTH, () -> USUAL_HEIGHT);
   }
 
+  /** Off a terminal no line is cut or wrapped: a log is searched rather than looked at. */
+  int lineWidth() {
+    return live ? width.getAsInt() : Integer.MAX_VALUE;
+  }
+
   String mark(Mark mark) {
     return unicode ? mark.unicode() : mark.ascii();
   }

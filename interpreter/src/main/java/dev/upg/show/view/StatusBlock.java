@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How the cluster is, on a few lines: which nodes run which version, which may be down, what is still set, whether the health check passes, what can be
@@ -26,36 +27,43 @@ public final class StatusBlock {
   private static final int MAY_BE_DOWN = 50;
 
   private final Screen screen;
-  private final int width;
+
   private final List<String> lines = new ArrayList<>();
 
-  private StatusBlock(Screen screen, int width) {
+  private StatusBlock(Screen screen) {
     this.screen = screen;
-    this.width = width;
+
   }
 
-  /** For a file or a pipe. */
+  /** For the log: with every saved value. */
   public static List<String> plain(ClusterStatus status, ZoneId zone) {
-    return lines(status, Screen.plain(true), Integer.MAX_VALUE, zone);
+    var screen = Screen.plain(true);
+    return Stream
+        .concat(lines(status, status.settings(), screen, zone).stream(), commands(status.commands(), screen).stream())
+        .toList();
   }
 
-  /** @param width of the longest line; commands are never broken */
-  static List<String> lines(ClusterStatus status, Screen screen, int width, ZoneId zone) {
-    var block = new StatusBlock(screen, width);
+  /** Without the commands. */
+  static List<String> lines(ClusterStatus status, Screen screen, ZoneId zone) {
+    return lines(status, status.briefSettings(), screen, zone);
+  }
+
+  private static List<String> lines(ClusterStatus status, List<String> settings, Screen screen, ZoneId zone) {
+    var block = new StatusBlock(screen);
     block.nodes(status.nodes());
-    block.rows("still set", status.settings().isEmpty() ? List.of("nothing") : status.settings(),
-        status.settings().isEmpty() ? Style.PLAIN : Style.YELLOW);
+    block.rows("still set", settings.isEmpty() ? List.of("nothing") : settings,
+        settings.isEmpty() ? Style.PLAIN : Style.YELLOW);
     status.health().ifPresent(health -> block.row("health check", health.passes().map(passes -> passes
         ? "passes: "
         : "FAILS: ").orElse("unknown: ") + Cells.oneLine(health.text()) + " ("
         + CLOCK.format(health.at().atZone(zone))
         + ")", health.passes().map(passes -> passes ? Style.GREEN : Style.RED).orElse(Style.YELLOW)));
-    block.commands(status.commands());
+
     return block.lines;
   }
 
-  static List<String> lines(Caveats caveats, Screen screen, int width) {
-    var block = new StatusBlock(screen, width);
+  static List<String> lines(Caveats caveats, Screen screen) {
+    var block = new StatusBlock(screen);
     caveats.forEach((title, texts) -> block.rows(title, texts, Style.YELLOW));
     return block.lines;
   }
@@ -94,11 +102,23 @@ public final class StatusBlock {
     return version + node.word();
   }
 
-  private void commands(List<Command> commands) {
+  /** A command is never broken. If a remark doesn't fit beside its command, it goes below. */
+  static List<String> commands(List<Command> commands, Screen screen) {
     int longest = commands.stream().filter(command -> !command.remark().isEmpty())
         .mapToInt(command -> Cells.width(command.text())).max().orElse(0);
-    commands.forEach(command -> lines.add((screen.paint(Style.DIM, Cells.pad(command.purpose(), TITLE)) + screen.paint(
-        Style.BOLD, Cells.pad(Cells.visible(command.text()), longest)) + "   " + command.remark()).stripTrailing()));
+    var lines = new ArrayList<String>();
+    for (var command : commands) {
+      var text = Cells.visible(command.text());
+      var line = screen.paint(Style.DIM, Cells.pad(command.purpose(), TITLE)) + screen.paint(Style.BOLD, text);
+      var remark = " ".repeat(Math.max(0, longest - Cells.width(text))) + "   " + command.remark();
+      if (command.remark().isEmpty() || TITLE + Cells.width(text + remark) <= screen.lineWidth()) {
+        lines.add((line + remark).stripTrailing());
+      } else {
+        lines.add(line);
+        lines.addAll(row("", command.remark(), Style.PLAIN, screen));
+      }
+    }
+    return lines;
   }
 
   private void rows(String title, List<String> texts, Style style) {
@@ -107,26 +127,18 @@ public final class StatusBlock {
     }
   }
 
-  /** Nothing is cut: it is what the reader came for. */
   private void row(String title, String text, Style style) {
-    var lead = screen.paint(Style.DIM, Cells.pad(title, TITLE));
-    for (var line : wrapped(text, Math.max(width - TITLE, TITLE))) {
-      lines.add(lead + screen.paint(style, line));
-      lead = " ".repeat(TITLE);
-    }
+    lines.addAll(row(title, text, style, screen));
   }
 
-  private static List<String> wrapped(String text, int width) {
+  /** Nothing is cut: it is what the reader came for. */
+  static List<String> row(String title, String text, Style style, Screen screen) {
+    var wrap = new Wrap(TITLE, screen.lineWidth());
     var lines = new ArrayList<String>();
-    var line = new StringBuilder();
-    for (var word : text.split(" ")) {
-      if (!line.isEmpty() && Cells.width(line + " " + word) > width) {
-        lines.add(line.toString());
-        line.setLength(0);
-      }
-      line.append(line.isEmpty() ? "" : " ").append(word);
+    for (var row : wrap.rows(text, text.contains("`upg "))) {
+      lines.add(((lines.isEmpty() ? screen.paint(Style.DIM, Cells.pad(title, TITLE)) : wrap.lead(row))
+          + screen.paint(style, row)).stripTrailing());
     }
-    lines.add(line.toString());
     return lines;
   }
 }

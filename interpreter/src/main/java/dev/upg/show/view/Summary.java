@@ -1,7 +1,9 @@
 package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.machines.clock.TimeText;
+import dev.upg.run.event.Cause;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Caveats;
@@ -11,15 +13,17 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a run has come to: a row for each node met in a loop, what was put back, and how it ended. */
 final class Summary {
-  /** So many parts of a measurement are named. */
+  /** So many parts of a measurement, or texts of a scope, are named. */
   private static final int LONGEST = 3;
 
   private final Map<String, Row> rows = new LinkedHashMap<>();
@@ -29,6 +33,7 @@ final class Summary {
   private final List<RunEvent.Decided> skipped = new ArrayList<>();
   private final Caveats caveats = new Caveats();
   private boolean practice;
+  private Optional<Cause> cause = Optional.empty();
 
   private static final class Row {
     /** Why the last loop that wanted to work on it left it out. */
@@ -51,6 +56,8 @@ final class Summary {
   }
 
   private static final class Scope {
+    /** They may differ from node to node. */
+    private final Set<String> texts = new LinkedHashSet<>();
     private int restored;
     private int notRestored;
   }
@@ -74,6 +81,7 @@ final class Summary {
       }
       case RunEvent.ScopeLeft e -> {
         var scope = scope(e.scope());
+        scope.texts.add(Cells.oneLine(e.text().isEmpty() ? e.scope() : e.text()));
         scope.restored += e.succeeded() ? 1 : 0;
         scope.notRestored += e.succeeded() ? 0 : 1;
       }
@@ -84,6 +92,7 @@ final class Summary {
           e.node().ifPresent(node -> row(node).skipped = true);
         }
       }
+      case RunEvent.Failed e when e.node().isEmpty() -> cause = Optional.of(Cause.of(e.cause()));
       case RunEvent.CheckFailing e -> failing.add(e);
       case RunEvent.Measured e -> measured.add(e);
       default -> {
@@ -92,7 +101,7 @@ final class Summary {
   }
 
   /**
-   * Of a run that didn't succeed, how the cluster is left comes last, and says of its nodes and settings all there is to say.
+   * Of a run that didn't succeed, the {@link Ending} says all there is to say of nodes and settings.
    *
    * @param width of the longest line
    * @param here what the run took on this machine, where its own clock is another one
@@ -120,17 +129,21 @@ final class Summary {
       lines.add("");
     }
     if (!caveats.isEmpty()) {
-      lines.addAll(StatusBlock.lines(caveats, screen, width));
+      lines.addAll(StatusBlock.lines(caveats, screen));
       lines.add("");
     }
-    lines.add(outcome(end, screen, here));
+    var state = new ArrayList<>(List.of(outcome(end, screen, here)));
     if (practice) {
-      lines.add("This was a practice run on a temporary cluster.");
+      state.add("This was a practice run on a temporary cluster.");
     }
     end.status().ifPresent(status -> {
-      lines.add("");
-      lines.addAll(StatusBlock.lines(status, screen, width, zone));
+      state.add("");
+      state.addAll(StatusBlock.lines(status, screen, zone));
     });
+    // The view adds the log's name, and whether nothing was changed.
+    lines.addAll(Ending.lines(state, cause.map(known -> new CauseText(known, end.waitingFor().isPresent(), screen)),
+        StatusBlock.commands(end.status().map(ClusterStatus::commands).orElse(List.of()), screen),
+        end.unchanged() ? 2 : 1, screen));
     return lines;
   }
 
@@ -156,13 +169,14 @@ final class Summary {
   private List<String> scopes(Screen screen, int width) {
     var table = new Table();
     table.row(head("settings"));
-    scopes.forEach((text, scope) -> {
+    scopes.values().forEach(scope -> {
       var all = scope.notRestored == 0;
       int count = scope.restored + scope.notRestored;
       var times = count == 1
           ? ""
           : all ? " (" + count + (screen.unicode() ? "×)" : "x)") : " (" + scope.notRestored + " of " + count + ")";
-      table.row(Cell.of((all ? "restored" : "NOT restored") + times, all ? Style.GREEN : Style.RED), Cell.of(text));
+      table.row(Cell.of((all ? "restored" : "NOT restored") + times, all ? Style.GREEN : Style.RED),
+          Cell.of(Names.of(scope.texts, LONGEST)));
     });
     return table.lines(screen, width);
   }
@@ -207,7 +221,9 @@ final class Summary {
         + here.map(time -> " of simulated time (" + TimeText.whole(time) + " real time)").orElse("");
     return switch (end.outcome()) {
       case SUCCEEDED -> screen.paint(Style.GREEN, "Succeeded") + " in " + took + ".";
-      case FAILED -> screen.paint(Style.RED, "Failed") + " after " + took + ".";
+      case FAILED -> (end.waitingFor().isPresent()
+          ? screen.paint(Style.YELLOW, "Waiting") + " for an answer"
+          : screen.paint(Style.RED, "Failed")) + " after " + took + ".";
       case STOPPED -> screen.paint(Style.YELLOW, "Stopped") + " after " + took + ".";
       case ABORTED -> screen.paint(Style.GREEN, "Aborted") + " after " + took
           + ". Unfinished nodes were left as they are; run `upg show` for details.";

@@ -5,6 +5,7 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Renderer;
 import dev.upg.machines.clock.TimeText;
 import dev.upg.machines.host.OutputListener.Stream;
+import dev.upg.run.event.Cause;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.show.view.LivePanel.Keys;
@@ -37,6 +38,9 @@ public final class TextView implements EventListener {
   private static final int NODE_COLUMN = 24;
   /** A pause this long is shown even inside the library. */
   private static final int LONG_PAUSE_SECONDS = 30;
+
+  /** The failure prompt takes at most these. */
+  private static final int PROMPT_ROWS = 9;
 
   private final PrintWriter out;
   private final Screen screen;
@@ -186,6 +190,10 @@ public final class TextView implements EventListener {
         blank();
         line(e.at(), Optional.of(e.node()), Mark.BEGINS, Style.BOLD, e.index() + " of " + e.total());
       }
+      case RunEvent.NodeEnded e when e.waiting() ->
+        line(e.at(), Optional.of(e.node()), Mark.ATTENTION, Style.YELLOW, e.word());
+      case RunEvent.StepEnded e when e.waiting() ->
+        line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW, Cells.oneLine(e.title()) + ": waiting");
       case RunEvent.NodeEnded e -> line(e.at(), Optional.of(e.node()), e.succeeded(),
           !e.succeeded() && stops > 0
               ? "unfinished"
@@ -226,7 +234,9 @@ public final class TextView implements EventListener {
       case RunEvent.ScopeEntered e ->
         line(e.at(), e.node(), Mark.DONE, Style.GREEN, "with " + textOr(e.text(), e.scope()));
       case RunEvent.ScopeLeft e -> line(e.at(), e.node(), e.succeeded(),
-          (e.succeeded() ? "restored " : "NOT restored: ") + textOr(e.text(), e.scope()), "");
+          (e.succeeded() ? "restored " : e.unsure() ? "may be set, and restoring failed: " : "NOT restored: ")
+              + textOr(e.text(), e.scope()),
+          "");
       case RunEvent.GuardEntered e ->
         line(e.at(), e.node(), Mark.DONE, Style.GREEN, "guard " + Cells.oneLine(e.condition()));
       case RunEvent.GuardBroken e -> broken(e);
@@ -236,14 +246,14 @@ public final class TextView implements EventListener {
       case RunEvent.VersionSeen e -> {
       }
       case RunEvent.Failed e -> {
-        blank();
-        print(new Renderer(screen.colour()).render(e.cause()));
-        blank();
+        // The summary ends with the failure that ends the run.
+        if (e.node().isPresent() || verbosity > 0) {
+          failure(e, Integer.MAX_VALUE);
+          blank();
+        }
       }
-      case RunEvent.Asked e -> {
-        blank();
-        print(new Renderer(screen.colour()).render(e.diagnostic()));
-      }
+      case RunEvent.Asked e -> failure(new RunEvent.Failed(e.at(), e.node(), e.diagnostic()),
+          e.person() ? screen.height().getAsInt() - PROMPT_ROWS : Integer.MAX_VALUE);
       case RunEvent.Decided e -> decided(e);
       case RunEvent.Answered e -> {
         // A person sees what was typed.
@@ -276,6 +286,15 @@ public final class TextView implements EventListener {
   /** The source is shown where there is no text, and beside it on request. */
   private String textOr(String text, String source) {
     return Cells.oneLine(text.isEmpty() ? source : verbosity > 0 ? text + " [" + source + "]" : text);
+  }
+
+  private void failure(RunEvent.Failed e, int rows) {
+    blank();
+    if (verbosity > 0) {
+      print(new Renderer(screen.colour()).render(e.cause(), e.word()));
+    } else {
+      new CauseText(Cause.of(e.cause()), e.waiting(), screen).endingWithin(rows).forEach(this::print);
+    }
   }
 
   private void title(RunEvent.RunStarted e) {
@@ -411,9 +430,8 @@ public final class TextView implements EventListener {
         + screen.paint(Style.DIM, tail));
   }
 
-  /** Off a terminal nothing is cut: a log is searched rather than looked at. */
   private int width() {
-    return screen.live() ? screen.width().getAsInt() : Integer.MAX_VALUE;
+    return screen.lineWidth();
   }
 
   private void blank() {

@@ -68,6 +68,14 @@ class StatusReaderTest {
   }
 
   @Test
+  void noNodeIsDownForAJobThatNeverStarted() {
+    begin("web-1");
+    change("1[web-1]/0#0", "web-1");
+    entries.add(new Entry.Dropped(AT, Place.parse("1[web-1]/0#0"), Entry.Dropped.NEVER_STARTED));
+    assertEquals(State.NOT_TOUCHED, state("web-1"));
+  }
+
+  @Test
   void aCommandOutsideOfLoopsLeavesItsNodeChanged() {
     change("0#0", "web-1");
     assertEquals(State.MAY_BE_DOWN, state("web-1"));

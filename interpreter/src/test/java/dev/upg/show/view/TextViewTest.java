@@ -127,7 +127,7 @@ class TextViewTest {
     show(Recorded.failing(), terminal(40), 0);
     var lines = written.toString().lines().toList();
     Golden.compare(EXPECTED.resolve("narrow-summary.txt"),
-        String.join("\n", lines.subList(lines.size() - 14, lines.size())));
+        String.join("\n", lines.subList(lines.indexOf("Failed after 1m 35s."), lines.size())));
   }
 
   @Test

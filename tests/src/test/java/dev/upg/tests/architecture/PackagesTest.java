@@ -82,7 +82,7 @@ final class PackagesTest {
           view: clock diagnostic event host journal plan session source
           evidence: event host journal json
           report: diagnostic json source
-          runreport: clock diagnostic evidence journal json report
+          runreport: clock diagnostic event evidence journal json report
           notify: diagnostic event journal
           rehearse: bind builtin check clock diagnostic effect eval event evidence execute host inventory journal json local practice report runreport session shell source tree type value view
           lsp: check compile diagnostic format inventory library lint parse source tree type worstcase

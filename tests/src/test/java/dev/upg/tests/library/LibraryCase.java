@@ -91,7 +91,8 @@ public record LibraryCase(Path file, String playbook) {
     var run = new Run(new Program(bound, natives, 1), Cluster.of(connector), clock, event -> {
       switch (event) {
         case RunEvent.Said(var at, var node, var text) -> said.add(text);
-        case RunEvent.Failed(var at, var node, var diagnostic, var facts) -> failed.add(diagnostic.toString());
+        case RunEvent.Failed(var at, var node, var diagnostic, var facts, var waiting) ->
+          failed.add(diagnostic.toString());
         default -> {
           // Not looked at.
         }

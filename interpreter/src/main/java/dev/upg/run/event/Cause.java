@@ -1,0 +1,78 @@
+package dev.upg.run.event;
+
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Label;
+import dev.upg.language.diagnostic.Note;
+import dev.upg.language.library.Library;
+import dev.upg.language.source.Span;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * A failure for the operator: named facts, with the chain of calls folded into two places. The journal keeps the one that ended a run.
+ *
+ * @param code such as {@code UPG9001}
+ * @param facts {@code at}, {@code library} and {@code result}, where they say something, and the notes of the diagnostic
+ */
+public record Cause(String code, String title, List<Note> facts) {
+  /** Their label adds nothing to the title. */
+  private static final Set<Code> SELF_EXPLANATORY = Set.of(Code.FAILED_BY_PLAYBOOK, Code.INTERRUPTED);
+  /** Their label is about an expression. */
+  private static final Set<Code> OF_EXPRESSION = Set.of(Code.NOT_MET, Code.WAIT_TIMED_OUT, Code.GUARD_BROKEN,
+      Code.BAD_VALUE);
+
+  public Cause {
+    facts = List.copyOf(facts);
+  }
+
+  public static Cause of(Diagnostic diagnostic) {
+    var facts = new ArrayList<Note>();
+    diagnostic.at().ifPresent(outer -> {
+      var inner = outer.text().equals(Label.IN_THIS_CALL) ? diagnostic.related().getFirst() : outer;
+      facts.addAll(places(outer.span(), inner.span()));
+      var result = result(diagnostic, inner);
+      if (!result.isEmpty()) {
+        facts.add(new Note("result", result));
+      }
+    });
+    facts.addAll(diagnostic.notes());
+    return new Cause(diagnostic.code().id(), diagnostic.title(), facts);
+  }
+
+  private static List<Note> places(Span outer, Span inner) {
+    if (inner.equals(outer)) {
+      // What concerns the whole run points at the playbook's title.
+      return outer.file().lineText(outer.line()).startsWith("playbook ")
+          ? List.of()
+          : List.of(new Note("at", outer.toString()));
+    }
+    return isInLibrary(inner)
+        ? List.of(new Note("at", outer.toString()), new Note("library", inner.toString()))
+        : List.of(new Note("at", inner + ", called from " + outer));
+  }
+
+  private static String result(Diagnostic diagnostic, Label inner) {
+    var notes = diagnostic.notes();
+    if (SELF_EXPLANATORY.contains(diagnostic.code())
+        || notes.stream().anyMatch(note -> note.text().endsWith(inner.text()))) {
+      return "";
+    }
+    var source = "`" + inner.span().text().strip() + "`";
+    boolean needsSource = OF_EXPRESSION.contains(diagnostic.code()) && !isInLibrary(inner.span())
+        && !source.contains("\n") && notes.stream().noneMatch(note -> note.text().startsWith(source));
+    return inner.text() + (needsSource ? ": " + source : "");
+  }
+
+  private static boolean isInLibrary(Span span) {
+    return span.file().name().startsWith(Library.PREFIX);
+  }
+
+  /** The same with each text replaced. */
+  public Cause masked(UnaryOperator<String> mask) {
+    return new Cause(code, mask.apply(title),
+        facts.stream().map(fact -> new Note(fact.name(), mask.apply(fact.text()))).toList());
+  }
+}
