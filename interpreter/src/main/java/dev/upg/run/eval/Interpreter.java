@@ -20,6 +20,9 @@ public interface Interpreter {
   /** A node's version before or after its upgrade. */
   void versionSeen(String node, Optional<String> before, Optional<String> after, Site site);
 
+  /** Stores a note of the library. Only a run does. */
+  default void note(String key, String value) {}
+
   /** A context of its own for a thread that probes ahead. */
   Context ahead();
 

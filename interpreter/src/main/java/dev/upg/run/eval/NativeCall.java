@@ -7,6 +7,7 @@ import dev.upg.run.effect.CommandEffect;
 import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.effect.RemoteRequest;
+import dev.upg.run.state.Notes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -89,6 +90,14 @@ public final class NativeCall {
   /** Reports a node's version, also to whoever resumes the run. */
   public void versionSeen(String node, Optional<String> before, Optional<String> after) {
     frame.context().interpreter().versionSeen(node, before, after, frame);
+  }
+
+  public void note(String key, String value) {
+    frame.context().interpreter().note(frame.reporter().hideSecrets(key), value);
+  }
+
+  public Optional<Notes.Note> noted(String key) {
+    return frame.ledger().notes().get(frame.reporter().hideSecrets(key));
   }
 
   /** Reads from a node. The journal keeps the value of the whole function, not this answer. */

@@ -115,6 +115,11 @@ final class Executor implements Interpreter {
   }
 
   @Override
+  public void note(String key, String value) {
+    ledger.notes().put(key, value, ledger);
+  }
+
+  @Override
   public Optional<Value> run(List<Statement> statements, Frame frame) {
     for (int i = 0; i < statements.size(); i++) {
       decisions.awaitDecision(frame);

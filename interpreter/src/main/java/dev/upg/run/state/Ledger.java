@@ -36,6 +36,7 @@ public final class Ledger {
   private final Instructions instructions;
   private final String resumeOptions;
   private final StatusReader status = new StatusReader();
+  private final Notes notes = new Notes();
   private final Progress progress = new Progress();
   /** By the first key or call of a kind in a statement, how many there have been. */
   private final Map<Place, AtomicInteger> counts = new ConcurrentHashMap<>();
@@ -54,7 +55,10 @@ public final class Ledger {
   /** @param connector reaches the machines that have job directories */
   public Ledger(Recording recording, Connector connector, Reporter reporter, Clock clock) {
     try {
-      recording.journal().entries().forEach(status::on);
+      recording.journal().entries().forEach(entry -> {
+        status.on(entry);
+        notes.inherit(entry);
+      });
     } catch (IOException e) {
       // Then only what this process does is known.
     }
@@ -81,6 +85,10 @@ public final class Ledger {
   /** How the cluster is, as far as this process and those before it know. */
   public StatusReader status() {
     return status;
+  }
+
+  public Notes notes() {
+    return notes;
   }
 
   public Progress progress() {

@@ -73,7 +73,7 @@ final class PackagesTest {
           state: clock event host journal value
           effect: clock diagnostic event host journal source state tree value
           eval: bind check clock diagnostic effect event host journal source state tree type value
-          builtin: dolphindb effect eval host http value
+          builtin: dolphindb effect eval host http state value
           execute: bind check clock diagnostic effect eval event host journal revision source state tree type value
           plan: bind check clock diagnostic effect eval event host journal source state tree value
           worstcase: bind check effect eval source tree type value

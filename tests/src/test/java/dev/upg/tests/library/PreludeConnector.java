@@ -12,11 +12,15 @@ import dev.upg.machines.host.OutputListener;
 import java.time.Duration;
 import java.util.List;
 
-/** Puts shell code before each command that begins with a comment: those are the longer scripts of the library. */
-public record PreludeConnector(Connector connector, String prelude) implements Connector {
+/** Puts shell code before each command that begins with {@code start}. By default that is a comment, as in the longer scripts of the library. */
+public record PreludeConnector(Connector connector, String prelude, String start) implements Connector {
+  public PreludeConnector(Connector connector, String prelude) {
+    this(connector, prelude, "#");
+  }
+
   @Override
   public Host host(HostAddress address) {
-    return new PreludeHost(connector.host(address), prelude);
+    return new PreludeHost(connector.host(address), prelude, start);
   }
 
   @Override
@@ -24,10 +28,10 @@ public record PreludeConnector(Connector connector, String prelude) implements C
     connector.close();
   }
 
-  private record PreludeHost(Host host, String prelude) implements Host {
+  private record PreludeHost(Host host, String prelude, String start) implements Host {
     @Override
     public CommandResult execute(Command command, OutputListener output) throws HostFailure, InterruptedException {
-      var text = command.text().startsWith("#") ? prelude + command.text() : command.text();
+      var text = command.text().startsWith(start) ? prelude + command.text() : command.text();
       return host.execute(command.withText(text), output);
     }
 

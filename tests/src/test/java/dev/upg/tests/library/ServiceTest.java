@@ -1,6 +1,7 @@
 package dev.upg.tests.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.machines.clock.Clock;
@@ -120,6 +121,49 @@ class ServiceTest {
     Files.delete(broken);
     assertEquals(List.of(), resume(journal, statements));
     assertEquals(3, Files.readAllLines(home.resolve("starts")).size());
+  }
+
+  @Test
+  void nothingIsInstalledUnderAServerThatCameBack() throws Exception {
+    var statements = """
+        server.stop()
+        server.install(service.Release(version: version("2.0"), command: "test -e mended; touch installed"))
+        """;
+    var journal = new ListJournal();
+    sleep(home, "600");
+    assertEquals(1, resume(journal, statements).size());
+    var old = sleep(home, "600");
+    Files.createFile(home.resolve("mended"));
+    var failures = resume(journal, statements);
+    assertTrue(failures.getFirst().startsWith("kv on host-1 is running again, so nothing was installed"),
+        failures::toString);
+    assertFalse(Files.exists(home.resolve("installed")));
+    old.destroy();
+    old.waitFor();
+    assertEquals(List.of(), resume(journal, statements));
+    assertTrue(Files.exists(home.resolve("installed")));
+  }
+
+  @Test
+  void aFinishedServerThatRestartsStopsTheRunAndResumeWatchesItsNewProcess() throws IOException {
+    var statements = """
+        server.start()
+        wait until server.alive() timeout 1m
+        server.watch()
+        service.require_same_processes([server])
+        remote host[0] in host[0].home "touch unchanged; kill $(cat pid); sh start"
+        wait until server.pids().size() == 1 and server.alive() timeout 1m
+        service.require_same_processes([server])
+        remote host[0] in host[0].home "touch next"
+        """;
+    var journal = new ListJournal();
+    var failures = resume(journal, statements);
+    assertTrue(failures.getFirst().startsWith("kv on host-1 has restarted since this run finished it"),
+        failures::toString);
+    assertTrue(Files.exists(home.resolve("unchanged")));
+    assertFalse(Files.exists(home.resolve("next")));
+    assertEquals(List.of(), resume(journal, statements));
+    assertTrue(Files.exists(home.resolve("next")));
   }
 
   @Test

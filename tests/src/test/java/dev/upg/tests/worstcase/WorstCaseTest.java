@@ -155,9 +155,10 @@ final class WorstCaseTest {
         }
       }
     }
-    // Two read a file of this machine, the other tells the summary.
+    // These use only this machine: a file, the summary or the journal.
     assertEquals(
-        Set.of("package.sha256", "package.contents", "package.damage", "report.version", "pegasus_upgrade._next_node"),
+        Set.of("package.sha256", "package.contents", "package.damage", "report.version", "pegasus_upgrade._next_node",
+            "service._note", "service._noted", "service._is_inherited", "machine._note", "machine._noted"),
         unlimited);
   }
 

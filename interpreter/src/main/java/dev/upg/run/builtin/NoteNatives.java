@@ -1,0 +1,31 @@
+package dev.upg.run.builtin;
+
+import dev.upg.language.value.Value;
+import dev.upg.run.eval.NativeCall;
+import dev.upg.run.eval.NativeFunction;
+import dev.upg.run.state.Notes;
+import java.util.Map;
+
+/** The {@link Notes} of the modules {@code service} and {@code machine}. */
+final class NoteNatives {
+  private NoteNatives() {}
+
+  static Map<String, NativeFunction> all() {
+    return Map.of("service._note", NoteNatives::note, "service._noted", NoteNatives::noted,
+        "service._is_inherited", NoteNatives::isInherited, "machine._note", NoteNatives::note, "machine._noted",
+        NoteNatives::noted);
+  }
+
+  private static Value noted(NativeCall call) {
+    return call.noted(call.text(0)).<Value>map(note -> Value.text(note.value())).orElse(Value.NONE);
+  }
+
+  private static Value isInherited(NativeCall call) {
+    return Value.bool(call.noted(call.text(0)).filter(Notes.Note::isInherited).isPresent());
+  }
+
+  private static Value note(NativeCall call) {
+    call.note(call.text(0), call.text(1));
+    return Value.NOTHING;
+  }
+}

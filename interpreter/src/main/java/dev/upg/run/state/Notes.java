@@ -1,0 +1,40 @@
+package dev.upg.run.state;
+
+import dev.upg.run.journal.Entry;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** What the library remembers of a server beyond one call, such as its process. It outlasts a resume. Thread-safe. */
+public final class Notes {
+  private static final String NOTED = "noted";
+
+  private final Map<String, Note> notes = new ConcurrentHashMap<>();
+
+  /** @param isInherited whether an earlier process of the run wrote it */
+  public record Note(String value, boolean isInherited) {}
+
+  /** Reads an entry of an earlier process. */
+  void inherit(Entry entry) {
+    if (entry instanceof Entry.Moment moment && moment.what().equals(NOTED)) {
+      int end = moment.text().lastIndexOf('\n');
+      notes.put(moment.text().substring(0, Math.max(0, end)), new Note(moment.text().substring(end + 1), true));
+    }
+  }
+
+  /**
+   * A resume passes completed statements again, so a value that is already there stays as it is.
+   *
+   * @param value one line
+   */
+  public void put(String key, String value, Ledger ledger) {
+    if (!get(key).map(Note::value).equals(Optional.of(value))) {
+      notes.put(key, new Note(value, false));
+      ledger.write(now -> new Entry.Moment(now, NOTED, key + "\n" + value));
+    }
+  }
+
+  public Optional<Note> get(String key) {
+    return Optional.ofNullable(notes.get(key));
+  }
+}
