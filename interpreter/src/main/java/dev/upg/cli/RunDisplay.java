@@ -12,9 +12,9 @@ import dev.upg.run.event.JsonEvents;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.FailurePolicy;
 import dev.upg.run.execute.Run;
+import dev.upg.show.view.CauseText;
 import dev.upg.show.view.RunLog;
 import dev.upg.show.view.TextView;
-
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
@@ -98,8 +98,10 @@ sealed interface RunDisplay {
 
     @Override
     public void tell(List<Diagnostic> diagnostics) {
-      boolean colour = environment.isColoured(options.policy().colour(), environment.errIsTerminal());
-      diagnostics.forEach(diagnostic -> environment.err().println(new Renderer(colour).render(diagnostic)));
+      var screen = environment.errScreen(options.policy().colour());
+      diagnostics.forEach(diagnostic -> environment.err().println(screen.live() && diagnostic.at().isEmpty()
+          ? String.join("\n", CauseText.lines(diagnostic, screen)) + "\n"
+          : new Renderer(screen.colour()).render(diagnostic)));
       environment.err().flush();
     }
 

@@ -169,6 +169,14 @@ class LastScreenTest extends CommandsInFolder {
   }
 
   @Test
+  void aRefusalIsWrappedToo() throws IOException {
+    play(terminal(), INSTALL);
+    var refusal = terminal().run("run", "a.upg", "-i", "hosts.ini").err();
+    assertShows(refusal, "error[UPG6012]", "`upg resume ");
+    assertTrue(refusal.lines().allMatch(line -> line.length() <= COLUMNS), refusal);
+  }
+
+  @Test
   void theFailurePromptFollowsTheCause() throws IOException {
     var out = play(terminal().answering("stop"), INSTALL);
     var question = "retry, skip, shell or stop? ";

@@ -101,7 +101,8 @@ public final class Session {
   }
 
   Environment environment(PrintWriter out, PrintWriter err) {
-    return new Environment(out, err, folder, name -> Optional.ofNullable(variables.get(name)), isTerminal, false, true,
+    return new Environment(out, err, folder, name -> Optional.ofNullable(variables.get(name)), isTerminal, isTerminal,
+        true,
         new TerminalSize(() -> TerminalSize.USUAL), answers.map(left -> () -> left.hasNext() ? left.next() : null),
         new ByteArrayInputStream(input));
   }

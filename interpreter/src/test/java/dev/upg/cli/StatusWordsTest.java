@@ -80,6 +80,16 @@ class StatusWordsTest extends CommandsInFolder {
   }
 
   @Test
+  void aClosingCheckLeavesTheSummaryAlone() throws IOException {
+    var out = play("""
+        foreach node in kv where node.name != "kv-3" { touch(node) }
+        foreach node in kv.where(node -> true) where not healthy(node) { require healthy(node) }
+        """);
+    assertTrue(out.matches("(?s).*\nkv-1 +done.*\nkv-3 +skipped +excluded by `where`\n.*"), out);
+    assertHas(run("report", "--out", "-").out(), "excluded from foreach node in kv<");
+  }
+
+  @Test
   void aScopeThatFailsBothWaysMayNotHaveBeenSet() throws IOException {
     var out = play("""
         scope quiet() {

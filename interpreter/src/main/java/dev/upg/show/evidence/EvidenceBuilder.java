@@ -64,7 +64,9 @@ final class EvidenceBuilder {
   private void add(Object line, String name, Instant at) {
     switch (line) {
       case RunEvent.RunStarted e -> practice = e.practice().or(() -> practice);
-      case RunEvent.LoopStarted e -> e.skipped().forEach(node -> leftOut.put(node, e.loop()));
+      // A loop that only checks doesn't hide why the real work left a node out.
+      case RunEvent.LoopStarted e ->
+        e.skipped().forEach(node -> leftOut.merge(node, e.loop(), (old, now) -> e.auxiliary() ? old : now));
       // What an earlier process saw before stays: a node that was cut half-way is another one already.
       case RunEvent.VersionSeen e -> versions.merge(e.node(), new Evidence.Versions(e.before(), e.after()),
           (known, seen) -> new Evidence.Versions(known.before().or(seen::before), seen.after().or(known::after)));

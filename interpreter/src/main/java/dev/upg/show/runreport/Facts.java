@@ -80,7 +80,7 @@ final class Facts {
       version(node.after().orElse(""), node.result() == NodeRow.Result.DONE ? "unknown" : "");
       html.text("td", node.took().map(TimeText::whole).orElse("")).text("td", node.why().isEmpty()
           ? String.join(", ", node.steps())
-          : "excluded by " + node.why()).close();
+          : "excluded from " + node.why()).close();
     });
     html.close().close().close().close();
   }

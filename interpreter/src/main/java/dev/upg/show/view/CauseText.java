@@ -1,6 +1,7 @@
 package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.run.event.Cause;
 import dev.upg.show.view.Screen.Style;
@@ -11,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Prints a {@link Cause}, whole or within a number of rows. Rows are counted at the screen's width, but only a terminal gets wrapped lines. */
-final class CauseText {
+public final class CauseText {
   /** What a command or a server said. The end of it matters most. */
   private static final Set<String> OUTPUT = Set.of("stderr", "stdout", "more");
   /** The order in which facts get rows. Those that aren't listed follow. */
@@ -35,17 +36,23 @@ final class CauseText {
     }
   }
 
-  /** @param waiting whether the run only waits for an answer */
-  CauseText(Cause cause, boolean waiting, Screen screen) {
+  /** @param word what precedes the code, such as {@code failed} */
+  CauseText(String word, Cause cause, Screen screen) {
     this.screen = screen;
     this.width = screen.width().getAsInt();
     parts.add(new Part("", "",
-        List.of((waiting ? "waiting[" : "failed[") + cause.code() + "]: " + Cells.oneLine(cause.title())),
+        List.of(word + "[" + cause.code() + "]: " + Cells.oneLine(cause.title())),
         new Wrap(TITLE_INDENT, width)));
     int column = cause.facts().stream().mapToInt(fact -> Cells.width(label(fact))).max().orElse(0);
     cause.facts().forEach(fact -> parts.add(new Part(fact.name(), Cells.pad(label(fact), column),
         fact.text().isBlank() ? List.of("") : fact.text().stripTrailing().lines().map(Cells::visible).toList(),
         new Wrap(column, width))));
+  }
+
+  /** An error that keeps a run from starting, fitted to the screen above the shell's prompt. */
+  public static List<String> lines(Diagnostic diagnostic, Screen screen) {
+    return new CauseText(diagnostic.severity().word(), Cause.of(diagnostic), screen)
+        .endingWithin(screen.height().getAsInt() - 2);
   }
 
   private static String label(Note fact) {

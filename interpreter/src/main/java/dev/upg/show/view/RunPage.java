@@ -151,7 +151,9 @@ public final class RunPage {
             "generates an HTML report")),
         screen));
     lines.addAll(Ending.lines(StatusBlock.lines(status, screen, zone),
-        record.cause().map(cause -> new CauseText(cause, record.waitingFor().isPresent(), screen)), below, 0, screen));
+        record.cause()
+            .map(cause -> new CauseText(record.waitingFor().isPresent() ? "waiting" : "failed", cause, screen)),
+        below, 0, screen));
   }
 
   /** A check that passed when the run ended says nothing of now. */

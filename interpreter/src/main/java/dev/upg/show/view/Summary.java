@@ -36,8 +36,8 @@ final class Summary {
   private Optional<Cause> cause = Optional.empty();
 
   private static final class Row {
-    /** Why the last loop that wanted to work on it left it out. */
-    private String why = "";
+    /** Whether the last loop that wanted to work on it left it out. */
+    private boolean isExcluded;
     private Duration took = Duration.ZERO;
     private Optional<String> before = Optional.empty();
     private Optional<String> after = Optional.empty();
@@ -69,8 +69,8 @@ final class Summary {
       case RunEvent.RunResumed e -> Stream.concat(e.done().stream(), e.begun().stream()).forEach(this::row);
       case RunEvent.GivenUp e -> row(e.node());
       case RunEvent.LoopStarted e when !e.auxiliary() -> {
-        e.nodes().forEach(node -> row(node).why = "");
-        e.skipped().forEach(node -> row(node).why = reason(e.loop()));
+        e.nodes().forEach(node -> row(node).isExcluded = false);
+        e.skipped().forEach(node -> row(node).isExcluded = true);
       }
       case RunEvent.NodeEnded e -> row(e.node()).took = row(e.node()).took.plus(e.took());
       case RunEvent.StepEnded e -> e.node().ifPresent(node -> step(node, e));
@@ -141,7 +141,8 @@ final class Summary {
       state.addAll(StatusBlock.lines(status, screen, zone));
     });
     // The view adds the log's name, and whether nothing was changed.
-    lines.addAll(Ending.lines(state, cause.map(known -> new CauseText(known, end.waitingFor().isPresent(), screen)),
+    lines.addAll(Ending.lines(state,
+        cause.map(known -> new CauseText(end.waitingFor().isPresent() ? "waiting" : "failed", known, screen)),
         StatusBlock.commands(end.status().map(ClusterStatus::commands).orElse(List.of()), screen),
         end.unchanged() ? 2 : 1, screen));
     return lines;
@@ -157,11 +158,11 @@ final class Summary {
     rows.forEach((name, row) -> {
       var node = states.getOrDefault(name,
           new ClusterStatus.Node(name, ClusterStatus.State.NOT_TOUCHED, Optional.empty(), false));
-      boolean isExcluded = !row.why.isEmpty() && (node.unchanged() || node.state() == ClusterStatus.State.NOT_TOUCHED);
+      boolean isExcluded = row.isExcluded && (node.unchanged() || node.state() == ClusterStatus.State.NOT_TOUCHED);
       table.row(Cell.of(Cells.visible(name)),
           isExcluded ? Cell.of("skipped", Style.DIM) : Cell.of(node.word(), StatusBlock.style(node)),
           Cell.of(version(row, screen)), Cell.of(row.took.isZero() ? "" : TimeText.whole(row.took)),
-          Cell.of(isExcluded ? row.why : String.join(", ", row.steps)));
+          Cell.of(isExcluded ? "excluded by `where`" : String.join(", ", row.steps)));
     });
     return table.lines(screen, width);
   }
@@ -247,12 +248,6 @@ final class Summary {
       return before.get() + " " + screen.arrow() + " " + after.get();
     }
     return after.or(() -> before).orElse("");
-  }
-
-  private static String reason(String loop) {
-    var text = Cells.oneLine(loop);
-    int where = text.indexOf(" where ");
-    return where < 0 ? "skipped" : "excluded by `" + text.substring(where + 1) + "`";
   }
 
   private Row row(String node) {

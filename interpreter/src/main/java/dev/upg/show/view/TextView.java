@@ -293,7 +293,7 @@ public final class TextView implements EventListener {
     if (verbosity > 0) {
       print(new Renderer(screen.colour()).render(e.cause(), e.word()));
     } else {
-      new CauseText(Cause.of(e.cause()), e.waiting(), screen).endingWithin(rows).forEach(this::print);
+      new CauseText(e.word(), Cause.of(e.cause()), screen).endingWithin(rows).forEach(this::print);
     }
   }
 

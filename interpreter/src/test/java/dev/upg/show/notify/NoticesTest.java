@@ -79,6 +79,16 @@ final class NoticesTest {
   }
 
   @Test
+  void aRunThatStoppedAtAQuestionIsWaiting() {
+    try (var notices = new Notices(List.of(Target.of(address())), "20261128-020311-77b0", LONG)) {
+      notices.on(new RunEvent.RunEnded(AT, Outcome.FAILED, Duration.ZERO, Optional.empty(), List.of(), false,
+          Optional.of("canary")));
+    }
+    assertTrue(heard.getFirst().contains("\"waiting for an answer; resume with `--approve canary`\""),
+        heard.getFirst());
+  }
+
+  @Test
   void withoutAFormItIsPlainJson() {
     tell(address(), LONG);
     assertTrue(heard.getFirst().startsWith("{\"version\":1,\"event\":\"started\""), heard.getFirst());
