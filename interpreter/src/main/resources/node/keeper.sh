@@ -4,6 +4,8 @@
 #   upg_o   the login's working directory
 #   upg_w   the quoted words that start the command's shell. `simple DIRECTORY TEXT SCRIPT` may precede them: TEXT is a program with
 #           literal arguments, and the shell runs SCRIPT if this one can't start it
+#           So may `password SCRIPT`: then they end with `-c`, and sudo and SCRIPT read the password ahead of the command's input
+# Stdin has the password for sudo, if there is one.
 # The current directory is the job's. Descriptors 6, 8 and 9 are the command's stdin, stdout and stderr.
 # shellcheck disable=SC2154
 . ./program.sh
@@ -11,6 +13,7 @@
 echo pid $$
 exec >/dev/null
 trap : HUP INT TERM
+IFS="" TMOUT="" read -r upg_p
 
 # Whoever creates `pid` decides: this script starts the job, status.sh cancels it. 254 means "not started".
 set -C
@@ -33,6 +36,15 @@ upg_run() {
     upg_is_program "${3%% *}" 2>/dev/null && eval "exec $3"
     export upg_u="$4"
     shift 4
+  fi
+  if [ "$1" = password ]; then
+    upg_script=$2
+    shift 2
+    . ./prefix/password.sh
+    exec 9>&2 2>/dev/null
+    # Nothing waits for cat, because the command may leave its input unread to a daemon.
+    { printf '%s\n\n' "$upg_p"; cat <&7 9>&- & } 7<&0 | "$@" "$upg_script" 2>&9
+    exit
   fi
   # sudo closes all other descriptors. A mark on stderr separates its messages from the command's.
   [ "$1" != sudo ] || exec "$@"

@@ -5,7 +5,7 @@
 #               `------ ticks, locks ------^
 #
 # upg sends an empty line every second while it waits, and `old` before each request once this shell is 15 seconds old. Any other line is a request:
-#   upg-request TOKEN run ARGUMENTS_OF_upg_start...[;export upg_u=SCRIPT]     the script for the command's shell
+#   upg-request TOKEN run ARGUMENTS_OF_upg_start...[;export upg_u=SCRIPT][;upg_p=PASSWORD]     for the command's shell, and for sudo
 #   upg-request TOKEN forget ID...
 #   upg-request TOKEN lock COMMANDS     the commands set the arguments and environment of lock.sh
 #   upg-request TOKEN environment       prints this shell's environment, for comparison with that of recheck.sh
@@ -58,7 +58,7 @@ upg_serve() {
       upg_remove "$@" </dev/null
       upg_code=$?
     fi
-    unset upg_u
+    unset upg_u upg_p
     echo over "$upg_code" "$upg_token" $upg_login
   done
   trap - EXIT

@@ -1,8 +1,12 @@
 # Runs one job on a channel of its own and exits with the job's status. For jobs that resident.sh can't take, such as those with large input.
-# The arguments are those of upg_start.
+# The arguments are those of upg_start. If `password` precedes them, the first line of stdin is the password for sudo.
 . ./start.sh
 . ./relay.sh
 
+if [ "$1" = password ]; then
+  IFS="" TMOUT="" read -r upg_p || exit 255
+  shift
+fi
 {
   exec 2>/dev/null
   {

@@ -73,6 +73,14 @@ upg_open_input() {
   fi
 }
 
+upg_keep() {
+  # ksh passes on only the descriptors that the command line names, hence 6<&6.
+  # progress.sh looks for a space after the id, hence the last word.
+  # shellcheck disable=SC2016 # The new shell expands it.
+  upg_k=$upg_keeper upg_o=$upg_origin upg_w=$1 \
+    $upg_setsid sh -c 'eval "$upg_k"' upg-job "$upg_id" - 6<&6 7<&- 8>>out 9>>err
+}
+
 upg_prepare_and_run() {
   upg_create && upg_claim || return 255
   echo "$2" >user && [ -s user ] && true >out && true >err && printf %16384s "" >room ||
@@ -91,15 +99,16 @@ upg_prepare_and_run() {
   upg_setsid=setsid
   command -v setsid >/dev/null || { upg_setsid=; set -m; }
   # This must stay in the foreground: a background process ignores INT and QUIT, and the command would inherit that.
-  # ksh passes on only the descriptors that the command line names, hence 6<&6.
-  # progress.sh looks for a space after the id, hence the last word.
-  # shellcheck disable=SC2016 # The new shell expands it.
-  upg_k=$upg_keeper upg_o=$upg_origin upg_w=$1 \
-    $upg_setsid sh -c 'eval "$upg_k"' upg-job "$upg_id" - </dev/null 6<&6 7<&- 8>>out 9>>err
+  if [ -z "${upg_p-}" ]; then
+    upg_keep "$1" </dev/null
+  else
+    # A password takes a pipe: the input may be a file, and `ps e` shows the environment.
+    printf '%s\n' "$upg_p" | upg_keep "$1"
+  fi
 }
 
 # upg_start ID USER INPUT_KIND INPUT [restore] WORDS
-# WORDS is for keeper.sh.
+# WORDS is for keeper.sh, and so is a password in upg_p.
 # Sets upg_code to the job's exit status, or to 255 if it has none.
 upg_start() {
   upg_id=$1

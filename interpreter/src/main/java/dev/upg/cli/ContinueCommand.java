@@ -64,6 +64,9 @@ abstract class ContinueCommand implements Callable<Integer> {
   private VaultOptions vault;
 
   @Mixin
+  private SudoOption sudo;
+
+  @Mixin
   private TransportOption transport;
 
   @Mixin
@@ -115,7 +118,7 @@ abstract class ContinueCommand implements Callable<Integer> {
           + continuation.folder().name() + " are " + Names.of(continuation.nodes()));
     }
     var like = new RunOptions(Path.of(""), inventories, Map.of(), settingsFile, List.of(), Optional.empty(),
-        sshConfig, transport.given(), vault.ids(), policy.policy(environment));
+        sshConfig, transport.given(), vault.ids(), sudo.asks(), policy.policy(environment));
     var facts = continuation.contents().opened().facts();
     var options = StoredOptions.options(store.isShared() ? StoredOptions.localFacts(facts, like, environment) : facts,
         given, like);

@@ -9,7 +9,6 @@ final class ForeignOptions {
   private static final String SET = "use `--set NAME=VALUE` or `--set-file FILE`";
   private static final String BATCH = "set the number of parallel nodes in the playbook: `foreach … batch 3`";
   private static final String BECOME = "use `remote node as \"root\" …` in the playbook, or set `ansible_become=true` in the inventory";
-  private static final String PASSWORD = "`sudo` must work without a password: add `NOPASSWD:` to the node's sudoers";
   private static final String USER = "set `ansible_user` in the inventory, or `User` in ~/.ssh/config";
   private static final String KEY = "set `ansible_ssh_private_key_file` in the inventory, or `IdentityFile` in ~/.ssh/config";
   private static final String TAGS = "playbooks have no tags: use a parameter or separate playbooks";
@@ -21,7 +20,7 @@ final class ForeignOptions {
       Map.entry("-D", PLAN), Map.entry("--list-tasks", PLAN), Map.entry("--extra-vars", SET), Map.entry("-e", SET),
       Map.entry("--var", SET), Map.entry("-l", "use `--limit`"), Map.entry("--forks", BATCH), Map.entry("-f", BATCH),
       Map.entry("--become", BECOME), Map.entry("-b", BECOME), Map.entry("--become-user", BECOME),
-      Map.entry("--ask-become-pass", PASSWORD), Map.entry("-K", PASSWORD), Map.entry("--user", USER),
+      Map.entry("--user", USER),
       Map.entry("-u", USER), Map.entry("--private-key", KEY), Map.entry("--key-file", KEY), Map.entry("--tags", TAGS),
       Map.entry("-t", TAGS), Map.entry("--skip-tags", TAGS), Map.entry("--start-at-task", RESUME),
       Map.entry("--syntax-check", "`upg lint` checks a playbook"),

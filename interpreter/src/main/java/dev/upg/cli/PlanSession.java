@@ -16,6 +16,7 @@ import dev.upg.run.plan.PlanItem.Block;
 import dev.upg.run.plan.Planning;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.PlanFile;
+import dev.upg.run.session.SudoCheck;
 import dev.upg.run.worstcase.WorstCase;
 import dev.upg.show.view.PlanJson;
 import dev.upg.show.view.PlanText;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** One {@code upg plan}, from the text of the playbook to the exit status. */
 final class PlanSession {
@@ -68,6 +70,11 @@ final class PlanSession {
 
   private int plan(Bound bound, RunTarget target, StopSignals signals) {
     try (var connector = preparation.connector(target)) {
+      var sudo = SudoCheck.of(bound, connector, Set.of());
+      if (sudo.isPresent()) {
+        preparation.display().tell(List.of(sudo.get()));
+        return Exit.REFUSED;
+      }
       var line = new ProbeProgress(environment.err(), environment.errIsTerminal(), clock.now());
       var run = new Planning(new Program(bound, parts.natives()), connector, clock, line::on);
       Credentials.toMask(environment, options, bound).forEach(run::mask);
@@ -88,6 +95,8 @@ final class PlanSession {
       return foreseen.failure().isPresent() ? Exit.PROBLEMS : Exit.FINE;
     } catch (IOException e) {
       return environment.refuse("Can't save the plan: " + FileErrors.reason(e));
+    } catch (InterruptedException e) {
+      return Exit.STOPPED;
     }
   }
 

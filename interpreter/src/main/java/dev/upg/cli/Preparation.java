@@ -97,7 +97,13 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
       StopSignals signals, Work work) {
     var bound = bind(program, target, keys, diagnostics);
     display.tell(diagnostics.sorted());
-    return bound.isEmpty() ? Exit.REFUSED : work.with(bound.get(), target, signals);
+    if (bound.isEmpty()) {
+      return Exit.REFUSED;
+    }
+    return SudoOption.offer(bound.get().sudo(), options.asksSudoPassword(), display.passphrases())
+        ? work.with(bound.get(), target, signals)
+        : environment
+            .refuse("`--ask-become-pass` needs a terminal: set `ansible_become_password` in the inventory instead");
   }
 
   Connector connector(RunTarget target) {

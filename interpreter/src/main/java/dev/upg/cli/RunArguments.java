@@ -55,12 +55,15 @@ final class RunArguments {
   private VaultOptions vault;
 
   @Mixin
+  private SudoOption sudo;
+
+  @Mixin
   private TransportOption transport;
 
   RunOptions options(Environment environment, RunPolicy policy) {
     return new RunOptions(playbook, inventories, settings(settings, this::wrong), settingsFile, limit(limit),
         practice(environment),
-        sshConfig, transport.given(), vault.ids(), policy);
+        sshConfig, transport.given(), vault.ids(), sudo.asks(), policy);
   }
 
   /** The names between commas; one at the end is no further name, and alone it names nobody. */

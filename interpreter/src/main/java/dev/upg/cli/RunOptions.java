@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 record RunOptions(Path playbook, List<Path> inventories, Map<String, String> settings, Optional<Path> settingsFile,
     List<String> limit, Optional<Practice> practice, Optional<Path> sshConfig, Optional<Transport> transport,
-    List<String> vaultIds, RunPolicy policy) {
+    List<String> vaultIds, boolean asksSudoPassword, RunPolicy policy) {
   enum Format { text, json }
 
   /**

@@ -114,6 +114,6 @@ final class StoredOptions {
             .orElse(List.of()),
         Optional.empty(), like.sshConfig().or(() -> Optional.ofNullable(facts.get("ssh-config")).map(Path::of)),
         like.transport().or(() -> Optional.ofNullable(facts.get("transport")).map(Transport::valueOf)), vaultIds,
-        like.policy());
+        like.asksSudoPassword(), like.policy());
   }
 }

@@ -36,6 +36,12 @@ public interface Host extends AutoCloseable {
    */
   JobAnswer attach(String job, Duration timeout, OutputListener output) throws HostFailure, InterruptedException;
 
+  /** The same where ending a job of another user may take a sudo password. */
+  default JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
+      throws HostFailure, InterruptedException {
+    return attach(job, timeout, output);
+  }
+
   /**
    * Removes what the machine keeps of jobs that are over. May be repeated, also for jobs that never were.
    *

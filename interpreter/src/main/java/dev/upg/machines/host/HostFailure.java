@@ -249,7 +249,7 @@ public abstract sealed class HostFailure extends Exception {
     }
   }
 
-  /** The host can't run the command as asked: no shell that fails a pipeline, no sudo without password, no place for a job. */
+  /** The host can't run the command as asked: no shell that fails a pipeline, sudo refuses, no place for a job. */
   public static sealed class CannotRun extends HostFailure {
     private final String remedy;
 
@@ -268,6 +268,32 @@ public abstract sealed class HostFailure extends Exception {
   public static final class CannotConnect extends CannotRun {
     public CannotConnect(String host, String message, String remedy) {
       super(host, message, remedy);
+    }
+  }
+
+  /** sudo asks for a password, and the one that was given is wrong or can't be used. */
+  public static final class BadSudoPassword extends CannotRun {
+    private final boolean isRejected;
+
+    private BadSudoPassword(String host, String message, String remedy, boolean isRejected) {
+      super(host, message, remedy);
+      this.isRejected = isRejected;
+    }
+
+    public static BadSudoPassword rejected(String host, String message) {
+      return new BadSudoPassword(host, message,
+          "Correct `ansible_become_password`, or the password that you typed. To avoid locking the account, upg doesn't try it again.",
+          true);
+    }
+
+    public static BadSudoPassword unusable(String host, String why) {
+      return new BadSudoPassword(host, "The sudo password of `" + host + "` can't be used: " + why,
+          "Set `ansible_become_password` to the password, in plain text or encrypted with Ansible Vault.", false);
+    }
+
+    /** Whether sudo has seen it. */
+    public boolean isRejected() {
+      return isRejected;
     }
   }
 

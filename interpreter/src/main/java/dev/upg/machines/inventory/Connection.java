@@ -60,7 +60,7 @@ record Connection(HostAddress address, Optional<String> become) {
     private void method() {
       said("ansible_become_method").filter(said -> !Set.of("sudo", "ansible.builtin.sudo").contains(value(said)))
           .ifPresent(said -> wrong(said, "only `sudo` is supported",
-              "Give the user passwordless `sudo` on the node, and set `ansible_become_method=sudo`."));
+              "Give the user `sudo` on the node, and set `ansible_become_method=sudo`."));
     }
 
     private Optional<String> become() {

@@ -44,8 +44,6 @@ final class UnusedVariables {
     return Optional.ofNullable(switch (variable.name()) {
       case "ansible_password", "ansible_ssh_pass", "ansible_ssh_password" ->
         "Log in with a key: set `ansible_ssh_private_key_file`, or load the key into ssh-agent.";
-      case "ansible_become_password", "ansible_become_pass", "ansible_sudo_pass", "ansible_sudo_password" ->
-        "upg runs `sudo -n`: give the user `NOPASSWD:` in the node's sudoers.";
       case "ansible_sftp_extra_args", "ansible_scp_extra_args" ->
         "upg sends files and commands over one connection: put its options in `ansible_ssh_common_args`.";
       case "ansible_paramiko_proxy_command" ->
@@ -58,7 +56,7 @@ final class UnusedVariables {
           : "upg uses its built-in SSH client, or the `ssh` in `PATH` with `--transport openssh`.";
       case "ansible_ssh_transfer_method" -> "Remove it: upg sends files and commands over one connection.";
       case "ansible_become_exe", "ansible_become_flags", "ansible_sudo_exe", "ansible_sudo_flags" ->
-        "upg runs `sudo -n -u USER`: allow that in the node's sudoers.";
+        "upg runs `sudo -u USER sh`: allow that in the node's sudoers.";
       case "ansible_host_key_checking", "ansible_ssh_host_key_checking" ->
         "Host keys are always checked: add them to ~/.ssh/known_hosts, or set "
             + "`StrictHostKeyChecking` in ~/.ssh/config.";

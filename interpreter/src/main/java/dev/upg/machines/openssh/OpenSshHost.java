@@ -6,6 +6,7 @@ import dev.upg.machines.host.Host;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.host.SudoLogin;
 import dev.upg.machines.host.Way;
 import dev.upg.machines.shell.CommandRunner;
 import dev.upg.machines.shell.Sessions;
@@ -55,7 +56,13 @@ final class OpenSshHost implements Host {
   @Override
   public JobAnswer attach(String job, Duration timeout, OutputListener output)
       throws HostFailure, InterruptedException {
-    return over(() -> runner().attach(job, timeout, output));
+    return attach(job, timeout, SudoLogin.NONE, output);
+  }
+
+  @Override
+  public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
+      throws HostFailure, InterruptedException {
+    return over(() -> runner().attach(job, timeout, sudo, output));
   }
 
   @Override

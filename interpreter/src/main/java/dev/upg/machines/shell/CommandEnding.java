@@ -4,7 +4,6 @@ import dev.upg.machines.clock.Awake;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.NodeScript;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +44,7 @@ final class CommandEnding {
    * @param user whose they are, unless the connection's
    * @return whether they are known to be gone
    */
-  boolean end(List<Long> shells, Optional<Long> keeper, Optional<String> user) throws InterruptedException {
+  boolean end(List<Long> shells, Optional<Long> keeper, Optional<Sudo> user) throws InterruptedException {
     if (shells.isEmpty()) {
       return false;
     }
@@ -77,15 +76,18 @@ final class CommandEnding {
         .with(Stream.concat(Stream.of(name), processes.stream().sorted().map(String::valueOf)).toList());
   }
 
-  private ProcessTable table(Optional<String> user) throws HostFailure, IOException, InterruptedException {
+  private ProcessTable table(Optional<Sudo> user) throws HostFailure, IOException, InterruptedException {
     return ProcessTable.of(ask(NodeScript.PROCESSES.text(), user));
   }
 
-  private String ask(String script, Optional<String> user) throws HostFailure, IOException, InterruptedException {
-    var stdin = new ByteArrayOutputStream();
-    user.ifPresent(name -> stdin.writeBytes(Launch.line("exec " + Launch.sudo(name) + profile.waitingShell())));
-    stdin.writeBytes(Launch.line(script));
-    return answer(machine, profile, stdin.toByteArray(), threads, Machine.Purpose.ENDING);
+  private String ask(String script, Optional<Sudo> user) throws HostFailure, IOException, InterruptedException {
+    var lines = user.map(sudo -> sudo.lines(profile)).orElse("") + NodeScript.PREFIX_MARK.text() + script;
+    var answer = answer(machine, profile, Launch.line(lines), threads, Machine.Purpose.ENDING);
+    if (user.isPresent() && !answer.contains(Launch.MARK)) {
+      // An empty table would mean that all processes are gone.
+      throw new IOException("sudo was denied");
+    }
+    return answer;
   }
 
   /** Runs a script of ours and returns its stdout, together with what a login shell may have said. */

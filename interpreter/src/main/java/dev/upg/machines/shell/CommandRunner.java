@@ -6,6 +6,7 @@ import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.host.SudoLogin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -21,12 +22,10 @@ public final class CommandRunner {
   private static final Pattern LOGIN_FILE = Pattern.compile("shrc|zshenv|profile|environment|\\.fish");
 
   private final CommandSupervisor supervisor;
-  private final Jobs jobs;
   private final Repls repls;
 
   private CommandRunner(CommandSupervisor supervisor) {
     this.supervisor = supervisor;
-    this.jobs = new Jobs(supervisor);
     this.repls = new Repls(supervisor.machine().name(),
         (command, stdin, output) -> run(command, Optional.of(stdin), output));
   }
@@ -59,6 +58,20 @@ public final class CommandRunner {
 
   /** As {@link dev.upg.machines.host.Host#execute}. */
   public CommandResult execute(Command command, OutputListener listener) throws HostFailure, InterruptedException {
+    if (command.user().isPresent()) {
+      Launch.refuse(supervisor.machine().name(), command, profile());
+      SudoTrial.prepare(supervisor, command.user().get(), command.sudo());
+    }
+    try {
+      return uploadAndExecute(command, listener);
+    } catch (HostFailure.BadSudoPassword changed) {
+      command.user().ifPresent(command.sudo()::reject);
+      throw changed;
+    }
+  }
+
+  private CommandResult uploadAndExecute(Command command, OutputListener listener)
+      throws HostFailure, InterruptedException {
     if (command.upload().isEmpty()) {
       return execute(command, command.timeout(), listener);
     }
@@ -79,7 +92,8 @@ public final class CommandRunner {
   private CommandResult execute(Command command, Duration left, OutputListener listener)
       throws HostFailure, InterruptedException {
     if (command.job().isPresent()) {
-      return jobs.execute(command, JobPath.of(command.job().get(), profile()), left, listener);
+      return new Jobs(supervisor, command.sudo()).execute(command, JobPath.of(command.job().get(), profile()), left,
+          listener);
     }
     if (command.repl().isEmpty()) {
       return run(command.withTimeout(left), Optional.empty(), listener);
@@ -95,10 +109,10 @@ public final class CommandRunner {
       throws HostFailure, InterruptedException {
     var name = supervisor.machine().name();
     var launch = Launch.of(name, command, supervisor.profile());
-    var task = new CommandSupervisor.Task(launch, command.user(), file, command.timeout(), command.timeout(),
+    var task = new CommandSupervisor.Task(launch, Sudo.of(command), file, command.timeout(), command.timeout(),
         Optional.empty());
     var finished = supervisor.supervise(task, listener);
-    return (SimpleCommand.is(command) ? finished.asShellReports() : finished).result(name, command.user());
+    return (SimpleCommand.is(command) ? finished.asShellReports() : finished).result(name, task.user());
   }
 
   /** As {@link dev.upg.machines.host.Host#job}. */
@@ -109,11 +123,16 @@ public final class CommandRunner {
   /** As {@link dev.upg.machines.host.Host#attach}. */
   public JobAnswer attach(String job, Duration timeout, OutputListener listener)
       throws HostFailure, InterruptedException {
-    return jobs.attach(JobPath.of(job, profile()), timeout, listener);
+    return attach(job, timeout, SudoLogin.NONE, listener);
+  }
+
+  public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener listener)
+      throws HostFailure, InterruptedException {
+    return new Jobs(supervisor, sudo).attach(JobPath.of(job, profile()), timeout, listener);
   }
 
   /** As {@link dev.upg.machines.host.Host#forget}. */
   public boolean forget(List<String> over) throws HostFailure, InterruptedException {
-    return jobs.forget(over);
+    return new Jobs(supervisor, SudoLogin.NONE).forget(over);
   }
 }

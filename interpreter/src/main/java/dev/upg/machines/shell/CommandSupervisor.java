@@ -35,7 +35,7 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
    * @param left what is left of it now
    * @param job asks for the end of a command that goes on without its connection; then its first shell is the keeper
    */
-  record Task(Launch launch, Optional<String> user, Optional<? extends InputStream> file, Duration timeout,
+  record Task(Launch launch, Optional<Sudo> user, Optional<? extends InputStream> file, Duration timeout,
       Duration left,
       Optional<JobEnd> job) {}
 

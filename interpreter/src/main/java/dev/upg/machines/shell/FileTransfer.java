@@ -29,7 +29,7 @@ final class FileTransfer extends FilterInputStream {
     var host = supervisor.machine().name();
     var launch = launch(host, command, upload, supervisor.profile());
     try (var file = new FileTransfer(upload)) {
-      var task = new CommandSupervisor.Task(launch, command.user(), Optional.of(file), command.timeout(),
+      var task = new CommandSupervisor.Task(launch, Sudo.of(command), Optional.of(file), command.timeout(),
           command.timeout(), Optional.empty());
       // The listener must not be told that the command has begun.
       var finished = supervisor.supervise(task, listener::line);
@@ -39,7 +39,7 @@ final class FileTransfer extends FilterInputStream {
       if (file.failure != null) {
         throw file.failure;
       }
-      var result = finished.result(host, command.user());
+      var result = finished.result(host, task.user());
       if (result.succeeded() && !file.isComplete) {
         throw new HostFailure.ConnectionLost(host, "The upload to `" + host + "` was cut off", null);
       }
@@ -54,7 +54,7 @@ final class FileTransfer extends FilterInputStream {
       throws HostFailure.CannotRun {
     var receiver = Launch.of(host,
         new Command(NodeScript.UPLOAD.with(List.of(upload.to())), command.user(), command.directory(), Map.of(),
-            Optional.empty(), Optional.empty(), command.timeout(), Optional.empty()),
+            Optional.empty(), Optional.empty(), command.timeout(), Optional.empty()).with(command.sudo()),
         profile);
     return receiver
         .after(command.job()

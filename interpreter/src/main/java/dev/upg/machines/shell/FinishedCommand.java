@@ -21,7 +21,7 @@ record FinishedCommand(Ending ending, CommandOutput output, Duration took) {
    * @param user who was to run it
    * @throws HostFailure when a signal ended it, or it has never begun
    */
-  CommandResult result(String machine, Optional<String> user) throws HostFailure {
+  CommandResult result(String machine, Optional<Sudo> user) throws HostFailure {
     int code = switch (ending) {
       case Ending.Signalled signalled -> throw new HostFailure.KilledBySignal(machine, signalled.signal());
       case Ending.Exited exited -> exited.code();
@@ -49,12 +49,10 @@ record FinishedCommand(Ending ending, CommandOutput output, Duration took) {
         : this;
   }
 
-  private HostFailure notBegun(String machine, Optional<String> user) {
+  private HostFailure notBegun(String machine, Optional<Sudo> user) {
     var preamble = output.preamble();
     if (user.isPresent() && !preamble.processes().isEmpty()) {
-      return new HostFailure.CannotRun(machine,
-          "`sudo -n -u " + user.get() + "` was denied on `" + machine + "`: " + preamble.text(),
-          SudoRefusal.help(preamble.text(), user.get()));
+      return SudoRefusal.failure(machine, user.get(), preamble.text());
     }
     return noShell(machine, preamble.text());
   }

@@ -26,9 +26,14 @@ final class JobLaunch {
     var kind = command.restores() ? "restore " : "";
     var start = Start.of(command, profile, false);
     var source = (start.input.length == 0 ? "none " : "whole ") + start.input.length;
-    return launch(NodeScript.SINGLE, about + source + " " + kind + start.words, start.exports, start.input,
-        command.user().isPresent() ? 2 : 1, profile,
-        Start.of(command, profile, true).inline(kind).map(words -> "run " + about + words));
+    var sudo = Sudo.of(command);
+    var password = sudo.flatMap(Sudo::password);
+    var request = Start.of(command, profile, true).inline(kind)
+        .map(words -> "run " + about + words + sudo.map(Sudo::assignment).orElse(""));
+    return launch(NodeScript.SINGLE,
+        (password.isPresent() ? "password " : "") + about + source + " " + kind + start.words,
+        start.exports, Launch.together(password.map(Launch::line).orElse(new byte[0]), start.input),
+        sudo.isPresent() ? 2 : 1, profile, request);
   }
 
   /**
@@ -38,7 +43,7 @@ final class JobLaunch {
   private record Start(String words, String exports, byte[] input) {
     /** @param isPrivate whether the words and exports reach the node without being on a command line */
     static Start of(Command command, ShellProfile profile, boolean isPrivate) {
-      var sudo = command.user().map(Launch::sudo).orElse("");
+      var sudo = Sudo.of(command);
       var first = (sudo.isEmpty() ? NodeScript.PREFIX_STDERR : NodeScript.PREFIX_PID).text();
       var script = Launch.script(command, profile);
       var input = command.stdin().orElse("").getBytes(StandardCharsets.UTF_8);
@@ -57,7 +62,7 @@ final class JobLaunch {
       var moveInput = input.length == 0
           ? Launch.NO_INPUT
           : "upg_i=" + (isShort ? "short;" : "long;") + NodeScript.PREFIX_INPUT.text();
-      return new Start(ShellQuote.word(sudo + profile.waitingShell()), "",
+      return new Start(ShellQuote.word(sudo.map(other -> other.words(profile)).orElse(profile.waitingShell())), "",
           Launch.together(Launch.line(Launch.onOneLine(first + moveInput + script)), input));
     }
 

@@ -6,6 +6,7 @@ import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.host.SudoLogin;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Runs jobs on one machine: commands that outlive their connection. Thread-safe. */
-record Jobs(CommandSupervisor supervisor) {
+record Jobs(CommandSupervisor supervisor, SudoLogin login) {
   private static final String REFUSED = "refused ";
   /** What the scripts end with for a job without an exit status. */
   private static final int NOT_KNOWN = 255;
@@ -38,17 +39,18 @@ record Jobs(CommandSupervisor supervisor) {
 
   private JobAnswer start(Command command, JobPath job, Duration left, OutputListener listener)
       throws HostFailure, InterruptedException {
+    var user = Sudo.of(command);
     var launch = JobLaunch.starting(name(), command, job.id(), supervisor.profile());
     if (launch.request().isPresent()) {
       supervisor.residents().recheckFor(job.id());
     }
     var ended = supervisor.supervise(
-        new CommandSupervisor.Task(launch, command.user(), Optional.empty(), command.timeout(), left,
+        new CommandSupervisor.Task(launch, user, Optional.empty(), command.timeout(), left,
             Optional.of(() -> ending(job))),
         listener);
     var said = JobState.said(ended.output().preamble().text());
     if (said.isEmpty()) {
-      return answer(ended, command.user(), job, true);
+      return answer(ended, user, job, true);
     }
     if (said.get().startsWith(REFUSED)) {
       throw cannotKeep(said.get().substring(REFUSED.length()));
@@ -61,13 +63,26 @@ record Jobs(CommandSupervisor supervisor) {
       case JobState.Never never -> new JobAnswer.NeverStarted();
       case JobState.Closed closed -> closed(closed, job);
       case JobState.Running running ->
-        follow(job, running.user(), timeout, notNegative(timeout.minus(running.age())), listener);
+        follow(job, toEnd(running.user()), timeout, notNegative(timeout.minus(running.age())), listener);
       case JobState.TooMuch much -> throw end(much);
-      case JobState.Finished finished -> follow(job, finished.user(), timeout, UNLIMITED, listener);
-      case JobState.Torn torn -> follow(job, torn.user(), timeout, UNLIMITED, listener);
-      case JobState.Cut cut -> follow(job, cut.user(), timeout, UNLIMITED, listener);
-      case JobState.Lost lost -> follow(job, lost.user(), timeout, UNLIMITED, listener);
+      case JobState.Finished finished -> follow(job, over(finished.user()), timeout, UNLIMITED, listener);
+      case JobState.Torn torn -> follow(job, over(torn.user()), timeout, UNLIMITED, listener);
+      case JobState.Cut cut -> follow(job, over(cut.user()), timeout, UNLIMITED, listener);
+      case JobState.Lost lost -> follow(job, over(lost.user()), timeout, UNLIMITED, listener);
     };
+  }
+
+  /** A running job may have to be ended as its user. Without the password it can still be waited for. */
+  private Optional<Sudo> toEnd(Optional<String> user) throws HostFailure, InterruptedException {
+    try {
+      return user.isEmpty() ? Optional.empty() : Optional.of(SudoTrial.prepare(supervisor, user.get(), login));
+    } catch (HostFailure.CannotRun denied) {
+      return over(user);
+    }
+  }
+
+  private Optional<Sudo> over(Optional<String> user) {
+    return user.map(name -> new Sudo(name, login.password(name)));
   }
 
   boolean forget(List<String> jobs) throws HostFailure, InterruptedException {
@@ -87,7 +102,7 @@ record Jobs(CommandSupervisor supervisor) {
     }
   }
 
-  private JobAnswer follow(JobPath job, Optional<String> user, Duration timeout, Duration left,
+  private JobAnswer follow(JobPath job, Optional<Sudo> user, Duration timeout, Duration left,
       OutputListener listener) throws HostFailure, InterruptedException {
     var launch = JobLaunch.following(job, user.isPresent() ? 2 : 1, supervisor.profile());
     var task = new CommandSupervisor.Task(launch, user, Optional.empty(), timeout, left,
@@ -100,7 +115,7 @@ record Jobs(CommandSupervisor supervisor) {
    *
    * @param mayNotHaveBegun whether nobody has seen the job before
    */
-  private JobAnswer answer(FinishedCommand ended, Optional<String> user, JobPath job, boolean mayNotHaveBegun)
+  private JobAnswer answer(FinishedCommand ended, Optional<Sudo> user, JobPath job, boolean mayNotHaveBegun)
       throws HostFailure, InterruptedException {
     if (ended.ending() instanceof Ending.Exited exited && exited.code() < FinishedCommand.SHELL_SIGNAL_BASE) {
       return new JobAnswer.Finished(ended.result(name(), user));
@@ -163,10 +178,10 @@ record Jobs(CommandSupervisor supervisor) {
   }
 
   /** Before it fills the machine's disk. */
-  private HostFailure end(JobState.TooMuch much) throws InterruptedException {
+  private HostFailure end(JobState.TooMuch much) throws HostFailure, InterruptedException {
     var ending = new CommandEnding(supervisor.machine(), supervisor.profile(), supervisor.threads());
     return new HostFailure.PrintedTooMuch(name(),
-        ending.end(List.of(much.keeper()), Optional.of(much.keeper()), much.user()));
+        ending.end(List.of(much.keeper()), Optional.of(much.keeper()), toEnd(much.user())));
   }
 
   private boolean partsLive(long keeper) throws HostFailure, InterruptedException {

@@ -40,14 +40,15 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
     var script = NodeScript.PREFIX_PID.text() + NodeScript.PREFIX_MARK.text() + script(command, profile);
     var input = bytes(command.stdin().orElse(""));
     int marks = command.user().isPresent() ? 2 : 1;
-    var lines = lines(script, command.user(), profile);
-    var ahead = together(lines, input);
-    boolean hasInput = input.length > 0 || command.repl().isPresent();
-    if (!mayBeOnALine(script, command, profile) || command.user().isPresent() && hasInput) {
+    var sudo = Sudo.of(command);
+    var first = sudo.map(other -> NodeScript.PREFIX_PID.text() + other.lines(profile)).orElse("");
+    var ahead = together(line(first + onOneLine(script)), input);
+    boolean hasInput = input.length > 0 || command.repl().isPresent() || sudo.flatMap(Sudo::password).isPresent();
+    if (!mayBeOnALine(script, command, profile) || sudo.isPresent() && hasInput) {
       return new Launch(profile.waitingCommandLine(), ahead, marks, ahead, lockRequest(command));
     }
-    return command.user().isPresent()
-        ? new Launch(throughSudo(script, command.user().get(), profile), line(onOneLine(script)), marks, ahead,
+    return sudo.isPresent()
+        ? new Launch(throughSudo(script, sudo.get(), profile), line(onOneLine(script)), marks, ahead,
             Optional.empty())
         : new Launch(onCommandLine(script, command, profile), input, marks, ahead, lockRequest(command));
   }
@@ -88,18 +89,9 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
    * sudo clears the environment, so the script is a here-document. If the login shell can't create that, as on a full disk, the command's
    * shell reads the copy on stdin.
    */
-  private static String throughSudo(String script, String user, ShellProfile profile) {
+  private static String throughSudo(String script, Sudo sudo, ShellProfile profile) {
     return "command exec <<'upg'\n" + onOneLine(NO_INPUT + script) + "\nupg\n" + NodeScript.PREFIX_PID.text()
-        + profile.starting() + sudo(user) + profile.waitingShell();
-  }
-
-  /** For a shell that waits. */
-  private static byte[] lines(String script, Optional<String> user, ShellProfile profile) {
-    var stdin = new ByteArrayOutputStream();
-    user.ifPresent(
-        name -> stdin.writeBytes(line(NodeScript.PREFIX_PID.text() + "exec " + sudo(name) + profile.waitingShell())));
-    stdin.writeBytes(line(onOneLine(script)));
-    return stdin.toByteArray();
+        + profile.starting() + sudo.withoutPassword(profile);
   }
 
   /** @throws HostFailure.CannotRun when this machine can't do it, or none could */
@@ -140,10 +132,6 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
   /** One line for a waiting shell. */
   static byte[] line(String script) {
     return bytes(script + "\n");
-  }
-
-  static String sudo(String user) {
-    return "sudo -n -u " + ShellQuote.word(user) + " -- ";
   }
 
   /** {@code read} takes one line, so a newline inside of single quotes comes from a variable. */

@@ -48,7 +48,7 @@ final class Repls {
   /** @return empty when the command needs a process of its own; the listener has heard nothing then */
   Optional<CommandResult> execute(Command command, OutputListener listener) throws HostFailure, InterruptedException {
     var program = new Command(command.text(), command.user(), command.directory(), command.environment(),
-        Optional.empty(), Optional.empty(), LIFETIME, Optional.empty(), command.repl());
+        Optional.empty(), Optional.empty(), LIFETIME, Optional.empty(), command.repl()).with(command.sudo());
     if (!inUse.tryLock()) {
       return Optional.empty();
     }

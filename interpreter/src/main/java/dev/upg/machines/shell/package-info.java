@@ -11,6 +11,8 @@
  * line, since stdin can only be sent one round trip later.
  * <li>While a command runs, no process of ours has its text, its directory or one of our scripts on its command line, so {@code pkill -f} doesn't
  * find them. They travel in the environment, or on stdin through sudo. Only sudo's own command line names the user.
+ * <li>A sudo password travels only through pipes, and only if sudo asks for one. Each command first checks it with a sudo that has no other
+ * input, so a wrong one costs one attempt. See {@link dev.upg.machines.shell.Sudo}.
  * <li>A {@link dev.upg.machines.shell.SimpleCommand} is started by the job's keeper, or by the login shell if that is bash 5.1 or newer.
  * <li>A pipeline fails when any part does ({@code pipefail}); a part ended by SIGPIPE ({@code yes | head -1}) is a part
  * that failed: 141. On a machine without a shell that can do this, a command with a pipeline is refused.

@@ -7,6 +7,7 @@ import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.host.SudoLogin;
 import dev.upg.machines.host.Way;
 
 import java.time.Duration;
@@ -43,7 +44,13 @@ final class SshHost implements Host {
   @Override
   public JobAnswer attach(String job, Duration timeout, OutputListener output)
       throws HostFailure, InterruptedException {
-    return over(shared -> shared.runner().attach(job, timeout, output));
+    return attach(job, timeout, SudoLogin.NONE, output);
+  }
+
+  @Override
+  public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
+      throws HostFailure, InterruptedException {
+    return over(shared -> shared.runner().attach(job, timeout, sudo, output));
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Types;
 import dev.upg.language.value.Value;
+import dev.upg.machines.host.SudoPasswords;
 import dev.upg.machines.inventory.Inventory;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -47,7 +48,8 @@ public final class Binder {
     var limited = limit(inventory, groups, limit, missing > 0, diagnostics);
     return diagnostics.hasErrors()
         ? Optional.empty()
-        : Optional.of(new Bound(program, parameters, groups, addresses, limited));
+        : Optional.of(new Bound(program, parameters, groups, addresses, limited,
+            nodes.map(Bound::sudo).orElseGet(() -> new SudoPasswords(Map.of()))));
   }
 
   /**

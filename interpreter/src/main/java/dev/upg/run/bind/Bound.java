@@ -3,6 +3,7 @@ package dev.upg.run.bind;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.HostAddress;
+import dev.upg.machines.host.SudoPasswords;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * @param limit the names of the nodes that loops are limited to; empty: no limit
  */
 public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<String, List<Value.NodeRef>> groups,
-    Map<String, HostAddress> addresses, Optional<Set<String>> limit) {
+    Map<String, HostAddress> addresses, Optional<Set<String>> limit, SudoPasswords sudo) {
   public Bound {
     parameters = Map.copyOf(parameters);
     addresses = Map.copyOf(addresses);
@@ -51,6 +52,6 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
       return nodes.stream().sorted(Comparator.comparing(node -> ranks.getOrDefault(node.name(), Integer.MAX_VALUE)))
           .toList();
     });
-    return new Bound(program, parameters, sorted, addresses, limit);
+    return new Bound(program, parameters, sorted, addresses, limit, sudo);
   }
 }

@@ -10,6 +10,7 @@ import dev.upg.language.tree.Parameter;
 import dev.upg.language.type.Type;
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.HostAddress;
+import dev.upg.machines.host.SudoPasswords;
 import dev.upg.machines.inventory.Inventory;
 import dev.upg.machines.inventory.InventoryNode;
 import dev.upg.machines.inventory.NodeProblems;
@@ -50,7 +51,9 @@ final class GroupBinder {
     NodeProblems.of(binder.used.values()).forEach(diagnostics::add);
     var addresses = new HashMap<String, HostAddress>();
     binder.used.forEach((name, node) -> addresses.put(name, node.address()));
-    return new Bound(program, Map.of(), groups, addresses, Optional.empty());
+    var passwords = new HashMap<String, SudoPasswords.Given>();
+    binder.used.forEach((name, node) -> BecomePassword.of(node).ifPresent(given -> passwords.put(name, given)));
+    return new Bound(program, Map.of(), groups, addresses, Optional.empty(), new SudoPasswords(passwords));
   }
 
   private List<Value.NodeRef> group(CheckedProgram.Group group, GroupFinder.Found found, Inventory inventory,
@@ -87,7 +90,7 @@ final class GroupBinder {
       var given = Optional.ofNullable(node.variables().get(source));
       try {
         if (Binder.holdsSecret(type)) {
-          given = secret(source, given, node.closed());
+          given = secret(source, given, node.closed(), opensVaults);
         }
         if (given.isPresent()) {
           values.put(name, TypedValue.of(given.get().value(), type));
@@ -136,10 +139,12 @@ final class GroupBinder {
   }
 
   /** One that stands nowhere else, or as a reference to nothing that does, may be in an encrypted file. */
-  private Optional<Variable> secret(String name, Optional<Variable> given, List<VaultFile> files)
+  static Optional<Variable> secret(String name, Optional<Variable> given, List<VaultFile> files, boolean opensVaults)
       throws TypedValue.Closed {
     var reference = given.flatMap(GroupBinder::reference);
-    return given.isEmpty() || reference.isPresent() ? encrypted(reference.orElse(name), files).or(() -> given) : given;
+    return given.isEmpty() || reference.isPresent()
+        ? encrypted(reference.orElse(name), files, opensVaults).or(() -> given)
+        : given;
   }
 
   private static Optional<String> reference(Variable variable) {
@@ -147,7 +152,8 @@ final class GroupBinder {
         .flatMap(Unevaluated::reference);
   }
 
-  private Optional<Variable> encrypted(String name, List<VaultFile> files) throws TypedValue.Closed {
+  private static Optional<Variable> encrypted(String name, List<VaultFile> files, boolean opensVaults)
+      throws TypedValue.Closed {
     for (var file : files.reversed()) {
       if (!opensVaults) {
         throw new TypedValue.Closed("this command doesn't decrypt vaults");

@@ -157,7 +157,8 @@ public final class CommandEffect extends Effect<Failure> {
     var host = run.hosts().of(node());
     var command = new Command(request.text(), request.user().or(node()::become), request.directory(),
         request.environment(), request.stdin(), request.upload(), dispatch.limit(request.timeout()),
-        attempt.flatMap(Attempt::job), request.repl(), dispatch.site().shielded());
+        attempt.flatMap(Attempt::job), request.repl(), dispatch.site().shielded(),
+        run.hosts().sudo().of(node().name()));
     var told = new ReportedOutput((stream, line) -> dispatch.output(node().name(), stream, line));
     var lines = new LongLines(run.reporter(), (stream, line) -> {
       tail.add(stream, line);

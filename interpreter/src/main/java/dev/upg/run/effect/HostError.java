@@ -15,6 +15,10 @@ public record HostError(Code code, String title) {
       case HostFailure.KeyRefused e -> new HostError(Code.KEY_REFUSED, "`" + node + "` refused the login");
       case HostFailure.CannotConnect e ->
         new HostError(Code.NO_SHELL, "Can't connect to `" + node + "`: " + e.getMessage());
+      case HostFailure.BadSudoPassword e -> new HostError(Code.NO_SHELL,
+          e.isRejected()
+              ? "sudo rejected the password on `" + node + "`"
+              : "Can't use the sudo password for `" + node + "`");
       case HostFailure.CannotRun e -> new HostError(Code.NO_SHELL, "`" + node + "` can't run this command");
       case HostFailure.ConnectionLost e ->
         new HostError(Code.CONNECTION_LOST, "The connection to `" + node + "` was lost");

@@ -4,6 +4,7 @@ import dev.upg.language.value.Value;
 import dev.upg.machines.host.Connector;
 import dev.upg.machines.host.Host;
 import dev.upg.machines.host.HostAddress;
+import dev.upg.machines.host.SudoPasswords;
 
 import java.util.Map;
 
@@ -13,9 +14,10 @@ import java.util.Map;
  * @param addresses by the names of the nodes
  * @param waitsToReconnect whether a lost connection is waited for; a plan waits for nothing
  */
-public record Hosts(Connector connector, Map<String, HostAddress> addresses, boolean waitsToReconnect, Ways ways) {
-  public Hosts(Connector connector, Map<String, HostAddress> addresses, boolean waitsToReconnect) {
-    this(connector, addresses, waitsToReconnect, new Ways(connector));
+public record Hosts(Connector connector, Map<String, HostAddress> addresses, SudoPasswords sudo,
+    boolean waitsToReconnect, Ways ways) {
+  public Hosts(Connector connector, Map<String, HostAddress> addresses, SudoPasswords sudo, boolean waitsToReconnect) {
+    this(connector, addresses, sudo, waitsToReconnect, new Ways(connector));
   }
 
   public HostAddress address(Value.NodeRef node) {

@@ -67,7 +67,7 @@ public final class Reconnection {
       say("Connection lost; the command continues on the node. Waiting for its result");
       return overAnother(lost, start, command.timeout(), () -> {
         unrepeated.beginsAnew();
-        return switch (host.attach(attempt.job().orElseThrow(), command.timeout(), unrepeated)) {
+        return switch (host.attach(attempt.job().orElseThrow(), command.timeout(), command.sudo(), unrepeated)) {
           case JobAnswer.Finished(var result) -> result;
           case JobAnswer.NeverStarted never when attempt.hasBegun() -> throw new HostFailure.EndUnknown(node,
               lost(attempt.job().orElseThrow()));
@@ -137,12 +137,12 @@ public final class Reconnection {
     var unrepeated = new Unrepeated(listener);
     var start = run.clock().awake();
     try {
-      return host.attach(job, timeout, unrepeated);
+      return host.attach(job, timeout, run.hosts().sudo().of(node), unrepeated);
     } catch (HostFailure.ConnectionLost lost) {
       say("Connection lost; checking for the result again");
       return overAnother(lost, start, timeout, () -> {
         unrepeated.beginsAnew();
-        return host.attach(job, timeout, unrepeated);
+        return host.attach(job, timeout, run.hosts().sudo().of(node), unrepeated);
       });
     }
   }

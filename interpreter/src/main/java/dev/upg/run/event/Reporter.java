@@ -17,17 +17,21 @@ public final class Reporter {
   private final Delivery delivery;
   private final Clock clock;
   private final Secrets secrets;
+  /** The same without sudo passwords. */
+  private final Secrets inputs;
   private final AtomicLong ids;
   private final Predicate<RunEvent> isWanted;
 
   public Reporter(EventListener listener, Clock clock) {
-    this(new Delivery(listener), clock, new Secrets(), new AtomicLong(), event -> true);
+    this(new Delivery(listener), clock, new Secrets(), new Secrets(), new AtomicLong(), event -> true);
   }
 
-  private Reporter(Delivery delivery, Clock clock, Secrets secrets, AtomicLong ids, Predicate<RunEvent> isWanted) {
+  private Reporter(Delivery delivery, Clock clock, Secrets secrets, Secrets inputs, AtomicLong ids,
+      Predicate<RunEvent> isWanted) {
     this.delivery = delivery;
     this.clock = clock;
     this.secrets = secrets;
+    this.inputs = inputs;
     this.ids = ids;
     this.isWanted = isWanted;
   }
@@ -45,12 +49,12 @@ public final class Reporter {
 
   /** The same secrets and ids, for another listener. */
   public Reporter to(EventListener listener) {
-    return new Reporter(new Delivery(listener), clock, secrets, ids, isWanted);
+    return new Reporter(new Delivery(listener), clock, secrets, inputs, ids, isWanted);
   }
 
   /** For threads that probe ahead: everything else is reported by the thread that uses their answers. */
   public Reporter commandsOnly() {
-    return new Reporter(delivery, clock, secrets, ids, Reporter::isOfCommand);
+    return new Reporter(delivery, clock, secrets, inputs, ids, Reporter::isOfCommand);
   }
 
   /** An id that joins the events of one command, wait or guard. */
@@ -100,6 +104,17 @@ public final class Reporter {
    */
   public void keepSecrets(Value value) {
     secrets.keep(value);
+    inputs.keep(value);
+  }
+
+  /** Masks a sudo password, which may become known at any time. */
+  public void keepPassword(String password) {
+    secrets.keep(new Value.Secret(password));
+  }
+
+  /** For a hash that must be the same on a resume, whether or not a sudo password is known by then. */
+  public String hideInputs(String text) {
+    return inputs.hide(text);
   }
 
   public Diagnostic hideSecrets(Diagnostic diagnostic) {

@@ -33,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** One execution of a playbook. */
 public final class Run implements Stoppable {
@@ -67,7 +68,8 @@ public final class Run implements Stoppable {
     this.cluster = cluster;
     this.recording = recording;
     this.clock = clock;
-    this.run = RunServices.of(new Hosts(cluster.connector(), program.bound().addresses(), true), clock, listener,
+    this.run = RunServices.of(new Hosts(cluster.connector(), program.bound().addresses(), program.bound().sudo(), true),
+        clock, listener,
         recording);
     this.reporter = run.reporter();
     this.ledger = run.ledger();
@@ -136,10 +138,9 @@ public final class Run implements Stoppable {
   }
 
   private Optional<RunKey> key() {
-    var secrets = program.bound().secrets().isEmpty() ? otherSecrets : program.bound().secrets();
-    return secrets.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new RunKey(secrets, ledger.now().flatMap(all -> all.all(Entry.Opened.class).findFirst())));
+    return Stream.of(program.bound().secrets(), otherSecrets, program.bound().sudo().known())
+        .filter(secrets -> !secrets.isEmpty()).findFirst()
+        .map(secrets -> new RunKey(secrets, ledger.now().flatMap(all -> all.all(Entry.Opened.class).findFirst())));
   }
 
   private void requireComplete() {

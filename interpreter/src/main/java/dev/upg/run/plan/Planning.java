@@ -27,7 +27,8 @@ public final class Planning implements Stoppable {
 
   public Planning(Program program, Connector connector, Clock clock, EventListener listener) {
     this.program = program;
-    this.run = RunServices.of(new Hosts(connector, program.bound().addresses(), false), clock, listener,
+    this.run = RunServices.of(new Hosts(connector, program.bound().addresses(), program.bound().sudo(), false), clock,
+        listener,
         Recording.none());
   }
 

@@ -1,5 +1,6 @@
 package dev.upg.run.session;
 
+import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.FileErrors;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.host.Connector;
@@ -120,6 +121,15 @@ public final class RunSession {
     boolean resumesStored = fencing.isPresent() && continuation.isPresent();
     ClusterHold hold;
     try {
+      // An abort restores what it can without sudo.
+      var sudo = journal.recording().aborting()
+          ? Optional.<Diagnostic>empty()
+          : SudoCheck.of(bound, connector, continuation.map(Continuation::givenUp).orElse(Set.of()));
+      if (sudo.isPresent()) {
+        front.show(List.of(sudo.get()));
+        journal.refused();
+        return RunResult.REFUSED;
+      }
       if (resumesStored && !isSameCluster(fencing.get(), journal.record())) {
         return RunResult.REFUSED;
       }

@@ -50,7 +50,7 @@ public final class Results {
   /** Identifies a request by {@code parts}, which is all that it sends. */
   public Request request(String node, String what, List<String> parts) {
     var whole = joined(parts.stream());
-    var masked = joined(parts.stream().map(reporter::hideSecrets));
+    var masked = joined(parts.stream().map(reporter::hideInputs));
     return new Request(node, what, digest(node + " " + masked)
         + key.filter(any -> !masked.equals(whole)).map(secret -> "." + secret.hash("") + "." + secret.hash(whole))
             .orElse(""));

@@ -1,7 +1,10 @@
 package dev.upg.machines.shell;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.machines.host.HostFailure;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,5 +23,16 @@ class SudoRefusalTest {
   void theHelpRemovesTheCause(String said, String expected) {
     var help = SudoRefusal.help(said, "kv");
     assertTrue(help.contains(expected), help);
+  }
+
+  /** What sudo 1.9.13 printed with various PAM stacks. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"upg-asks:sudo: 1 incorrect password attempt | true",
+      "upg-asks:sudo: PAM authentication error: Unknown error -1 | true",
+      "upg-asks:Sorry, user op is not allowed to execute '/usr/bin/sh -c :' as kv on db-1. | false",
+      "upg-asks:op is not in the sudoers file. | false", "sudo: unknown user kv | false"})
+  void onlyAFailedAuthenticationRejectsThePassword(String said, boolean isRejected) {
+    var failure = SudoRefusal.failure("db-1", new Sudo("kv", Optional.of("s3cret")), said);
+    assertEquals(isRejected, failure instanceof HostFailure.BadSudoPassword);
   }
 }
