@@ -75,7 +75,7 @@ class ProcessTest {
   @ParameterizedTest
   @ValueSource(strings = {"-vv", "--format=json"})
   void outputThatNobodyReadsDoesNotPreventRestoring(String option) throws Exception {
-    playbook("seq 30000; touch " + folder + "/printed");
+    playbook("seq -f %070g 3000; touch " + folder + "/printed");
     try (var process = Child.start(folder, "run", "a.upg", "-i", "hosts.ini", option)) {
       while (!Files.exists(folder.resolve("printed"))) {
         Thread.sleep(20);
