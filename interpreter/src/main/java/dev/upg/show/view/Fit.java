@@ -6,6 +6,13 @@ import dev.upg.language.diagnostic.Cells;
 final class Fit {
   private Fit() {}
 
+  /** Cuts after a word, unless that would drop more than half of what fits. */
+  static String words(String text, int width, Screen screen) {
+    var cut = Cells.cut(text, width, screen.ellipsis());
+    int blank = cut.lastIndexOf(' ');
+    return cut.equals(text) || blank < cut.length() / 2 ? cut : cut.substring(0, blank + 1) + screen.ellipsis();
+  }
+
   /** The middle gives way first: values and times at the end are what the reader looks for. */
   static String line(String lead, String middle, String end, Screen screen, int width) {
     int room = width - Cells.width(lead) - Cells.width(end);

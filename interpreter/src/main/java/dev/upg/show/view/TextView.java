@@ -425,8 +425,7 @@ public final class TextView implements EventListener {
     var tail = end.isEmpty() ? "" : "  " + end;
     int room = width() - Cells.width(lead + sign + name + tail);
     print(screen.paint(Style.DIM, lead) + screen.paint(style, sign)
-        + (mark == Mark.BEGINS ? screen.paint(style, name) : name) + Cells.cut(text, Math.max(room, 8),
-            screen.ellipsis())
+        + (mark == Mark.BEGINS ? screen.paint(style, name) : name) + Fit.words(text, Math.max(room, 8), screen)
         + screen.paint(Style.DIM, tail));
   }
 

@@ -123,6 +123,13 @@ class TextViewTest {
   }
 
   @Test
+  void aLineIsCutAfterAWord() {
+    show(List.of(new RunEvent.Said(Recorded.at(0), Optional.empty(), "the balancer is still switched off")),
+        terminal(40), 0);
+    assertTrue(escaped().contains("the balancer is still …"), escaped());
+  }
+
+  @Test
   void aTableIsCutToTheTerminal() throws IOException {
     show(Recorded.failing(), terminal(40), 0);
     var lines = written.toString().lines().toList();
