@@ -11,7 +11,7 @@ public final class Notes {
 
   private final Map<String, Note> notes = new ConcurrentHashMap<>();
 
-  /** @param isInherited whether an earlier process of the run wrote it */
+  /** A value, and whether an earlier process of the run wrote it. */
   public record Note(String value, boolean isInherited) {}
 
   /** Reads an entry of an earlier process. */

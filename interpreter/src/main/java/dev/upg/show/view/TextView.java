@@ -36,8 +36,6 @@ public final class TextView implements EventListener {
   private static final int DETAILS = 2;
   /** Longer names aren't waited for by the others' column. */
   private static final int NODE_COLUMN = 24;
-  /** A pause this long is shown even inside the library. */
-  private static final int LONG_PAUSE_SECONDS = 30;
 
   /** The failure prompt takes at most these. */
   private static final int PROMPT_ROWS = 9;
@@ -49,6 +47,7 @@ public final class TextView implements EventListener {
   private final LivePanel panel;
   private final LiveArea area;
   private final WaitLines waits = new WaitLines();
+  private final Folding folding;
   private final Summary summary = new Summary();
   private final Outputs outputs = new Outputs();
   private int nodeColumn;
@@ -70,6 +69,7 @@ public final class TextView implements EventListener {
     this.screen = screen;
     this.zone = zone;
     this.verbosity = verbosity;
+    this.folding = new Folding(screen.live());
     this.panel = new LivePanel(screen);
     this.area = new LiveArea(out, screen);
   }
@@ -177,7 +177,12 @@ public final class TextView implements EventListener {
   }
 
   private void show(RunEvent event) {
+    boolean isHidden = folding.hides(event) && verbosity == 0;
     switch (event) {
+      case RunEvent.CommandEnded e when isHidden -> outputs.ended(e);
+      case RunEvent.WaitEnded e when isHidden -> waits.ended(e.id());
+      case RunEvent e when isHidden -> {
+      }
       case RunEvent.RunStarted e -> title(e);
       case RunEvent.RunResumed e -> resumed(e);
       case RunEvent.GivenUp e -> {
@@ -199,38 +204,25 @@ public final class TextView implements EventListener {
               ? "unfinished"
               : e.word() + (e.succeeded() && skipped.remove(e.node()) ? ", partly skipped" : ""),
           TimeText.of(e.took()));
-      // A step of the library gets one line: in a log when it begins, and on a terminal, where the live lines show it, when it ends.
-      case RunEvent.StepStarted e when isFolded(e.library()) && screen.live() -> {
-      }
-      case RunEvent.StepEnded e when isFolded(e.library()) && !screen.live() && e.succeeded() -> {
-      }
+
       case RunEvent.StepStarted e -> line(e.at(), e.node(), Mark.BEGINS, Style.PLAIN, Cells.oneLine(e.title()));
       case RunEvent.StepEnded e ->
         line(e.at(), e.node(), e.succeeded(), Cells.oneLine(e.title()), TimeText.of(e.took()));
       case RunEvent.CommandStarted e -> command(e);
       case RunEvent.CommandOutput e -> output(e);
       case RunEvent.CommandEnded e -> ended(e);
-      case RunEvent.WaitStarted e -> waits.started(e, isFolded(e.detail()));
+      case RunEvent.WaitStarted e -> waits.started(e, e.detail() && verbosity == 0);
       case RunEvent.WaitPolled e -> polled(e);
       case RunEvent.WaitEnded e -> {
-        boolean isDetail = waits.ended(e.id());
+        waits.ended(e.id());
         // One that holds at once held nothing up.
-        if (!e.held() || (e.polls() > 1 && !isDetail) || verbosity > 0) {
+        if (!e.held() || e.polls() > 1 || verbosity > 0) {
           line(e.at(), e.node(), e.held(), textOr(e.held() ? e.text().split(": ", 2)[0] : e.text(), e.condition()),
               TimeText.of(e.took()));
         }
       }
-      case RunEvent.Sleeping e -> {
-        if (!isFolded(e.detail()) || e.duration().toSeconds() >= LONG_PAUSE_SECONDS) {
-          line(e.at(), e.node(), Mark.WAITS, Style.PLAIN, "pausing for " + TimeText.of(e.duration()));
-        }
-      }
-      case RunEvent.ScopeEntered e when isFolded(e.detail()) -> {
-      }
-      case RunEvent.ScopeLeft e when isFolded(e.detail()) && e.succeeded() -> {
-      }
-      case RunEvent.GuardEntered e when isFolded(e.detail()) -> {
-      }
+      case RunEvent.Sleeping e ->
+        line(e.at(), e.node(), Mark.WAITS, Style.PLAIN, "pausing for " + TimeText.of(e.duration()));
       case RunEvent.ScopeEntered e ->
         line(e.at(), e.node(), Mark.DONE, Style.GREEN, "with " + textOr(e.text(), e.scope()));
       case RunEvent.ScopeLeft e -> line(e.at(), e.node(), e.succeeded(),
@@ -277,10 +269,6 @@ public final class TextView implements EventListener {
             .forEach(this::print);
       }
     }
-  }
-
-  private boolean isFolded(boolean isDetail) {
-    return isDetail && verbosity == 0;
   }
 
   /** The source is shown where there is no text, and beside it on request. */
@@ -358,8 +346,7 @@ public final class TextView implements EventListener {
 
   private void ended(RunEvent.CommandEnded e) {
     var command = outputs.ended(e);
-    if (command.isEmpty() || !command.get().changes() && verbosity == 0
-        || isFolded(command.get().detail()) && e.code().equals(Optional.of(0))) {
+    if (command.isEmpty() || !command.get().changes() && verbosity == 0) {
       return;
     }
     var code = e.code().map(c -> c == 0 ? "" : "exit " + c + ", ").orElse("no exit status, ");
@@ -378,9 +365,10 @@ public final class TextView implements EventListener {
   }
 
   private void broken(RunEvent.GuardBroken e) {
-    line(e.at(), e.node(), Mark.FAILED, Style.RED,
-        "guard " + Cells.oneLine(e.condition()) + ": " + ShownValues.of(e.condition(), false, e.values())
-            + ": " + Cells.oneLine(e.why()));
+    var source = folding.hidesSource(e) && verbosity == 0
+        ? "failed"
+        : Cells.oneLine(e.condition()) + ": " + ShownValues.of(e.condition(), false, e.values());
+    line(e.at(), e.node(), Mark.FAILED, Style.RED, "guard " + source + ": " + Cells.oneLine(e.why()));
   }
 
   private void stopping(RunEvent.StopAsked e) {
@@ -419,6 +407,7 @@ public final class TextView implements EventListener {
 
   /** @param end comes after two blanks and is kept when the text before it is cut */
   private void line(Instant at, Optional<String> node, Mark mark, Style style, String text, String end) {
+    folding.printed(at);
     var name = node.map(n -> Cells.pad(Cells.visible(n), nodeColumn) + "  ").orElse("");
     var lead = CLOCK.format(at.atZone(zone)) + "  ";
     var sign = screen.mark(mark) + " ";

@@ -40,8 +40,7 @@ final class WaitLines {
     return isDue || isNew;
   }
 
-  /** @return whether it was a detail */
-  boolean ended(long id) {
-    return Optional.ofNullable(shown.remove(id)).filter(Shown::isDetail).isPresent();
+  void ended(long id) {
+    shown.remove(id);
   }
 }

@@ -1,0 +1,60 @@
+package dev.upg.show.view;
+
+import dev.upg.run.event.RunEvent;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Decides what the default output omits of the library's work, so that each of its steps is one line. */
+final class Folding {
+  private static final Duration LONG_PAUSE = Duration.ofSeconds(30);
+  /** After this long without a line, a log shows the next change. */
+  private static final Duration SILENCE = Duration.ofMinutes(1);
+
+  private final boolean isLive;
+  /** The IDs of the library's commands, waits and guards that have begun. */
+  private final Set<Long> commands = new HashSet<>();
+  private final Set<Long> waits = new HashSet<>();
+  private final Set<Long> guards = new HashSet<>();
+  private Instant lastLine = Instant.MAX;
+
+  Folding(boolean isLive) {
+    this.isLive = isLive;
+  }
+
+  void printed(Instant at) {
+    lastLine = at;
+  }
+
+  /** Call it once for each event. A failure is hidden only if it is handled, or the run reports it anyway. */
+  boolean hides(RunEvent event) {
+    return switch (event) {
+      // A log shows a step when it begins. On a terminal the live lines do that, so it is shown when it ends.
+      case RunEvent.StepStarted e -> e.library() && isLive;
+      case RunEvent.StepEnded e -> e.library() && !isLive && e.succeeded();
+      case RunEvent.CommandStarted e -> begins(commands, e.id(), e.detail());
+      case RunEvent.CommandEnded e -> commands.remove(e.id()) && e.code().filter(code -> code == 0).isPresent()
+          && (isLive || Duration.between(lastLine, e.at()).compareTo(SILENCE) < 0);
+      case RunEvent.WaitStarted e -> begins(waits, e.id(), e.detail());
+      case RunEvent.WaitEnded e -> waits.remove(e.id());
+      case RunEvent.GuardEntered e -> e.detail() && guards.add(e.id());
+      case RunEvent.GuardLeft e -> guards.remove(e.id());
+      case RunEvent.Sleeping e -> e.detail() && e.duration().compareTo(LONG_PAUSE) < 0;
+      case RunEvent.ScopeEntered e -> e.detail();
+      case RunEvent.ScopeLeft e -> e.detail() && e.succeeded();
+      default -> false;
+    };
+  }
+
+  boolean hidesSource(RunEvent.GuardBroken broken) {
+    return guards.remove(broken.id());
+  }
+
+  private static boolean begins(Set<Long> ids, long id, boolean isDetail) {
+    if (isDetail) {
+      ids.add(id);
+    }
+    return false;
+  }
+}
