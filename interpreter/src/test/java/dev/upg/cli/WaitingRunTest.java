@@ -80,7 +80,7 @@ class WaitingRunTest extends CommandsInFolder {
   @Test
   void theOfferedCommandAnswersOneQuestion() throws IOException {
     play(CANARY);
-    assertWaits(run("resume", "--approve", "canary").out().replace("(--yes)", ""), "upg resume --approve a.upg:8 ");
+    assertWaits(run("resume", "--approve", "canary").out(), "upg resume --approve a.upg:8 ");
     assertFalse(Files.exists(folder.resolve("irreversible")));
     assertEquals(Exit.FINE, run("resume", "--approve", "a.upg:8").code());
     assertHas(run("runs").out(), "succeeded");

@@ -45,7 +45,7 @@ class LauncherTest {
       assertTrue(seen.lines().filter(line -> line.matches("([\\d:]+ +\\S+ )?" + server + " .*")).count() <= 10, seen);
     }
     assertTrue(seen.matches("(?s).*recovering: \\d+ of 16 partitions.*restored meta level to steady.*"), seen);
-    assertTrue(seen.matches("(?s).*restored \\(5[×x]\\) +cluster.restart_window\\(assign_delay\\).*"), seen);
+    assertTrue(seen.matches("(?s).*restored \\(5[×x]\\) +.*repair.*"), seen);
   }
 
   private static long upgraded(String seen) {
