@@ -29,7 +29,8 @@ public record Cause(String code, String title, List<Note> facts) {
   }
 
   public static Cause of(Diagnostic diagnostic) {
-    var facts = new ArrayList<Note>();
+    // `more` continues the title.
+    var facts = new ArrayList<>(diagnostic.notes().stream().filter(note -> note.name().equals("more")).toList());
     diagnostic.at().ifPresent(outer -> {
       var inner = outer.text().equals(Label.IN_THIS_CALL) ? diagnostic.related().getFirst() : outer;
       facts.addAll(places(outer.span(), inner.span()));
@@ -38,7 +39,7 @@ public record Cause(String code, String title, List<Note> facts) {
         facts.add(new Note("result", result));
       }
     });
-    facts.addAll(diagnostic.notes());
+    diagnostic.notes().stream().filter(note -> !note.name().equals("more")).forEach(facts::add);
     return new Cause(diagnostic.code().id(), diagnostic.title(), facts);
   }
 

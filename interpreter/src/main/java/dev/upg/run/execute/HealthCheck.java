@@ -121,7 +121,7 @@ sealed interface HealthCheck {
 
     @Override
     public String title() {
-      return function.qualifiedName() + (arguments.isEmpty() ? "()" : "(…)");
+      return function.qualifiedName().replace("._", ".") + (arguments.isEmpty() ? "()" : "(…)");
     }
 
     @Override

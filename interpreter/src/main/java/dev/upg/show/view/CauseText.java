@@ -115,6 +115,10 @@ public final class CauseText {
     if (height(part, part.lines) <= rows) {
       return part.lines;
     }
+    if (part.name.equals("command") && part.lines.getFirst().startsWith("#")) {
+      // A script's opening comment is its title.
+      return List.of(cut(part, part.lines.getFirst() + " " + screen.ellipsis(), rows));
+    }
     if (!OUTPUT.contains(part.name)) {
       return List.of(cut(part, Cells.oneLine(String.join(" ", part.lines)), rows));
     }

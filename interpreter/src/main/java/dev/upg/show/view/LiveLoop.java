@@ -50,7 +50,8 @@ final class LiveLoop {
 
   void end(RunEvent.NodeEnded event) {
     nodes.computeIfPresent(event.node(), (name, node) -> new Node(name,
-        event.succeeded() ? State.DONE : State.FAILED, event.word(), node.started, Optional.of(event.took()),
+        event.succeeded() ? State.DONE : event.waiting() ? State.TO_DO : State.FAILED, event.word(), node.started,
+        Optional.of(event.took()),
         node.before,
         node.after));
   }
