@@ -17,18 +17,13 @@ final class Folding {
   private final Set<Long> commands = new HashSet<>();
   private final Set<Long> waits = new HashSet<>();
   private final Set<Long> guards = new HashSet<>();
-  private Instant lastLine = Instant.MAX;
 
   Folding(boolean isLive) {
     this.isLive = isLive;
   }
 
-  void printed(Instant at) {
-    lastLine = at;
-  }
-
   /** Call it once for each event. A failure is hidden only if it is handled, or the run reports it anyway. */
-  boolean hides(RunEvent event) {
+  boolean hides(RunEvent event, Instant lastLine) {
     return switch (event) {
       // A log shows a step when it begins. On a terminal the live lines do that, so it is shown when it ends.
       case RunEvent.StepStarted e -> e.library() && isLive;

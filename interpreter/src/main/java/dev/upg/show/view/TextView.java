@@ -15,14 +15,12 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * A run as a person at a terminal, or the reader of a CI log, sees it: one line for each thing that happened, and on a
@@ -31,11 +29,8 @@ import java.util.stream.Collectors;
  * <p>Probes are left out unless {@code verbosity} is 1; with 2 the output of commands is shown, too.
  */
 public final class TextView implements EventListener {
-  private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
   /** The verbosity at which the output of commands is shown. */
   private static final int DETAILS = 2;
-  /** Longer names aren't waited for by the others' column. */
-  private static final int NODE_COLUMN = 24;
 
   /** The failure prompt takes at most these. */
   private static final int PROMPT_ROWS = 9;
@@ -50,9 +45,7 @@ public final class TextView implements EventListener {
   private final Folding folding;
   private final Summary summary = new Summary();
   private final Outputs outputs = new Outputs();
-  private int nodeColumn;
-  private boolean paragraph = true;
-  private boolean asking;
+  private final Transcript lines;
   private boolean away;
   private int stops;
   private boolean isUnchanged;
@@ -72,6 +65,7 @@ public final class TextView implements EventListener {
     this.folding = new Folding(screen.live());
     this.panel = new LivePanel(screen);
     this.area = new LiveArea(out, screen);
+    this.lines = new Transcript(out, screen, zone, area);
   }
 
   /** Nodes and groups that loops are limited to; before the first event. */
@@ -101,15 +95,12 @@ public final class TextView implements EventListener {
 
   /** Puts a question at the end of what is shown; the live lines stay away until {@link #answered}. */
   public synchronized void ask(String prompt) {
-    area.erase();
-    asking = true;
-    out.print(prompt.lines().map(Cells::visible).collect(Collectors.joining("\n")));
+    lines.ask(prompt);
     out.flush();
   }
 
   public synchronized void answered() {
-    asking = false;
-    paragraph = false;
+    lines.answered();
   }
 
   /** From now on keys are read: the live lines say which. */
@@ -163,21 +154,21 @@ public final class TextView implements EventListener {
 
   /** A line that isn't an event. */
   public synchronized void note(String text) {
-    print(Cells.visible(text));
+    lines.print(Cells.visible(text));
     out.flush();
   }
 
   /** The last lines, below the summary. */
   public synchronized void finish(Optional<String> log) {
-    log.ifPresent(file -> print("Log: " + Cells.visible(file)));
+    log.ifPresent(file -> lines.print("Log: " + Cells.visible(file)));
     if (isUnchanged) {
-      print("Nothing was changed.");
+      lines.print("Nothing was changed.");
     }
     out.flush();
   }
 
   private void show(RunEvent event) {
-    boolean isHidden = folding.hides(event) && verbosity == 0;
+    boolean isHidden = folding.hides(event, lines.lastLine()) && verbosity == 0;
     switch (event) {
       case RunEvent.CommandEnded e when isHidden -> outputs.ended(e);
       case RunEvent.WaitEnded e when isHidden -> waits.ended(e.id());
@@ -189,25 +180,25 @@ public final class TextView implements EventListener {
       }
       case RunEvent.Edited e -> {
       }
-      case RunEvent.Drifted e -> print(screen.paint(Style.YELLOW, Cells.oneLine(e.text())));
+      case RunEvent.Drifted e -> lines.print(screen.paint(Style.YELLOW, Cells.oneLine(e.text())));
       case RunEvent.LoopStarted e -> loop(e);
       case RunEvent.NodeStarted e -> {
-        blank();
-        line(e.at(), Optional.of(e.node()), Mark.BEGINS, Style.BOLD, e.index() + " of " + e.total());
+        lines.blank();
+        lines.line(e.at(), Optional.of(e.node()), Mark.BEGINS, Style.BOLD, e.index() + " of " + e.total());
       }
       case RunEvent.NodeEnded e when e.waiting() ->
-        line(e.at(), Optional.of(e.node()), Mark.ATTENTION, Style.YELLOW, e.word());
+        lines.line(e.at(), Optional.of(e.node()), Mark.ATTENTION, Style.YELLOW, e.word());
       case RunEvent.StepEnded e when e.waiting() ->
-        line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW, Cells.oneLine(e.title()) + ": waiting");
-      case RunEvent.NodeEnded e -> line(e.at(), Optional.of(e.node()), e.succeeded(),
+        lines.line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW, Cells.oneLine(e.title()) + ": waiting");
+      case RunEvent.NodeEnded e -> lines.line(e.at(), Optional.of(e.node()), e.succeeded(),
           !e.succeeded() && stops > 0
               ? "unfinished"
               : e.word() + (e.succeeded() && skipped.remove(e.node()) ? ", partly skipped" : ""),
           TimeText.of(e.took()));
 
-      case RunEvent.StepStarted e -> line(e.at(), e.node(), Mark.BEGINS, Style.PLAIN, Cells.oneLine(e.title()));
+      case RunEvent.StepStarted e -> lines.line(e.at(), e.node(), Mark.BEGINS, Style.PLAIN, Cells.oneLine(e.title()));
       case RunEvent.StepEnded e ->
-        line(e.at(), e.node(), e.succeeded(), Cells.oneLine(e.title()), TimeText.of(e.took()));
+        lines.line(e.at(), e.node(), e.succeeded(), Cells.oneLine(e.title()), TimeText.of(e.took()));
       case RunEvent.CommandStarted e -> command(e);
       case RunEvent.CommandOutput e -> output(e);
       case RunEvent.CommandEnded e -> ended(e);
@@ -217,20 +208,21 @@ public final class TextView implements EventListener {
         waits.ended(e.id());
         // One that holds at once held nothing up.
         if (!e.held() || e.polls() > 1 || verbosity > 0) {
-          line(e.at(), e.node(), e.held(), textOr(e.held() ? e.text().split(": ", 2)[0] : e.text(), e.condition()),
+          lines.line(e.at(), e.node(), e.held(),
+              textOr(e.held() ? e.text().split(": ", 2)[0] : e.text(), e.condition()),
               TimeText.of(e.took()));
         }
       }
       case RunEvent.Sleeping e ->
-        line(e.at(), e.node(), Mark.WAITS, Style.PLAIN, "pausing for " + TimeText.of(e.duration()));
+        lines.line(e.at(), e.node(), Mark.WAITS, Style.PLAIN, "pausing for " + TimeText.of(e.duration()));
       case RunEvent.ScopeEntered e ->
-        line(e.at(), e.node(), Mark.DONE, Style.GREEN, "with " + textOr(e.text(), e.scope()));
-      case RunEvent.ScopeLeft e -> line(e.at(), e.node(), e.succeeded(),
+        lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, "with " + textOr(e.text(), e.scope()));
+      case RunEvent.ScopeLeft e -> lines.line(e.at(), e.node(), e.succeeded(),
           (e.succeeded() ? "restored " : e.unsure() ? "may be set, and restoring failed: " : "NOT restored: ")
               + textOr(e.text(), e.scope()),
           "");
       case RunEvent.GuardEntered e ->
-        line(e.at(), e.node(), Mark.DONE, Style.GREEN, "guard " + Cells.oneLine(e.condition()));
+        lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, "guard " + Cells.oneLine(e.condition()));
       case RunEvent.GuardBroken e -> broken(e);
       case RunEvent.GuardLeft e -> {
       }
@@ -241,7 +233,7 @@ public final class TextView implements EventListener {
         // The summary ends with the failure that ends the run.
         if (e.node().isPresent() || verbosity > 0) {
           failure(e, Integer.MAX_VALUE);
-          blank();
+          lines.blank();
         }
       }
       case RunEvent.Asked e -> failure(new RunEvent.Failed(e.at(), e.node(), e.diagnostic()),
@@ -250,23 +242,24 @@ public final class TextView implements EventListener {
       case RunEvent.Answered e -> {
         // A person sees what was typed.
         if (e.beforehand()) {
-          line(e.at(), e.node(), Mark.DONE, Style.GREEN, Cells.oneLine(e.question()) + " yes (in advance)");
+          lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, Cells.oneLine(e.question()) + " yes (in advance)");
         }
       }
       case RunEvent.StopAsked e -> stopping(e);
-      case RunEvent.Paused e -> line(e.at(), Optional.empty(), Mark.ATTENTION, Style.YELLOW,
+      case RunEvent.Paused e -> lines.line(e.at(), Optional.empty(), Mark.ATTENTION, Style.YELLOW,
           "paused before " + Cells.visible(e.node()) + "; temporary settings stay in place");
       case RunEvent.WentOn e ->
-        line(e.at(), Optional.empty(), Mark.BEGINS, Style.PLAIN, "continuing", TimeText.of(e.waited()));
+        lines.line(e.at(), Optional.empty(), Mark.BEGINS, Style.PLAIN, "continuing", TimeText.of(e.waited()));
       case RunEvent.CheckFailing e -> {
       }
       case RunEvent.Measured e -> {
       }
       case RunEvent.RunEnded e -> {
         isUnchanged = e.unchanged();
-        blank();
-        summary.lines(e, screen, width(), begun.map(at -> Duration.between(at, wall.orElseThrow().get())), zone)
-            .forEach(this::print);
+        lines.blank();
+        summary
+            .lines(e, screen, screen.lineWidth(), begun.map(at -> Duration.between(at, wall.orElseThrow().get())), zone)
+            .forEach(lines::print);
       }
     }
   }
@@ -277,27 +270,27 @@ public final class TextView implements EventListener {
   }
 
   private void failure(RunEvent.Failed e, int rows) {
-    blank();
+    lines.blank();
     if (verbosity > 0) {
-      print(new Renderer(screen.colour()).render(e.cause(), e.word()));
+      lines.print(new Renderer(screen.colour()).render(e.cause(), e.word()));
     } else {
-      new CauseText(e.word(), Cause.of(e.cause()), screen).endingWithin(rows).forEach(this::print);
+      new CauseText(e.word(), Cause.of(e.cause()), screen).endingWithin(rows).forEach(lines::print);
     }
   }
 
   private void title(RunEvent.RunStarted e) {
     begun = wall.map(Supplier::get);
-    print(screen.paint(Style.BOLD, Cells.oneLine(e.title())));
-    e.practice().ifPresent(text -> print(screen.paint(Style.YELLOW, Cells.oneLine(text))));
+    lines.print(screen.paint(Style.BOLD, Cells.oneLine(e.title())));
+    e.practice().ifPresent(text -> lines.print(screen.paint(Style.YELLOW, Cells.oneLine(text))));
     if (!limit.isEmpty()) {
-      print(screen.paint(Style.YELLOW, "Loops are limited to " + Cells.oneLine(Names.of(limit))
+      lines.print(screen.paint(Style.YELLOW, "Loops are limited to " + Cells.oneLine(Names.of(limit))
           + "; commands outside loops still run."));
     }
-    blank();
+    lines.blank();
   }
 
   private void resumed(RunEvent.RunResumed e) {
-    print((e.aborting() ? "Aborting: restoring settings" : "Resuming")
+    lines.print((e.aborting() ? "Aborting: restoring settings" : "Resuming")
         + (e.done().isEmpty() ? "" : "; already done: " + Cells.oneLine(Names.of(e.done())))
         + (e.begun().isEmpty()
             ? ""
@@ -305,8 +298,7 @@ public final class TextView implements EventListener {
   }
 
   private void loop(RunEvent.LoopStarted e) {
-    e.nodes().forEach(
-        node -> nodeColumn = Math.max(nodeColumn, Math.min(NODE_COLUMN, Cells.width(Cells.visible(node)))));
+    lines.makeRoomFor(e.nodes());
     var parts = new ArrayList<String>();
     if (!e.nodes().isEmpty()) {
       // Scripts that read the plain log rely on its prefix.
@@ -316,8 +308,8 @@ public final class TextView implements EventListener {
       parts.add("skipped: " + Names.of(e.skipped()));
     }
     if (!parts.isEmpty() && !e.auxiliary()) {
-      blank();
-      line(e.at(), Optional.empty(), Mark.NONE, Style.PLAIN, Cells.oneLine(String.join("; ", parts)));
+      lines.blank();
+      lines.line(e.at(), Optional.empty(), Mark.NONE, Style.PLAIN, Cells.oneLine(String.join("; ", parts)));
     }
   }
 
@@ -328,7 +320,7 @@ public final class TextView implements EventListener {
 
   private void showStarted(RunEvent.CommandStarted e) {
     if (verbosity >= DETAILS) {
-      line(e.at(), Optional.of(e.node()), mark(e), Style.PLAIN, CommandText.of(e, screen));
+      lines.line(e.at(), Optional.of(e.node()), mark(e), Style.PLAIN, CommandText.of(e, screen));
     }
   }
 
@@ -339,7 +331,7 @@ public final class TextView implements EventListener {
 
   private void showOutput(RunEvent.CommandOutput e) {
     if (verbosity >= DETAILS) {
-      line(e.at(), Optional.of(e.node()), e.stream() == Stream.STDERR ? Mark.ATTENTION : Mark.OUTPUT, Style.DIM,
+      lines.line(e.at(), Optional.of(e.node()), e.stream() == Stream.STDERR ? Mark.ATTENTION : Mark.OUTPUT, Style.DIM,
           Cells.visible(e.line()));
     }
   }
@@ -350,7 +342,7 @@ public final class TextView implements EventListener {
       return;
     }
     var code = e.code().map(c -> c == 0 ? "" : "exit " + c + ", ").orElse("no exit status, ");
-    line(e.at(), Optional.of(e.node()), e.code().isEmpty() ? Mark.FAILED : mark(command.get()),
+    lines.line(e.at(), Optional.of(e.node()), e.code().isEmpty() ? Mark.FAILED : mark(command.get()),
         e.code().isEmpty() ? Style.RED : Style.PLAIN, CommandText.of(command.get(), screen),
         code + TimeText.of(e.took()));
   }
@@ -358,7 +350,7 @@ public final class TextView implements EventListener {
   private void polled(RunEvent.WaitPolled e) {
     boolean isBrief = !e.text().isEmpty() && verbosity == 0;
     if (!screen.live() && waits.isWorthALine(e, isBrief)) {
-      line(e.at(), e.node(), Mark.WAITS, Style.PLAIN,
+      lines.line(e.at(), e.node(), Mark.WAITS, Style.PLAIN,
           isBrief ? ShownValues.text(e) : textOr(e.text(), e.condition() + ": " + ShownValues.of(e)),
           "timeout in " + TimeText.whole(e.left()));
     }
@@ -368,12 +360,12 @@ public final class TextView implements EventListener {
     var source = folding.hidesSource(e) && verbosity == 0
         ? "failed"
         : Cells.oneLine(e.condition()) + ": " + ShownValues.of(e.condition(), false, e.values());
-    line(e.at(), e.node(), Mark.FAILED, Style.RED, "guard " + source + ": " + Cells.oneLine(e.why()));
+    lines.line(e.at(), e.node(), Mark.FAILED, Style.RED, "guard " + source + ": " + Cells.oneLine(e.why()));
   }
 
   private void stopping(RunEvent.StopAsked e) {
     stops++;
-    line(e.at(), Optional.empty(), Mark.ATTENTION, Style.YELLOW,
+    lines.line(e.at(), Optional.empty(), Mark.ATTENTION, Style.YELLOW,
         (stops == 1 ? "stopping (" : "stopping now (") + Cells.oneLine(e.by()) + "): "
             + (e.by().startsWith(RunEvent.StopAsked.LEASE_LOST) ? "leaving the cluster as it is" : "restoring settings")
             + (stops == 1 ? "; press Ctrl-C again to kill running commands" : ""));
@@ -385,59 +377,21 @@ public final class TextView implements EventListener {
       e.node().ifPresent(skipped::add);
     }
     switch (e.decision()) {
-      case RETRY -> line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW,
+      case RETRY -> lines.line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW,
           "retrying" + (e.reason().isEmpty() ? "" : " (" + Cells.oneLine(e.reason()) + ")") + ": " + statement);
-      case SKIP -> line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW, "skipped (" + Cells.oneLine(e.reason()) + "): "
-          + statement);
-      case STOP -> line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW, "stopping: restoring settings");
+      case SKIP ->
+        lines.line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW, "skipped (" + Cells.oneLine(e.reason()) + "): "
+            + statement);
+      case STOP -> lines.line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW, "stopping: restoring settings");
     }
   }
 
   private void said(RunEvent.Said e) {
-    e.text().lines().forEach(text -> line(e.at(), e.node(), Mark.NONE, Style.PLAIN, Cells.visible(text)));
-  }
-
-  private void line(Instant at, Optional<String> node, boolean succeeded, String text, String end) {
-    line(at, node, succeeded ? Mark.DONE : Mark.FAILED, succeeded ? Style.GREEN : Style.RED, text, end);
-  }
-
-  private void line(Instant at, Optional<String> node, Mark mark, Style style, String text) {
-    line(at, node, mark, style, text, "");
-  }
-
-  /** @param end comes after two blanks and is kept when the text before it is cut */
-  private void line(Instant at, Optional<String> node, Mark mark, Style style, String text, String end) {
-    folding.printed(at);
-    var name = node.map(n -> Cells.pad(Cells.visible(n), nodeColumn) + "  ").orElse("");
-    var lead = CLOCK.format(at.atZone(zone)) + "  ";
-    var sign = screen.mark(mark) + " ";
-    var tail = end.isEmpty() ? "" : "  " + end;
-    int room = width() - Cells.width(lead + sign + name + tail);
-    print(screen.paint(Style.DIM, lead) + screen.paint(style, sign)
-        + (mark == Mark.BEGINS ? screen.paint(style, name) : name) + Fit.words(text, Math.max(room, 8), screen)
-        + screen.paint(Style.DIM, tail));
-  }
-
-  private int width() {
-    return screen.lineWidth();
-  }
-
-  private void blank() {
-    if (!paragraph) {
-      print("");
-    }
-    paragraph = true;
-  }
-
-  private void print(String text) {
-    area.erase();
-    // Something happens while a question waits for its answer.
-    out.print((asking ? "\n" : "") + text.stripTrailing() + "\n");
-    paragraph = false;
+    e.text().lines().forEach(text -> lines.line(e.at(), e.node(), Mark.NONE, Style.PLAIN, Cells.visible(text)));
   }
 
   private void draw(Instant now) {
-    if (screen.live() && !asking && !away) {
+    if (screen.live() && !lines.isAsking() && !away) {
       area.draw(panel.lines(live, keys, now));
     }
   }
