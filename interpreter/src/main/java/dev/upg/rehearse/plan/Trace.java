@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
  */
 public final class Trace {
   private static final int TITLE = 60;
+  private static final String RENEWAL_THREAD = "upg-lock";
   private static final Pattern DIGITS = Pattern.compile("\\d+");
 
   private final Map<String, Point> points = new LinkedHashMap<>();
@@ -121,7 +122,9 @@ public final class Trace {
   }
 
   public synchronized Point internal(String text) {
-    return add(new Point(Point.Type.INTERNAL, anchor.get() + " " + text, Place.ROOT, text));
+    var point = new Point(Point.Type.INTERNAL, anchor.get() + " " + text, Place.ROOT, text);
+    // The clock decides when a lease is renewed, so another run wouldn't reach that point. Random strikes can still hit it.
+    return Thread.currentThread().getName().startsWith(RENEWAL_THREAD) ? point : add(point);
   }
 
   /** Events tell the playbook's requests from upg's own, and have their secrets hidden. */

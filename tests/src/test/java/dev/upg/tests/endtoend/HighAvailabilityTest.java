@@ -131,7 +131,7 @@ class HighAvailabilityTest {
     for (var event : run.events()) {
       if (event instanceof RunEvent.NodeStarted started) {
         current = started.node();
-      } else if (event instanceof RunEvent.CommandStarted command && command.text().startsWith("# send ")
+      } else if (event instanceof RunEvent.CommandStarted command && command.text().startsWith("# send pegasus-server")
           && command.node().startsWith("replica-")) {
         uploads.add(command.node() + " during " + current);
       }
