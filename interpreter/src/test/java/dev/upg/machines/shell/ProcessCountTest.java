@@ -78,7 +78,10 @@ final class ProcessCountTest {
   void aRunningChangeStartsProcessesOnlyForNewOutput(String shell, int ticks) throws Exception {
     try (var machine = traced(shell)) {
       assertEquals(0, new ProcessBuilder("mkfifo", home.resolve("gate").toString()).start().waitFor());
-      machine.start(JobLaunch.resident(machine.runner().profile()).commandLine(), Machine.Purpose.WORK);
+      var runner = machine.runner();
+      // The connection's own resident shell forks after it has sent the profile. Its response shows that it has finished.
+      runner.execute(change(":", Map.of()), OutputListener.NONE);
+      machine.start(JobLaunch.resident(runner.profile()).commandLine(), Machine.Purpose.WORK);
       var session = machine.sessions.getLast();
       try (var requests = new PrintStream(session.getOutputStream(), true, StandardCharsets.UTF_8)) {
         requests
