@@ -54,7 +54,7 @@ final class CommandChecker {
       context.report(Diagnostic.error(Code.UNKNOWN_NAME, "`" + use.name() + "` is not defined", use.span(),
           "not defined here").help("Put the user name in quotes: `as \"" + use.name() + "\"`."));
     } else {
-      text(user, "the user after `as`", context);
+      ExpressionChecker.look(user, new Type.OptionalOf(Simple.STRING), "the user after `as`", context);
     }
   }
 

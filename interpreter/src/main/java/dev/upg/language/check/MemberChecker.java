@@ -6,7 +6,6 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
-
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -47,7 +46,7 @@ final class MemberChecker {
   static Map<String, Type> fields(Type type) {
     var fields = new LinkedHashMap<String, Type>();
     switch (type) {
-      case Type.NodeWith(var variables) -> {
+      case Type.NodeWith(var variables, var omissible) -> {
         fields.put("name", Simple.STRING);
         fields.put("host", Simple.STRING);
         fields.putAll(variables);

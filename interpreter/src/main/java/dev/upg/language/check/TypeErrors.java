@@ -8,7 +8,6 @@ import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
 import dev.upg.language.value.Quantities;
-
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -169,9 +168,8 @@ final class TypeErrors {
     if (wanted instanceof Type.ListOf(var inner) && actual instanceof Type.ListOf(var given)) {
       return missing(inner, given);
     }
-    return wanted instanceof Type.NodeWith(var variables) && actual instanceof Type.NodeWith(var present)
-        ? variables.entrySet().stream()
-            .filter(entry -> !Types.accepts(entry.getValue(), present.getOrDefault(entry.getKey(), Simple.NOTHING)))
+    return wanted instanceof Type.NodeWith node && actual instanceof Type.NodeWith other
+        ? node.variables().entrySet().stream().filter(entry -> !node.isMet(entry.getKey(), other.variables()))
             .map(entry -> entry.getKey() + ": " + entry.getValue()).toList()
         : List.of();
   }

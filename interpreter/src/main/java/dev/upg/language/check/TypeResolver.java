@@ -4,18 +4,19 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Spelling;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Name;
 import dev.upg.language.tree.TypeName;
 import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Written types to types. */
@@ -85,7 +86,10 @@ final class TypeResolver {
       case TypeName.NodeWith(var span, var variables) -> {
         var types = new LinkedHashMap<String, Type>();
         variables.forEach(variable -> types.put(variable.name().text(), ofParameter(variable.type(), typeVariables)));
-        yield new Type.NodeWith(types);
+        yield new Type.NodeWith(types, variables.stream()
+            .filter(variable -> variable.defaultValue().filter(Expression.NoneLiteral.class::isInstance).isPresent())
+            .map(variable -> variable.name().text()).filter(name -> types.get(name) instanceof Type.OptionalOf)
+            .collect(Collectors.toSet()));
       }
       case TypeName.Named named -> named.module().isPresent()
           ? ofModule(named, named.module().get())

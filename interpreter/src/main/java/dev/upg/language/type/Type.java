@@ -3,6 +3,7 @@ package dev.upg.language.type;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -69,9 +70,21 @@ public sealed interface Type {
     }
   }
 
-  /** A node that is known to have these variables, beside {@code name} and {@code host}. */
-  record NodeWith(Map<String, Type> variables) implements Type {
+  /** A node that is known to have these variables, beside {@code name} and {@code host}. The {@code omissible} ones may be missing. */
+  record NodeWith(Map<String, Type> variables, Set<String> omissible) implements Type {
+    public NodeWith(Map<String, Type> variables) {
+      this(variables, Set.of());
+    }
+
+    /** Whether a node with the variables {@code present} has this one, or may lack it because its default is {@code none}. */
+    public boolean isMet(String name, Map<String, Type> present) {
+      return present.containsKey(name)
+          ? Types.accepts(variables.get(name), present.get(name))
+          : omissible.contains(name);
+    }
+
     public NodeWith {
+      omissible = Set.copyOf(omissible);
       variables = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(variables));
     }
 
@@ -79,7 +92,8 @@ public sealed interface Type {
     public String toString() {
       return variables.isEmpty()
           ? "node"
-          : variables.entrySet().stream().map(entry -> entry.getKey() + ": " + entry.getValue())
+          : variables.entrySet().stream().map(
+              entry -> entry.getKey() + ": " + entry.getValue() + (omissible.contains(entry.getKey()) ? " = none" : ""))
               .collect(Collectors.joining("; ", "node { ", " }"));
     }
   }

@@ -9,7 +9,6 @@ import dev.upg.language.type.Type.OptionalOf;
 import dev.upg.language.type.Type.RecordOf;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Type.Variable;
-
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -35,9 +34,8 @@ public final class Types {
       case Literals(var values) -> actual instanceof Literals(var some) && values.containsAll(some);
       case ListOf(var item) -> actual instanceof ListOf(var inner) && accepts(item, inner);
       case MapOf(var key, var value) -> actual instanceof MapOf(var k, var v) && accepts(key, k) && accepts(value, v);
-      case NodeWith(var variables) -> actual instanceof NodeWith(var present) && variables.entrySet().stream()
-          .allMatch(entry -> present.containsKey(entry.getKey())
-              && accepts(entry.getValue(), present.get(entry.getKey())));
+      case NodeWith node -> actual instanceof NodeWith other
+          && node.variables().keySet().stream().allMatch(name -> node.isMet(name, other.variables()));
       case FunctionOf(var parameters, var result) -> actual instanceof FunctionOf(var given, var answer)
           && parameters.size() == given.size() && accepts(result, answer)
         // It is called with what is wanted, which must fit what it takes.
@@ -77,9 +75,9 @@ public final class Types {
     if (b instanceof OptionalOf(var inner)) {
       return common(a, inner).map(Types::optional);
     }
-    if (a instanceof NodeWith(var some) && b instanceof NodeWith(var others)) {
-      var shared = new LinkedHashMap<>(some);
-      shared.entrySet().removeIf(entry -> !entry.getValue().equals(others.get(entry.getKey())));
+    if (a instanceof NodeWith some && b instanceof NodeWith others) {
+      var shared = new LinkedHashMap<>(some.variables());
+      shared.entrySet().removeIf(entry -> !entry.getValue().equals(others.variables().get(entry.getKey())));
       return Optional.of(new NodeWith(shared));
     }
     if (a instanceof ListOf(var x) && b instanceof ListOf(var y)) {

@@ -12,7 +12,8 @@ final class NoteNatives {
 
   static Map<String, NativeFunction> all() {
     return Map.of("service._note", NoteNatives::note, "service._noted", NoteNatives::noted,
-        "service._is_inherited", NoteNatives::isInherited, "machine._note", NoteNatives::note, "machine._noted",
+        "service._is_inherited", NoteNatives::isInherited, "service._is_first", NoteNatives::isFirst, "machine._note",
+        NoteNatives::note, "machine._noted",
         NoteNatives::noted);
   }
 
@@ -22,6 +23,10 @@ final class NoteNatives {
 
   private static Value isInherited(NativeCall call) {
     return Value.bool(call.noted(call.text(0)).filter(Notes.Note::isInherited).isPresent());
+  }
+
+  private static Value isFirst(NativeCall call) {
+    return Value.bool(call.first(call.text(0), call.text(1)).equals(call.text(1)));
   }
 
   private static Value note(NativeCall call) {

@@ -40,7 +40,7 @@ final class Commands {
       LoopItems.requireInLimit(node, command.node(), frame);
     }
     return new RemoteRequest(node, text(command.command(), frame),
-        command.user().map(user -> Evaluator.text(user, frame)),
+        command.user().map(user -> Evaluator.evaluate(user, frame) instanceof Value.Str(var name) ? name : null),
         command.directory().map(directory -> Evaluator.text(directory, frame)),
         environment(command, frame),
         command.stdin().map(stdin -> textOrSecret(Evaluator.evaluate(stdin, frame))), Optional.empty(),

@@ -41,7 +41,7 @@ final class HomeFolders {
 
   /** A variable of a node. */
   Value variable(Value.NodeRef node, String name, Frame frame, Span at) {
-    var value = node.variables().get(name);
+    var value = node.variables().getOrDefault(name, Value.NONE);
     return paths.contains(name) ? absolute(value, node, frame, at) : value;
   }
 

@@ -23,6 +23,11 @@ public interface Interpreter {
   /** Stores a note of the library. Only a run does. */
   default void note(String key, String value) {}
 
+  /** The first value that the run, or the plan, has given for this key. */
+  default String first(String key, String value) {
+    return value;
+  }
+
   /** A context of its own for a thread that probes ahead. */
   Context ahead();
 

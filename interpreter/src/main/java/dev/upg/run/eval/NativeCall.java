@@ -96,6 +96,10 @@ public final class NativeCall {
     frame.context().interpreter().note(frame.reporter().hideSecrets(key), value);
   }
 
+  public String first(String key, String value) {
+    return frame.context().interpreter().first(key, value);
+  }
+
   public Optional<Notes.Note> noted(String key) {
     return frame.ledger().notes().get(frame.reporter().hideSecrets(key));
   }

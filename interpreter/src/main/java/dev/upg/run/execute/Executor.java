@@ -120,6 +120,11 @@ final class Executor implements Interpreter {
   }
 
   @Override
+  public String first(String key, String value) {
+    return ledger.notes().first(key, value, ledger);
+  }
+
+  @Override
   public Optional<Value> run(List<Statement> statements, Frame frame) {
     for (int i = 0; i < statements.size(); i++) {
       decisions.awaitDecision(frame);

@@ -35,6 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -46,6 +47,7 @@ final class Planner implements Interpreter {
   private final RunServices run;
   private final Reporter reporter;
   private final Foresight foresight;
+  private final Map<String, String> firsts = new ConcurrentHashMap<>();
 
   private Planner(Program program, RunServices run, Foresight foresight) {
     this.program = program;
@@ -61,6 +63,11 @@ final class Planner implements Interpreter {
   @Override
   public Context ahead() {
     return context(program, run.ahead(), foresight.ahead());
+  }
+
+  @Override
+  public String first(String key, String value) {
+    return firsts.computeIfAbsent(key, unused -> value);
   }
 
   @Override

@@ -34,6 +34,13 @@ public final class Notes {
     }
   }
 
+  /** Stores the value unless the key has one, and returns the key's value. */
+  public synchronized String first(String key, String value, Ledger ledger) {
+    var first = get(key).map(Note::value).orElse(value);
+    put(key, first, ledger);
+    return first;
+  }
+
   public Optional<Note> get(String key) {
     return Optional.ofNullable(notes.get(key));
   }

@@ -15,13 +15,6 @@ import dev.upg.run.bind.Binder;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.worstcase.WorstCase;
 import dev.upg.tests.check.Programs;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -30,6 +23,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is said of the worst case, before a program is bound ({@code .names}) and after ({@code .out}). */
 final class WorstCaseTest {
@@ -158,7 +157,8 @@ final class WorstCaseTest {
     // These use only this machine: a file, the summary or the journal.
     assertEquals(
         Set.of("package.sha256", "package.contents", "package.damage", "report.version", "pegasus_upgrade._next_node",
-            "service._note", "service._noted", "service._is_inherited", "machine._note", "machine._noted"),
+            "service._note", "service._noted", "service._is_inherited", "service._is_first", "machine._note",
+            "machine._noted"),
         unlimited);
   }
 
