@@ -1,6 +1,7 @@
 package dev.upg.tests.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,6 +101,41 @@ class RunningFromTest {
     long meant = start(folder.toRealPath().resolve("elsewhere"), "keeper", "-role", "replica");
     Files.createSymbolicLink(home.resolve("bin"), folder.resolve("elsewhere"));
     assertFinds(SERVER + "folders: [\"bin\"]", meant);
+  }
+
+  @Test
+  void notThoseWhoseProgramOnlyContainsTheName() throws IOException {
+    start(home.resolve("bin"), "keeper2", "-role", "replica");
+    assertFinds(SERVER + "folders: [\"bin\"], programs: [\"keeper\", \"keep\", \"as\"]");
+  }
+
+  /** The script runs with a `readlink` that fails, as it does for another user's process. */
+  @Test
+  void aProcessThatCannotBeInspectedIsAnError() throws IOException {
+    start(home.resolve("bin"), "keeper", "-role", "replica");
+    var asked = SERVER + "folders: [\"bin\"], programs: [\"keeper\"]";
+    var said = MACHINE.said(home, "readlink() { return 1; }; sleep() { :; }\n", asked).toString();
+    assertTrue(said.contains("may be this server, but its working directory can't be read"), said);
+  }
+
+  /** Each of the other processes matches the pattern, but runs another program. */
+  @Test
+  void otherProcessesAreNotInspected() throws IOException {
+    long meant = start(home.resolve("bin"), "keeper", "-role", "replica");
+    for (int i = 0; i < 3; i++) {
+      start(home.resolve("bin"), "other", "keeper", "-role", "replica");
+    }
+    var log = folder.resolve("inspected");
+    assertEquals(List.of("[" + meant + "]"),
+        MACHINE.said(home, "readlink() { echo \"$1\" >> '" + log + "'; command readlink \"$1\"; }\n",
+            SERVER + "folders: [\"bin\"], programs: [\"keeper\"]"));
+    assertEquals(List.of("/proc/" + meant + "/cwd"), Files.readAllLines(log));
+  }
+
+  @Test
+  void thoseWithALineBreakInAnArgument() throws IOException {
+    long meant = start(home.resolve("bin"), "keeper", "-banner", "one\ntwo", "-role", "replica");
+    assertFinds(SERVER + "folders: [\"bin\"], programs: [\"keeper\"]", meant);
   }
 
   /** `ps` cuts at the width of the terminal that a shell was told of. */

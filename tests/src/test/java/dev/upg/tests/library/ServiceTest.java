@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Module {@code service} with real processes on this machine. The server is a {@code sleep}. */
 @Timeout(180)
@@ -100,6 +101,17 @@ class ServiceTest {
     assertEquals(List.of(), run("server.stop(); server.stop()"));
     assertEquals(143, own.waitFor());
     assertTrue(otherArguments.isAlive() && otherHome.isAlive());
+  }
+
+  @Test
+  void optionalFieldsNarrowTheSearch() throws IOException {
+    var first = sleep(home.resolve("bin"), "600").pid();
+    var second = sleep(home.resolve("old/1"), "601").pid();
+    var statements = Stream
+        .of("regex: \"^sleep 6(01|02) $\"", "except: [\"* 601 \"]", "folders: [\"bin\"]", "below: [\"old\"]")
+        .map(field -> "say \"${service.Service(host[0], \"kv\", host[0].home, [\"sleep\"], " + field + ").pids()}\"");
+    assertEquals(Stream.of(second, first, first, second).map(pid -> "[" + pid + "]").toList(),
+        run(String.join("\n", statements.toList())));
   }
 
   @Test

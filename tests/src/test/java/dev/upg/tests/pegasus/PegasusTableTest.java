@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Module {@code pegasus} against recorded answers: one {@code .case} file for each function and state. */
@@ -68,14 +69,23 @@ class PegasusTableTest {
     var connector = new RecordedConnector(wanted.exchanges());
     var told = LibraryCase.run(bound, Natives.all(), connector, new LeapingClock());
     var shell = shell(bound);
-    assertEquals(
-        lines(wanted.exchanges().stream().map(exchange -> RecordedConnector.line(exchange.node(),
-            exchange.text().isEmpty() ? shell : exchange.text(), exchange.input()))),
-        lines(connector.sent().stream().map(line -> line.replaceFirst("# admin shell: .*\n", ""))),
+    var expected = wanted.exchanges().stream().map(exchange -> RecordedConnector.line(exchange.node(),
+        exchange.text().isEmpty() ? shell : exchange.text(), exchange.input())).toList();
+    var sent = connector.sent().stream().map(line -> line.replaceFirst("# admin shell: .*\n", "")).toList();
+    assertEquals(lines(expected.stream()),
+        lines(IntStream.range(0, sent.size())
+            .mapToObj(
+                i -> i < expected.size() && matches(expected.get(i), sent.get(i)) ? expected.get(i) : sent.get(i))),
         () -> "sent; " + told.failed());
     told.assertEnds(wanted.failure());
     wanted.value()
         .ifPresent(value -> assertEquals(List.of(wanted.isExpression() ? "[" + value + "]" : value), told.said()));
+  }
+
+  /** In a case, {@code ...} at the end of a line stands for the rest of it and any further lines. */
+  private static boolean matches(String expected, String sent) {
+    return sent.matches(Stream.of(expected.split("\\s\\.\\.\\.(\n|$)", -1)).map(Pattern::quote)
+        .collect(Collectors.joining("(?s:.*)")));
   }
 
   /** With the addresses of the generation. */
