@@ -5,6 +5,7 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Name;
 import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.TypeName;
@@ -38,12 +39,18 @@ final class Aliases {
   void declare(Declaration.Alias alias) {
     declared.putIfAbsent(alias.name().text(), alias);
     Children.walk(alias.type(), node -> {
-      if (node instanceof Parameter variable && variable.defaultValue().isPresent()) {
+      if (node instanceof Parameter variable && variable.defaultValue().isPresent() && !mayBeMissing(variable)) {
         diagnostics.add(Diagnostic.error(Code.MISPLACED, "A type can't have default values",
             variable.defaultValue().get().span(), "not allowed here")
             .help("Set the default in the playbook's `inventory` block."));
       }
     });
+  }
+
+  /** {@code name: T? = none} marks a variable that a node may lack. */
+  private static boolean mayBeMissing(Parameter variable) {
+    return variable.type() instanceof TypeName.OptionalOf
+        && variable.defaultValue().filter(Expression.NoneLiteral.class::isInstance).isPresent();
   }
 
   void resolveAll() {
