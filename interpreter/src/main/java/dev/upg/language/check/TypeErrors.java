@@ -130,7 +130,8 @@ final class TypeErrors {
     if (quoted.filter(text -> isLiteral(text, wanted)).isPresent()) {
       return error.help("Remove the quotes: `" + quoted.get() + "`.");
     }
-    if (wanted == Simple.STRING && notShown(expression, actual).isEmpty()) {
+    if ((wanted == Simple.STRING || wanted.equals(new Type.OptionalOf(Simple.STRING)))
+        && notShown(expression, actual).isEmpty()) {
       return error.help("Use string interpolation: `\"${" + span.text().lines().findFirst().orElse("…") + "}\"`.");
     }
     if (wanted == Simple.BOOL && actual == Simple.COMMAND_RESULT) {
