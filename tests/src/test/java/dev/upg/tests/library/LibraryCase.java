@@ -85,6 +85,11 @@ public record LibraryCase(Path file, String playbook) {
   }
 
   public static Told run(Bound bound, Map<String, NativeFunction> natives, Connector connector, Clock clock) {
+    return run(bound, natives, connector, clock, Recording.none());
+  }
+
+  static Told run(Bound bound, Map<String, NativeFunction> natives, Connector connector, Clock clock,
+      Recording recording) {
     var said = new ArrayList<String>();
     var failed = new ArrayList<String>();
     // One node at a time, as cases say in which order a function asks.
@@ -97,7 +102,7 @@ public record LibraryCase(Path file, String playbook) {
           // Not looked at.
         }
       }
-    }, Operator.answering(question -> false), Recording.none());
+    }, Operator.answering(question -> false), recording);
     return new Told(run.execute(), said, failed);
   }
 }

@@ -8,12 +8,15 @@ import dev.upg.machines.host.ShellQuote;
 import dev.upg.machines.ssh.MachineConnector;
 import dev.upg.machines.ssh.SshOptions;
 import dev.upg.run.builtin.Natives;
+import dev.upg.run.state.Recording;
+import dev.upg.tests.run.ListJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -93,6 +96,17 @@ class SystemdTest {
   }
 
   @Test
+  void aResumeContinuesAfterAKillAtTheStopTimeout() throws IOException {
+    write(Map.of("state", RUNNING + 0, "after-stop", "MainPID=0 Result=timeout ActiveState=failed SubState=failed"));
+    var statements = "foreach node in host { step \"stop\" { server.stop() }; say \"stopped\" }";
+    var journal = new ListJournal();
+    var id = UUID.randomUUID().toString();
+    var failure = run(statements, new Recording(journal, journal.history(), id, false)).toString();
+    assertTrue(failure.contains("TimeoutStopSec"), failure);
+    assertEquals(List.of("stopped"), run(statements, new Recording(journal, journal.history(), id, false)));
+  }
+
+  @Test
   void thePreflightChecksSudoAndTheRunUsesTheSpellingOfItsRule() throws IOException {
     write(Map.of("state", RUNNING + 0, "after-stop", STOPPED));
     program("id", "echo 1000");
@@ -128,13 +142,17 @@ class SystemdTest {
 
   /** What the statements say, or else how they fail. */
   private List<String> run(String statements) throws IOException {
+    return run(statements, Recording.none());
+  }
+
+  private List<String> run(String statements, Recording recording) throws IOException {
     var inventory = Files.writeString(home.resolve("hosts.ini"),
         "[host]\nhost-1 ansible_connection=local home='" + home + "'\n");
     var program = new LibraryCase(inventory, PLAYBOOK).compile(statements).program().orElseThrow();
     var path = "PATH=" + ShellQuote.word(home.toString()) + ":$PATH\n";
     try (var connector = new PreludeConnector(new MachineConnector(SshOptions.ofUser()), path, "")) {
       var outcome = LibraryCase.run(LibraryCase.bind(program, inventory, Map.of()), Natives.all(), connector,
-          Clock.leaping());
+          Clock.leaping(), recording);
       return outcome.failed().isEmpty() ? outcome.said() : outcome.failed();
     }
   }
