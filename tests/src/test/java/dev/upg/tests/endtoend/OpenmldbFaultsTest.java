@@ -112,7 +112,8 @@ class OpenmldbFaultsTest {
   void aTabletThatDoesNotComeUpIsRolledBackWhenThatWasAskedFor() throws Exception {
     var end = rolledBack.get();
     assertFailed(end, "tablet tablet-2 was rolled back to 0.8.5 and is up");
-    assertTrue(end.run().failure().toString().contains("Last log lines: fault never-starts"), end.run()::toString);
+    assertTrue(end.run().failure().toString().matches("(?s).*Its log ends with:.*fault never-starts.*"),
+        end.run()::toString);
     assertTrue(end.run().said().stream().noneMatch(text -> text.contains("with version 0.8.5")));
     assertEquals("0.8.5", end.tablet().version());
     assertTrue(end.tablet().running());

@@ -88,6 +88,10 @@ final class OpenmldbUpgrade implements AutoCloseable {
     }
   }
 
+  StandInSystemd systemd() throws IOException {
+    return new StandInSystemd(cluster);
+  }
+
   Duration withoutLeader() {
     return cluster.measurements().stream().filter(one -> one.name().equals("without-leader")).findFirst().orElseThrow()
         .total();

@@ -194,7 +194,7 @@ final class Upgrade implements AutoCloseable {
     var waited = new ConcurrentHashMap<String, Duration>();
     var begun = new ConcurrentHashMap<String, Long>();
     var ssh = new MachineConnector(SshOptions.ofUser().withConfigFiles(List.of(cluster.sshConfig())));
-    try (var connector = new FastConnector(ssh)) {
+    try (var connector = new FastConnector(StandInSystemd.around(ssh, cluster))) {
       var running = new AtomicReference<Run>();
       var run = new Run(new Program(bound, Natives.all()),
           new Cluster(connector, Optional::empty, Optional.of(cluster.description()), Optional.empty()), clock,

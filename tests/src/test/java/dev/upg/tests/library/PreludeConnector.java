@@ -8,6 +8,7 @@ import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.host.Way;
 
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +40,11 @@ public record PreludeConnector(Connector connector, String prelude, String start
     public JobAnswer attach(String job, Duration timeout, OutputListener output)
         throws HostFailure, InterruptedException {
       return host.attach(job, timeout, output);
+    }
+
+    @Override
+    public Way way(String address, int port) throws HostFailure, InterruptedException {
+      return host.way(address, port);
     }
 
     @Override

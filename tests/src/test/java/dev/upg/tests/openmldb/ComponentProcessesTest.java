@@ -56,6 +56,16 @@ class ComponentProcessesTest {
     assertEquals(List.of("[" + manager + "]"), MACHINE.said(home, "server.processes(host[0], \"taskmanager\")"));
   }
 
+  /** A standby reports no version, so this is all that shows one that was started before the installation. */
+  @Test
+  void aTaskmanagerWhoseFilesWereMovedAwayRunsReplacedFiles() throws IOException {
+    start("taskmanager/bin/taskmanager.sh", "cd taskmanager/bin && sh ./taskmanager.sh");
+    assertEquals(List.of("false"), MACHINE.said(home, "server.runs_replaced_files(host[0])"));
+    Files.move(home.resolve("taskmanager/bin"),
+        Files.createDirectories(home.resolve("taskmanager/.packages/old")).resolve("bin"));
+    assertEquals(List.of("true"), MACHINE.said(home, "server.runs_replaced_files(host[0])"));
+  }
+
   @Test
   void freeMemoryCountsTheTabletAndNotItsShell() throws IOException {
     long tablet = start("bin/openmldb", TABLET);
