@@ -1,0 +1,213 @@
+package dev.upg.tests.library;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.Thorough;
+import dev.upg.machines.clock.Clock;
+import dev.upg.machines.ssh.MachineConnector;
+import dev.upg.machines.ssh.SshOptions;
+import dev.upg.run.builtin.Natives;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Releases that real apt and dnf install from a local repository. The server is a packaged {@code sleep} that always reports 1.2.3. */
+@Timeout(600)
+final class DistributionTest {
+  private static final String PLAYBOOK = """
+      playbook "Packages"
+      use distribution
+      use service
+      inventory { group host { nodes 1..; home: path } }
+      let server = service.Service(node: host[0], name: "kv", home: host[0].home, programs: ["kv"],
+        start_command: "setsid ./kv 900 > /dev/null 2>&1 < /dev/null & echo $! >> ../pids")
+      let reported = version("1.2.3")
+      %s
+      """;
+  private static final String START = "server.start(); wait until server.alive() timeout 1m";
+  private static final String UPGRADE = """
+      let findings = service.release_findings([server], release, room: 1MiB)
+      require findings.is_empty() else findings.join("; ")
+      if server.is_due(release, reported) {
+        server.stage(release)
+        server.stop()
+        server.install(release, reboot: false)
+        server.start()
+        wait until server.alive() timeout 1m
+        require server.runs(release, reported) else server.mismatch(release, reported)
+      }
+      """;
+  private static final String OLD = "5:1.2.3-1~deb12u7";
+  /** Sorts before {@link #OLD} as a string. */
+  private static final String NEW = "5:1.2.3-1~deb12u10";
+
+  @TempDir
+  private Path root;
+
+  @AfterEach
+  void stopServers() throws IOException {
+    starts().forEach(pid -> ProcessHandle.of(Long.parseLong(pid)).filter(
+        process -> process.info().command().filter(path -> path.startsWith(root.toString())).isPresent())
+        .ifPresent(ProcessHandle::destroyForcibly));
+  }
+
+  @Test
+  void aptInstallsASecurityUpdate() throws Exception {
+    installsASecurityUpdate("apt");
+  }
+
+  @Thorough
+  @Test
+  void dnfInstallsASecurityUpdate() throws Exception {
+    installsASecurityUpdate("dnf");
+  }
+
+  private void installsASecurityUpdate(String manager) throws Exception {
+    var repository = running(manager);
+    repository.run("echo edited > home/kv.conf; publish kv " + NEW + "; publish kv-tools " + NEW);
+    assertEquals(List.of("kv, kv-tools: was " + OLD + ", is " + NEW), upgrade(repository, "newest"));
+    assertEquals("kv=" + NEW + " kv-tools=" + NEW, repository.run("installed"));
+    assertEquals("edited\ndefault of " + NEW, repository.run("cat home/kv.conf home/kv-tools.conf"));
+    assertFalse(Files.exists(root.resolve("restarts")));
+    assertEquals(2, starts().size());
+  }
+
+  @Thorough
+  @ParameterizedTest
+  @ValueSource(strings = {"apt", "dnf"})
+  void aVersionIsExactOrABeginning(String manager) throws Exception {
+    var repository = running(manager);
+    repository.run("publish kv " + NEW + "; publish kv 5:1.2.30-1PGDG.rhel9");
+    assertEquals(List.of("1.2.30 5:1.2.30-1PGDG.rhel9", "1.2.3 " + NEW, "1.2.3 " + OLD, "1.2.30 5:1.2.30-1PGDG.rhel9"),
+        run(repository, """
+            foreach wanted in ["newest", "1.2.3", "1.2.3-1~deb12u7", "5:1.2.30-1PGDG.rhel9"] {
+              let release = service.release([server], wanted, packages: ["kv"])
+              say "${release.version} ${release.packages[0].packages[0].to}"
+            }"""));
+    assertFails("host-1 finds no kv 1.2.3-1~deb12u1, only 5:1.2.30-1PGDG.rhel9, " + NEW + ", " + OLD,
+        upgrade(repository, "1.2.3-1~deb12u1"));
+    assertFails("no node has the package kw installed",
+        run(repository, "let release = service.release([server], \"newest\", packages: [\"kv\", \"kw\"])"));
+  }
+
+  @Thorough
+  @ParameterizedTest
+  @ValueSource(strings = {"apt", "dnf"})
+  void thePreviousVersionRollsBack(String manager) throws Exception {
+    var repository = running(manager);
+    repository.run("publish kv " + NEW + "; publish kv-tools " + NEW);
+    upgrade(repository, NEW);
+    assertEquals(List.of("kv, kv-tools: was " + NEW + ", is " + OLD), upgrade(repository, OLD));
+    assertEquals("kv=" + OLD + " kv-tools=" + OLD, repository.run("installed"));
+  }
+
+  @Thorough
+  @ParameterizedTest
+  @ValueSource(strings = {"apt", "dnf"})
+  void aServerIsDueOnlyWhileItRunsAReplacedFile(String manager) throws Exception {
+    var repository = running(manager);
+    repository.run("publish kv " + NEW + "; add kv" + (manager.equals("apt") ? "=" : "-") + NEW);
+    assertEquals(List.of(), upgrade(repository, "newest"));
+    assertEquals(2, starts().size());
+    assertEquals(List.of(), upgrade(repository, "newest"));
+    assertEquals(2, starts().size());
+  }
+
+  @Thorough
+  @ParameterizedTest
+  @ValueSource(strings = {"apt", "dnf"})
+  void whatCanBeKnownFailsBeforeTheStop(String manager) throws Exception {
+    var repository = running(manager);
+    repository.run("publish kv " + NEW + " missing-library");
+    assertFails("missing-library", upgrade(repository, "newest"));
+    repository.run("publish kv 5:1.2.3-2; hold kv");
+    assertFails("kv is held at " + OLD + " on host-1: lift the hold to install 5:1.2.3-2", upgrade(repository, "newest"));
+    repository.run("mv repository gone");
+    assertFails("can't refresh the package lists of host-1", upgrade(repository, "newest"));
+    assertEquals(List.of("true"), run(repository, "say \"${server.running()}\""));
+    assertEquals(1, starts().size());
+  }
+
+  @Thorough
+  @ParameterizedTest
+  @ValueSource(strings = {"apt", "dnf"})
+  void aHeldLockLeavesNoServerDown(String manager) throws Exception {
+    var repository = running(manager);
+    repository.run("publish kv " + NEW);
+    var release = "let release = service.release([server], \"newest\", packages: [\"kv\"])\n";
+    var holder = "is still held by process " + ProcessHandle.current().pid();
+    try (var channel = FileChannel.open(repository.lock(), StandardOpenOption.WRITE)) {
+      channel.lock();
+      assertFails(holder, run(repository, release + "distribution.download(server.node, release.packages[0], 4s)"));
+      assertFails("nothing was installed, so kv on host-1 was started again",
+          run(repository, release + "server.stop(); server.install(release)"));
+    }
+    assertEquals(2, starts().size());
+  }
+
+  @Thorough
+  @ParameterizedTest
+  @ValueSource(strings = {"apt", "dnf"})
+  void everythingElseIsUpdatedExceptWhatIsHeld(String manager) throws Exception {
+    var repository = running(manager);
+    repository.run("publish ssl 3-1; publish tz 1-1; add ssl tz; publish ssl 3-2; publish tz 2-1; hold tz; publish kv 5:1.3.0-1");
+    assertEquals(List.of("held or kept back, and so not updated: tz", "other packages updated: 1"), run(repository,
+        "let release = service.release([server], \"1.2.3\", packages: [\"kv\"], update_os: true)\n" + UPGRADE));
+    assertEquals("kv=" + OLD + " kv-tools=" + OLD + " ssl=3-2 tz=1-1", repository.run("installed"));
+  }
+
+  @Thorough
+  @Test
+  void anUpdateOfTheSystemDoesNotUpgradeTheServerUnasked() throws Exception {
+    var repository = running("apt");
+    var release = "let release = service.release([server], \"%s\", update_os: true)\n";
+    assertFails("kv on host-1 runs 1.2.3, and `update_os` alone doesn't install 1.3.0",
+        run(repository, release.formatted("1.3.0") + UPGRADE));
+    repository.run("publish kv 5:1.3.0-1");
+    assertFails("`update_os` would upgrade kv from " + OLD + " to 5:1.3.0-1",
+        run(repository, release.formatted("1.2.3") + UPGRADE));
+  }
+
+  private LocalRepository running(String manager) throws Exception {
+    var repository = LocalRepository.create(manager, root);
+    repository.run("publish kv " + OLD + "; publish kv-tools " + OLD + "; add kv kv-tools");
+    assertEquals(List.of(), run(repository, START));
+    return repository;
+  }
+
+  private List<String> starts() throws IOException {
+    return Files.exists(root.resolve("pids")) ? Files.readAllLines(root.resolve("pids")) : List.of();
+  }
+
+  private static void assertFails(String part, List<String> told) {
+    assertTrue(String.join("\n", told).contains(part), told.toString());
+  }
+
+  private List<String> upgrade(LocalRepository repository, String version) throws IOException {
+    return run(repository, "let release = service.release([server], \"" + version + "\", packages: [\"kv\"])\n" + UPGRADE);
+  }
+
+  /** What the statements say, or else how they fail. */
+  private List<String> run(LocalRepository repository, String statements) throws IOException {
+    var inventory = Files.writeString(root.resolve("hosts.ini"),
+        "[host]\nhost-1 ansible_connection=local home='" + root.resolve("home") + "'\n");
+    var program = new LibraryCase(inventory, PLAYBOOK).compile(statements).program().orElseThrow();
+    try (var connector = new PreludeConnector(new MachineConnector(SshOptions.ofUser()), repository.prelude(), "")) {
+      var outcome = LibraryCase.run(LibraryCase.bind(program, inventory, Map.of()), Natives.all(), connector,
+          Clock.leaping());
+      return outcome.failed().isEmpty() ? outcome.said() : outcome.failed();
+    }
+  }
+}

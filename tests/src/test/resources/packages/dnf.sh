@@ -1,0 +1,35 @@
+# dnf and rpm below $root, for LocalRepository. apt.sh has the same functions.
+# shellcheck shell=sh disable=SC2154
+# Debian's rpm keeps its database in the home directory. The node has no dpkg.
+export HOME="$root" PATH="$root/bin:$PATH"
+
+create() {
+  mkdir -p bin repository repos
+  printf '%s\n' '[local]' 'name=local' "baseurl=file://$root/repository" gpgcheck=0 > repos/local.repo
+  printf '%s\n' '[main]' "reposdir=$root/repos" "cachedir=$root/cache" "persistdir=$root/state" "logdir=$root/log" plugins=0 > dnf.conf
+  printf '#!/bin/sh\nexec /usr/bin/dnf --config "%s/dnf.conf" --releasever 9 "$@"\n' "$root" > bin/dnf
+  printf '#!/bin/sh\nexit 1\n' > bin/dpkg-query
+  chmod +x bin/*
+  rpm --initdb
+}
+
+# publish NAME VERSION [DEPENDENCY]
+publish() {
+  source=$(echo "$1" | cut -d - -f 1) part=''
+  [ "$source" = "$1" ] || part="-n $1"
+  {
+    echo "Name: $source"
+    echo "$2" | sed -E 's/^([0-9]+):/Epoch: \1\n/; s/([^\n]*)-([^-]*)$/Version: \1\nRelease: \2/'
+    printf '%s\n' 'Summary: test' 'License: MIT' 'AutoReqProv: no' 'Provides: /bin/sh' ${3:+"Requires: $3"} '%description' test
+    [ -z "$part" ] || printf '%s\n' "%package $part" 'Summary: test' 'AutoReqProv: no' 'Provides: /bin/sh' "%description $part" test
+    printf '%s\n' '%install' "install -D /bin/sleep %{buildroot}$root/home/$1" "echo 'default of $2' > %{buildroot}$root/home/$1.conf" \
+      "%post $part" "[ \"\$SYSTEMD_OFFLINE\" = 1 ] || echo restarted >> $root/restarts" \
+      "%files $part" "$root/home/$1" "%config $root/home/$1.conf"
+  } > spec
+  rpmbuild --quiet -bb --define "_rpmdir $root/repository" --define '__os_install_post %nil' --define '_build_id_links none' spec
+  createrepo_c --quiet repository
+}
+
+add() { dnf --refresh --assumeyes install "$@" && rm -f restarts; }
+hold() { echo "exclude=$1" >> dnf.conf; }
+installed() { rpm --query --all --queryformat '%{NAME}=%{EVR}\n' | sort -t = -k 1,1 | tr '\n' ' '; }
