@@ -221,6 +221,9 @@ public final class PlanText {
 
   private void loop(Block block, String title, int depth) {
     var nodes = names(block.facts().getOrDefault("nodes", ""));
+    if (nodes.isEmpty() && !block.facts().containsKey("skipped")) {
+      return;
+    }
     line(depth, Mark.NONE, Style.BOLD, nodes.isEmpty() ? "nothing to do" : nodes, "  "
         + Cells.oneLine(block.facts().getOrDefault("at once", "")) + " at a time"
         + Optional.ofNullable(block.facts().get("skipped")).map(left -> "; skipped: " + names(left)).orElse(""),

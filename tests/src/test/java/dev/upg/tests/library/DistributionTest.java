@@ -133,7 +133,8 @@ final class DistributionTest {
     repository.run("publish kv " + NEW + " missing-library");
     assertFails("missing-library", upgrade(repository, "newest"));
     repository.run("publish kv 5:1.2.3-2; hold kv");
-    assertFails("kv is held at " + OLD + " on host-1: lift the hold to install 5:1.2.3-2", upgrade(repository, "newest"));
+    assertFails("kv is held at " + OLD + " on host-1: lift the hold to install 5:1.2.3-2",
+        upgrade(repository, "newest"));
     repository.run("mv repository gone");
     assertFails("can't refresh the package lists of host-1", upgrade(repository, "newest"));
     assertEquals(List.of("true"), run(repository, "say \"${server.running()}\""));
@@ -150,8 +151,8 @@ final class DistributionTest {
     var holder = "is still held by process " + ProcessHandle.current().pid();
     try (var channel = FileChannel.open(repository.lock(), StandardOpenOption.WRITE)) {
       channel.lock();
-      assertFails(holder, run(repository, release + "distribution.download(server.node, release.packages[0], 4s)"));
-      assertFails("nothing was installed, so kv on host-1 was started again",
+      assertFails(holder, run(repository, release + "distribution.download(release.packages[0], 4s)"));
+      assertFails("kv on host-1 was started again with its old version",
           run(repository, release + "server.stop(); server.install(release)"));
     }
     assertEquals(2, starts().size());
@@ -162,10 +163,23 @@ final class DistributionTest {
   @ValueSource(strings = {"apt", "dnf"})
   void everythingElseIsUpdatedExceptWhatIsHeld(String manager) throws Exception {
     var repository = running(manager);
-    repository.run("publish ssl 3-1; publish tz 1-1; add ssl tz; publish ssl 3-2; publish tz 2-1; hold tz; publish kv 5:1.3.0-1");
+    repository.run(
+        "publish ssl 3-1; publish tz 1-1; add ssl tz; publish ssl 3-2; publish tz 2-1; hold tz; hold kv-tools; publish kv 5:1.3.0-1");
     assertEquals(List.of("held or kept back, and so not updated: tz", "other packages updated: 1"), run(repository,
         "let release = service.release([server], \"1.2.3\", packages: [\"kv\"], update_os: true)\n" + UPGRADE));
     assertEquals("kv=" + OLD + " kv-tools=" + OLD + " ssl=3-2 tz=1-1", repository.run("installed"));
+  }
+
+  @Thorough
+  @Test
+  void anUpdateThatIsOvertakenIsNotDowngraded() throws Exception {
+    var repository = running("apt");
+    repository.run("publish ssl 3-1; publish tz 1-1; add ssl tz; publish ssl 3-2; publish tz 2-1");
+    assertEquals(List.of("other packages updated: 1"), run(repository, """
+        let release = service.release([server], "1.2.3", update_os: true)
+        remote host[0] "cd $root; publish ssl 3-3; add ssl"
+        """ + UPGRADE));
+    assertEquals("kv=" + OLD + " kv-tools=" + OLD + " ssl=3-3 tz=2-1", repository.run("installed"));
   }
 
   @Thorough
@@ -196,7 +210,8 @@ final class DistributionTest {
   }
 
   private List<String> upgrade(LocalRepository repository, String version) throws IOException {
-    return run(repository, "let release = service.release([server], \"" + version + "\", packages: [\"kv\"])\n" + UPGRADE);
+    return run(repository,
+        "let release = service.release([server], \"" + version + "\", packages: [\"kv\"])\n" + UPGRADE);
   }
 
   /** What the statements say, or else how they fail. */

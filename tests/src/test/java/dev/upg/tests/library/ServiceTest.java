@@ -179,6 +179,31 @@ class ServiceTest {
   }
 
   @Test
+  void aServerThatExitsDuringTheSoakStopsTheRunUntilItIsRepaired() throws IOException {
+    // Each check of the soak counts, and the third one kills the server.
+    var statements = """
+        probe identity(one: service.Service) -> string? {
+          let count = (probe one.node in one.home "echo >> checks; wc -l < checks").stdout.trim()
+          if count == "3" { require (probe one.node in one.home "kill $(cat pid)").code == 0 }
+          return if count == "3" then none else one.pids().first()
+        }
+        server.start()
+        wait until server.alive() timeout 1m
+        server.soak_by(1m, one -> identity(one))
+        remote host[0] in host[0].home "touch next"
+        """;
+    var journal = new ListJournal();
+    var failures = resume(journal, statements);
+    assertTrue(failures.getFirst().contains("kv on host-1 has exited, restarted or stopped responding during the soak"),
+        failures::toString);
+    assertFalse(resume(journal, statements).isEmpty());
+    assertFalse(Files.exists(home.resolve("next")));
+    assertEquals(List.of(), run("server.start(); wait until server.alive() timeout 1m"));
+    assertEquals(List.of(), resume(journal, statements));
+    assertTrue(Files.exists(home.resolve("next")));
+  }
+
+  @Test
   void preflightRequiresExactlyOneProcess() throws IOException {
     var findings = "say server.control_findings().join(\";\").before(\" in \")";
     assertEquals(List.of("found no kv process"), run(findings));
