@@ -121,6 +121,9 @@ class PatroniTest {
       pg-3~.*~{"state": "start failed", "role": "replica"} & cluster~]~], "pause": true | pg-3 is down while the cluster is paused
       pg-3~.*~{"state": "stopped", "role": "demoted"} | pg-3: stopped
       pg-3~.*~{"state": "creating replica", "role": "replica"} | pg-3: creating replica
+      post~.*~401 not authenticated | the API of pg-1 would refuse a pause or a switchover (401 not authenticated): check `api_user` and `api_password`
+      post~.*~403 client certificate required | set `certificate` and `key`
+      post~.*~403 Access is denied | `restapi.allowlist`
       pg-3~.*~{} | pg-3: not responding
       pg-3~150017~150018 & pg-1~"pg-3"(?<x>[^}]*)streaming~"pg-3"${x}startup | pg-3 is not streaming
       """)
@@ -189,6 +192,12 @@ class PatroniTest {
         try (exchange) {
           if (exchange.getRequestMethod().equals("PATCH")) {
             patches.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+          }
+          if (exchange.getRequestMethod().equals("POST")) {
+            var refusal = edit.apply("post", "400 Bad Request");
+            exchange.sendResponseHeaders(Integer.parseInt(refusal.substring(0, 3)), 0);
+            exchange.getResponseBody().write(refusal.substring(4).getBytes(UTF_8));
+            return;
           }
           var name = exchange.getRequestURI().getPath().substring(1).replace("patroni", member);
           var recorded = Golden.read(Programs.RESOURCES.resolve("stdlib/patroni/" + name + ".json"));

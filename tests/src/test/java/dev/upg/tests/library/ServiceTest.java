@@ -136,6 +136,18 @@ class ServiceTest {
   }
 
   @Test
+  void theLogIsLimitedToThisStart() throws IOException {
+    var expected = Map.of("echo new >> kv.log", "new", "echo 'a longer new line' > kv.log", "a longer new line",
+        "mv kv.log kv.1; printf 'old\\nnew\\n' > kv.log", "old\nnew", "true",
+        "(nothing was written to kv.log since the start)");
+    for (var start : expected.entrySet()) {
+      Files.writeString(home.resolve("kv.log"), "old\n");
+      Files.writeString(home.resolve("start"), start.getKey());
+      assertEquals(List.of(start.getValue()), run("server.start(); say server.log_tail()"));
+    }
+  }
+
+  @Test
   void nothingIsInstalledUnderAServerThatCameBack() throws Exception {
     var statements = """
         server.stop()
