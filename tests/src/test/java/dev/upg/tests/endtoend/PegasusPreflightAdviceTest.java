@@ -140,9 +140,10 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
     succeeds(statements("wait until cluster.whole() 4 times every 10s timeout 5m"));
 
     var failed = fails(run("high-availability.upg", "--limit", node), node + " is managed by .?supervisord");
-    if (role.equals("collector")) {
-      succeeds(follow(failed, "stopped through it. Run"));
-      failed = succeeds(statements("say upgrade.supervisor_finding(replica[0], \"supervisord\", starts: true)"));
+    if (role.equals("replica")) {
+      var refused = fails(statements("with cluster.meta_level(\"lively\") { server.stop(replica[1], \"replica\") }"),
+          node + " is managed by .?supervisord");
+      succeeds(follow(refused, "stopped through it. Run"));
     }
     var path = "=PATH=" + bin + ":$PATH; ";
     succeeds(run("high-availability.upg", "--limit", node, "--set",

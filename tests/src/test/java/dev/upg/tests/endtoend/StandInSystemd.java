@@ -5,6 +5,7 @@ import dev.upg.machines.host.ShellQuote;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.tests.library.PreludeConnector;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -29,8 +30,8 @@ final class StandInSystemd {
             is_up() { grep -qs '^State:.[^Z]' "/proc/$pid/status"; }
             case $1 in
               show)
-                printf '%s\\n' LoadState=loaded Type=simple Result=success NRestarts=0
                 cat "$unit.properties"
+                printf '%s\\n' LoadState=loaded Type=simple Result=success NRestarts=0
                 if is_up; then printf '%s\\n' "MainPID=$pid" ActiveState=active SubState=running; else printf '%s\\n' MainPID=0 ActiveState=inactive SubState=dead; fi ;;
               stop) echo "stop $unit" >> calls; ! is_up || kill "$pid" ;;
               start) echo "start $unit" >> calls; is_up || { setsid sh "$unit.exec" > journal 2>&1 < /dev/null & echo $! > "$unit.pid"; } ;;
@@ -54,6 +55,15 @@ final class StandInSystemd {
         "cd " + ShellQuote.word(directory.toString()) + " && exec " + command + "\n");
     Files.writeString(folder.resolve(name + ".pid"), pid + "\n");
     Files.write(folder.resolve(name + ".properties"), List.of(properties));
+  }
+
+  /** Lets the unit report that systemd has restarted it. */
+  void countRestart(String name) {
+    try {
+      Files.writeString(folder.resolve(name + ".properties"), "NRestarts=1\n");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Replaces the variables that this class has given a node in the inventory. */

@@ -236,6 +236,11 @@ final class Upgrade implements AutoCloseable {
     return words.toArray(String[]::new);
   }
 
+  /** Stand-ins for systemd's programs, which later runs use. */
+  StandInSystemd systemd() throws IOException {
+    return new StandInSystemd(cluster);
+  }
+
   String parameter(String name) {
     return cluster.parameters().get(name);
   }
