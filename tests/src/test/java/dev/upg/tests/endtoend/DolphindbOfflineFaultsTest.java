@@ -42,10 +42,10 @@ class DolphindbOfflineFaultsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "2 | offline | never-starts=node2 | timed out after 2m waiting for node2 to come up and initialize",
-      "2 | offline | never-starts=controller1 | the controller on host-1 exited after starting",
+      "2 | offline | never-starts=controller1 | controller on host-1 exited after it was started",
       "2 | offline | stays-out | timed out after 2m waiting for the controllers to elect a leader",
       "2 | offline | stuck-chunk | timed out after 2m waiting for a healthy cluster: chunks in RECOVERING state: 1",
-      "1 | single-node | never-starts | the node on single-1 exited after starting"})
+      "1 | single-node | never-starts | DolphinDB on single-1 exited after it was started"})
   void endsTheRun(int hosts, String playbook, String fault, String title) throws IOException {
     try (var upgrade = new DolphindbUpgrade(hosts, fault)) {
       assertFails(upgrade, playbook, title);

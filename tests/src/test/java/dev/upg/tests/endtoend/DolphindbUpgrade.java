@@ -124,6 +124,10 @@ final class DolphindbUpgrade implements AutoCloseable {
     return Path.of(cluster.parameters().get("plugin_archive"));
   }
 
+  StandInSystemd systemd() throws IOException {
+    return new StandInSystemd(cluster);
+  }
+
   ClusterControl control() throws IOException {
     return cluster.control();
   }

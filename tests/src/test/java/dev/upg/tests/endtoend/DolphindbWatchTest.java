@@ -151,7 +151,7 @@ class DolphindbWatchTest {
   /** Each probe of the host waits for its timeout, in real time. host-2 has the leader. */
   @ParameterizedTest
   @CsvSource({"host-2, not cluster.alive(site)", "host-3, _stop_blockers", "host-2, run the vendor's upgrade script",
-      "host-2, start the agent", "host-3, cluster.initialized(site)"})
+      "host-2, gent.sh", "host-3, cluster.initialized(site)"})
   void recoveryIsResumedWithin30SecondsOfAPowerLoss(String host, String trigger) throws Exception {
     // Without a slow start, the scope would end before the last of these probes.
     try (var upgrade = trigger.contains("initialized")

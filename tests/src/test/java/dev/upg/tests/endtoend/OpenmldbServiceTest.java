@@ -80,7 +80,7 @@ class OpenmldbServiceTest {
   void theLeaderIsNotStoppedAfterTheUpgradedStandbyHasRestarted() throws Exception {
     try (var upgrade = new OpenmldbUpgrade()) {
       var run = upgrade.run("nameservers.upg", Map.of("pause_between", "1m"),
-          once(event -> isStep(event, "pause between servers"), () -> restart(upgrade, "nameserver-2")));
+          once(event -> isStep(event, "pause for 1m"), () -> restart(upgrade, "nameserver-2")));
       assertFails(run, "nameserver on nameserver-2 has restarted since this run finished it");
       assertEquals(1, upgrade.component("nameserver-1").starts());
     }
@@ -90,7 +90,7 @@ class OpenmldbServiceTest {
   void aCrashEndsTheSoak() throws Exception {
     try (var upgrade = new OpenmldbUpgrade()) {
       var run = upgrade.run("apiserver.upg", Map.of("soak", "1m"),
-          once(event -> isStep(event, "soak"), () -> upgrade.crash("apiserver-1")));
+          once(event -> isStep(event, "soak for 1m"), () -> upgrade.crash("apiserver-1")));
       assertFails(run, "apiserver on apiserver-1 has exited");
       assertTrue(run.failure().toString().contains("with version 0.9.2"), run::toString);
       assertFalse(run.failure().toString().contains("with version 0.8.5"), run::toString);
