@@ -68,7 +68,7 @@ final class PegasusServiceTest extends PegasusAdvice {
         once(event -> event instanceof RunEvent.WaitStarted wait && wait.condition().contains(during),
             () -> systemd.countRestart("pegasus@replica")),
         NODE, "replica-3");
-    assertTrue(run.failure().toString().matches("(?s).*replica-2 exited after it was started.*Its log ends with.*"),
+    assertTrue(run.failure().toString().matches("(?s).*replica-2 exited after it was started.*its log ends with.*"),
         run::toString);
     assertEquals(1, cluster.now().node("replica-3").starts());
   }
