@@ -22,6 +22,7 @@ publish() {
   echo "$root/home/$1.conf" > build/DEBIAN/conffiles
   printf '%s\n' "Package: $1" "Source: $(echo "$1" | cut -d - -f 1)" "Version: $2" 'Architecture: all' 'Maintainer: upg' 'Description: test' \
     ${3:+"Depends: $3"} > build/DEBIAN/control
+  # shellcheck disable=SC2016 # the package's script expands it
   printf '#!/bin/sh\ninvoke-rc.d kv restart\n[ "$SYSTEMD_OFFLINE" = 1 ] || echo restarted >> "%s/restarts"\n' "$root" > build/DEBIAN/postinst
   chmod +x build/DEBIAN/postinst
   dpkg-deb -Znone --build build "repository/$1_$(echo "$2" | tr : _).deb"
