@@ -31,5 +31,5 @@ publish() {
 }
 
 add() { dnf --refresh --assumeyes install "$@" && rm -f restarts; }
-hold() { echo "exclude=$1" >> dnf.conf; }
+hold() { if grep -q '^exclude=' dnf.conf; then sed -i "s/^exclude=.*/& $1/" dnf.conf; else echo "exclude=$1" >> dnf.conf; fi; }
 installed() { rpm --query --all --queryformat '%{NAME}=%{EVR}\n' | sort -t = -k 1,1 | tr '\n' ' '; }

@@ -305,13 +305,15 @@ final class RepeatedWorkTest extends ServersInFolders {
 
   @ParameterizedTest
   @ValueSource(strings = {"stop(node)", "with quiet(node) { stop(node) }",
-      "with quiet(node) { step \"stop\" { with drained(node) { stop(node) } } }"})
+      "with quiet(node) { step \"stop\" { with drained(node) { stop(node) } } }", "let old = stop(node)",
+      "let old = stop(node); remote node in node.home on resume rerun \"echo ${old} > last\""})
   void aRepeatedCommandGetsFreshValuesInItsFunction(String work) throws IOException {
     write("a/pid", "1");
     failing("""
-        action stop(node: node { home: path }) {
+        action stop(node: node { home: path }) -> string {
           let pid = (probe node in node.home "cat pid").stdout.trim()
           remote node in node.home on resume rerun "echo ${pid} >> killed"
+          return pid
         }
         foreach node in db {
           %s

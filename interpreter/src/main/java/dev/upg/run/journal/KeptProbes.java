@@ -1,5 +1,6 @@
 package dev.upg.run.journal;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -45,10 +46,14 @@ final class KeptProbes {
   }
 
   private boolean isKept(Entry.Look look, int index) {
-    var owner = look.owner().orElse(look.key());
-    // Only the changes of its own function can use a value that a repeat there gets afresh.
-    boolean isFresh = !look.is(Entry.Look.Use.CHECK)
-        && attempts.repeated.stream().anyMatch(key -> key.isUnder(owner) && isProbedAgain(look, owner, key));
+    var block = look.owner().orElse(look.key());
+    // Only the changes of its own function can use a value that a repeat there gets afresh, even if a `let` of the caller takes the result.
+    var functions = attempts.repeated.stream()
+        .filter(key -> !look.is(Entry.Look.Use.CHECK) && key.isUnder(block) && isProbedAgain(look, key))
+        .map(key -> key.around(Step.Call.class::isInstance).getLast()).toList();
+    boolean isFresh = !functions.isEmpty();
+    var owner = functions.stream().min(Comparator.comparingInt(Place::depth)).filter(call -> call.isUnder(block))
+        .orElse(block);
     var branch = isFresh ? owner : followingBranch(owner.branch());
     if (!outdated.contains(look.key()) && ((closed.contains(look.key()) && !isFresh)
         || attempts.changes.stream()
@@ -64,7 +69,7 @@ final class KeptProbes {
     }
     var users = attempts.begun.stream().filter(attempt -> attempt.getValue() > index).map(Map.Entry::getKey)
         .filter(key -> !look.is(Entry.Look.Use.CHECK) && key.isUnder(owner)
-            && (history.open.containsKey(key) || !isProbedAgain(look, owner, key)))
+            && (history.open.containsKey(key) || !isProbedAgain(look, key)))
         .toList();
     users.stream().filter(attempts.incomplete::contains).forEach(history.keepingValues::add);
     return !users.isEmpty();
@@ -76,13 +81,13 @@ final class KeptProbes {
   }
 
   /** A change that is safe to repeat, or that the operator wants repeated, gets fresh values in its own function: a process ID, say. An interrupted one stays in its branch. */
-  private boolean isProbedAgain(Entry.Look look, Place owner, Place change) {
+  private boolean isProbedAgain(Entry.Look look, Place change) {
     var calls = change.around(Step.Call.class::isInstance);
     boolean hasFailed = attempts.incomplete.contains(change) && !attempts.repeated.contains(change);
     boolean isRepeat = attempts.repeated.contains(change)
         || (hasFailed && history.intent(change).filter(intent -> intent.onResume().equals("rerun")).isPresent());
     boolean keepsBranch = attempts.incomplete.contains(change) && !hasFailed && change.isInBlockOf(look.key());
-    boolean isInOwnFunction = !calls.isEmpty() && owner.isUnder(calls.getLast());
+    boolean isInOwnFunction = !calls.isEmpty() && look.key().isUnder(calls.getLast());
     return (isRepeat && isInOwnFunction && !keepsBranch && !look.is(Entry.Look.Use.NODE)) || (probesAgain && hasFailed);
   }
 }
