@@ -32,7 +32,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [properties, long, rehearsals, servers]
+        part: [properties, long, rehearsals, servers, machines]
     runs-on: ubuntu-24.04
     timeout-minutes: 300
     container:
@@ -44,6 +44,8 @@ jobs:
       # The run's ID is new every night, and the same when a job is rerun.
       - run: HOME=/root .ci/sweep "$GITHUB_RUN_ID" "$PART"
         env:
+          # The container's own files are on an overlay, which can't hold another. This directory is the runner's.
+          MACHINES_DIR: /github/home/machines
           PART: ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v4

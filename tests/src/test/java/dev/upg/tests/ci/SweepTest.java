@@ -27,6 +27,9 @@ final class SweepTest {
     project = new ProjectCopy(folder).copy(".ci/sweep", ".ci/results", ".ci/skipped",
         "tests/src/test/resources/servers.txt", "tests/src/test/resources/rehearsals.txt");
     project.write("tests/src/test/java/dev/upg/tests/endtoend/FaultsTest.java", "");
+    for (var name : List.of("etcd/refusals", "redis/cluster", "redis/crash-loop", "redis/refusals")) {
+      project.write("tests/machines/" + name + ".sh", "");
+    }
   }
 
   @Test
@@ -74,9 +77,21 @@ final class SweepTest {
     assertEquals(new Result(1, "FAILED  properties:FaultsTest: it contains no test\n"), sweep("properties:FaultsTest"));
   }
 
+  @Test
+  void aFailedScenarioIsRepeatedByItsName() throws Exception {
+    project.run("sh", "-c",
+        "for file in .ci/setup tests/machines/scenario; do echo \"$0\" > $file; chmod +x $file; done",
+        "#!/bin/sh\n[ \"$1\" != redis/crash-loop ]");
+    assertEquals(new Result(1, """
+        FAILED  machines: 1 failed, 2 passed. To repeat the failures:
+                  .ci/sweep 7 machines:redis/crash-loop
+        passed  machines:etcd: 1 scenarios
+        """), sweep("machines", "machines:etcd"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"7 long lnog", "7 long:", "7 long:FaultTest", "7 long:*", "7 servers:pegasus",
-      "7 servers:etc",
+      "7 servers:etc", "7 machines:redi", "7 machines:redis/cluster",
       "7 rehearsals:etcd/restart.upg", "long 7", "007", "-7", "99999999999999999999"})
   void aMistypedArgumentIsRefusedBeforeAnythingRuns(String arguments) throws Exception {
     maven(0, "PassingTest");

@@ -1,0 +1,55 @@
+# shellcheck shell=bash
+# Runs upg as an operator would. Its output is in the file `screen`.
+
+# start_upg COMMAND [OPTION...]: starts upg in the background as $UPG_PID. Secret parameters come from secrets.yml.
+start_upg() {
+  local options=(--ssh-config ssh_config)
+  [[ $1 == resume ]] || options+=("$HERE/../../playbooks/$DATABASE/upgrade.upg" -i inventory.ini)
+  [[ ! -e secrets.yml ]] || options+=(--set-file secrets.yml)
+  echo "\$ upg $*"
+  : > screen
+  env -u UPG_STORE -u UPG_NOTIFY "${UPG:-$HERE/../../upg}" "$1" "${options[@]}" "${@:2}" < /dev/null > screen 2>&1 &
+  UPG_PID=$!
+}
+
+# upg_exits STATUS: waits for upg.
+upg_exits() {
+  local status=0
+  timeout 20m tail -n +1 -f -s 0.2 --pid "$UPG_PID" screen || fail "upg hangs"
+  wait "$UPG_PID" || status=$?
+  expect "upg's exit status" "$status" "$1"
+  if ((status != 0)); then never_says Succeeded; fi
+}
+
+# upg STATUS COMMAND [OPTION...]
+upg() {
+  start_upg "${@:2}"
+  upg_exits "$1"
+}
+
+# These take extended regular expressions. upg wraps long messages.
+is_on_screen() { tr -s '\n ' ' ' < screen | grep -E -- "$1" > /dev/null; }
+says() { is_on_screen "$1" || fail "upg didn't say: $1"; }
+never_says() { ! is_on_screen "$1" || fail "upg said: $1"; }
+
+# refuses PATTERN OPTION...: the plan fails for this reason, and touches no server.
+refuses() {
+  local before
+  before=$(processes)
+  upg 1 plan "${@:2}"
+  says "$1"
+  expect "the servers' processes" "$(processes)" "$before"
+}
+
+# with_inventory SED_SCRIPT COMMAND...
+with_inventory() {
+  inventory | sed "$1" > inventory.ini
+  "${@:2}"
+  inventory > inventory.ini
+}
+
+# Prints the inventory's line for each node.
+hosts() {
+  local node
+  for node in "${NODES[@]}"; do echo "$node ansible_host=$(address "$node")"; done
+}
