@@ -1,16 +1,35 @@
 # A GitLab job that lints upg playbooks; see .github/README.md. Findings appear in the merge request, and errors fail the job.
+# Set UPG_PACKAGE_URL and UPG_PACKAGE_SHA256 to use a package. They have no defaults here, which would hide top-level variables.
 .upg-lint:
   image: maven:3-eclipse-temurin-21
   variables:
-    UPG_REPOSITORY: "" # where to clone upg from (required)
+    UPG_REPOSITORY: "" # where to clone upg from, if there is no package
     UPG_REF: main # a branch or tag
     UPG_FILES: . # files and directories, separated by spaces
   script:
-    - test -d .upg-tool || git clone --quiet --depth 1 --branch "$UPG_REF" "$UPG_REPOSITORY" .upg-tool
+    - |
+      refuse() { echo "upg: $1"; exit 2; }
+      if [ -n "${UPG_PACKAGE_URL:-}${UPG_PACKAGE_SHA256:-}" ]; then
+        [ -n "${UPG_PACKAGE_URL:-}" ] && [ -n "${UPG_PACKAGE_SHA256:-}" ] || refuse "set both UPG_PACKAGE_URL and UPG_PACKAGE_SHA256, or neither"
+        [ -z "$UPG_REPOSITORY" ] || refuse "set UPG_PACKAGE_URL or UPG_REPOSITORY, not both"
+        # Lint skips hidden directories, so it doesn't see the package's own playbooks.
+        package=$(mktemp -d .upg-package.XXXXXX) || exit 2
+        curl --fail --silent --show-error --location --retry 3 --max-time 300 --output "$package/archive" --url "$UPG_PACKAGE_URL" ||
+          refuse "can't download the package; check UPG_PACKAGE_URL"
+        sum=$(sha256sum < "$package/archive")
+        [ "${sum%% *}" = "$(printf %s "$UPG_PACKAGE_SHA256" | tr A-F a-f)" ] ||
+          refuse "the download's SHA-256 is ${sum%% *}, not $UPG_PACKAGE_SHA256; compare UPG_PACKAGE_URL and UPG_PACKAGE_SHA256 with the release's SHA256SUMS"
+        upg=$package/bin/upg
+        tar -xzf "$package/archive" -C "$package" --strip-components 1 && "$upg" version ||
+          refuse "the package doesn't run here; set UPG_PACKAGE_URL to upg's .tar.gz for this platform"
+      else
+        upg=.upg-tool/upg
+        test -d .upg-tool || git clone --quiet --depth 1 --branch "$UPG_REF" "$UPG_REPOSITORY" .upg-tool
+      fi
     - status=0
-    - .upg-tool/upg lint --format gitlab $UPG_FILES > gl-code-quality-report.json || status=$?
-    - .upg-tool/upg lint --format junit $UPG_FILES > upg-lint.xml || status=$?
-    - .upg-tool/upg lint $UPG_FILES || status=$?
+    - $upg lint --format gitlab $UPG_FILES > gl-code-quality-report.json || status=$?
+    - $upg lint --format junit $UPG_FILES > upg-lint.xml || status=$?
+    - $upg lint $UPG_FILES || status=$?
     - exit $status
   artifacts:
     when: always

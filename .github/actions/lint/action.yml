@@ -16,6 +16,12 @@ inputs:
   sarif:
     description: Where to write a SARIF report for github/codeql-action/upload-sarif. Leave empty for no report.
     default: ""
+  package-url:
+    description: The URL of a upg package (.tar.gz). Leave empty to build upg from source.
+    default: ""
+  package-sha256:
+    description: The package's checksum, from SHA256SUMS. Required with package-url.
+    default: ""
 runs:
   using: composite
   steps:
@@ -28,3 +34,5 @@ runs:
         UPG_ARGUMENTS: ${{ inputs.arguments }}
         UPG_FMT: ${{ inputs.fmt }}
         UPG_SARIF: ${{ inputs.sarif }}
+        UPG_PACKAGE_URL: ${{ inputs.package-url }}
+        UPG_PACKAGE_SHA256: ${{ inputs.package-sha256 }}

@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.yaml.snakeyaml.Yaml;
 
 /**
  * A checkout of upg as a service makes it, with a program that is built already, and a folder with somebody's playbooks beside
@@ -62,6 +64,36 @@ final class Checkout {
       Files.delete(out);
       Files.delete(err);
     }
+  }
+
+  /** As GitHub runs the only step of action.yml, with the inputs where they are named. */
+  Result action(Map<String, String> inputs) throws Exception {
+    var folder = upg.resolve(".github/actions/lint");
+    Map<String, Object> action = new Yaml().load(Files.readString(folder.resolve("action.yml")));
+    Map<?, ?> step = (Map<?, ?>) ((List<?>) ((Map<?, ?>) action.get("runs")).get("steps")).getFirst();
+    var variables = new HashMap<>(Map.of("GITHUB_ACTION_PATH", folder.toString()));
+    ((Map<?, ?>) step.get("env")).forEach((name, value) -> {
+      var input = value.toString().replaceAll("\\$\\{\\{ inputs\\.(.*) }}", "$1");
+      var standard = ((Map<?, ?>) ((Map<?, ?>) action.get("inputs")).get(input)).get("default").toString();
+      variables.put(name.toString(), inputs.getOrDefault(name.toString(), standard));
+    });
+    return run(variables, List.of("sh", "-e", "-c", step.get("run").toString()));
+  }
+
+  Map<?, ?> jobDefinition() throws IOException {
+    Map<String, Map<?, ?>> jobs = new Yaml().load(Files.readString(upg.resolve(".gitlab/upg-lint.yml")));
+    return jobs.get(".upg-lint");
+  }
+
+  /** As GitLab runs the job's script, with these variables over its own. */
+  Result job(Map<String, String> given) throws Exception {
+    var job = jobDefinition();
+    var variables = new HashMap<>(given);
+    ((Map<?, ?>) job.get("variables"))
+        .forEach((name, value) -> variables.putIfAbsent(name.toString(), value.toString()));
+    var script = new StringBuilder("set -e\n");
+    ((List<?>) job.get("script")).forEach(line -> script.append(line).append('\n'));
+    return run(variables, List.of("sh", "-c", script.toString()));
   }
 
   private void copy(String name) throws IOException {

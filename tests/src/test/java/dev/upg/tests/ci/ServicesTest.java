@@ -39,7 +39,7 @@ class ServicesTest {
 
   @Test
   void theActionAnnotatesWritesSarifAndFails() throws Exception {
-    var bad = action(
+    var bad = checkout.action(
         Map.of("UPG_FILES", "bad good", "UPG_SARIF", "upg.sarif", "UPG_ARGUMENTS", "--profile\nessential"));
     assertEquals(1, bad.code(), bad.toString());
     assertTrue(
@@ -47,23 +47,23 @@ class ServicesTest {
         bad.out());
     var sarif = Files.readString(checkout.work().resolve("upg.sarif"));
     assertTrue(sarif.contains("\"uri\":\"bad/my%20file.upg\""), sarif);
-    assertEquals(0, action(Map.of("UPG_FILES", "good/neat.upg", "UPG_FMT", "true")).code());
+    assertEquals(0, checkout.action(Map.of("UPG_FILES", "good/neat.upg", "UPG_FMT", "true")).code());
   }
 
   @Test
   void theActionLooksAtTheLayoutWhenAsked() throws Exception {
-    var loose = action(Map.of("UPG_FILES", "good/*.upg", "UPG_FMT", "true"));
+    var loose = checkout.action(Map.of("UPG_FILES", "good/*.upg", "UPG_FMT", "true"));
     assertEquals(1, loose.code(), loose.toString());
     assertTrue(loose.out().contains("would change: good/loose.upg"), loose.out());
-    assertEquals(0, action(Map.of("UPG_FILES", "good")).code());
+    assertEquals(0, checkout.action(Map.of("UPG_FILES", "good")).code());
   }
 
   @Test
   void noInputOfTheActionIsACommand() throws Exception {
-    var wrong = action(Map.of("UPG_FILES", "$(touch${IFS}made) ;touch made; `touch made`"));
+    var wrong = checkout.action(Map.of("UPG_FILES", "$(touch${IFS}made) ;touch made; `touch made`"));
     assertEquals(2, wrong.code(), wrong.toString());
-    assertEquals(2, action(Map.of("UPG_FMT", "yes")).code());
-    assertEquals(2, action(Map.of("UPG_FILES", "good", "UPG_CHANGED_SINCE", "main; touch made")).code());
+    assertEquals(2, checkout.action(Map.of("UPG_FMT", "yes")).code());
+    assertEquals(2, checkout.action(Map.of("UPG_FILES", "good", "UPG_CHANGED_SINCE", "main; touch made")).code());
     assertTrue(Files.notExists(checkout.work().resolve("made")));
   }
 
@@ -92,32 +92,12 @@ class ServicesTest {
 
   @Test
   void theJobOfGitlabKeepsItsReportsAndFails() throws Exception {
-    Map<String, Map<String, Object>> jobs = new Yaml()
-        .load(Files.readString(checkout.upg().resolve(".gitlab/upg-lint.yml")));
-    var job = jobs.get(".upg-lint");
     Files.createSymbolicLink(checkout.work().resolve(".upg-tool"), checkout.upg());
-    var script = new StringBuilder("set -e\n");
-    ((List<?>) job.get("script")).forEach(line -> script.append(line).append('\n'));
-    var result = checkout.run(Map.of("UPG_FILES", "bad good", "UPG_REPOSITORY", "none", "UPG_REF", "main"),
-        List.of("sh", "-c", script.toString()));
+    var result = checkout.job(Map.of("UPG_FILES", "bad good", "UPG_REPOSITORY", "none"));
     assertEquals(1, result.code(), result.toString());
     assertTrue(result.out().contains("1 error"), result.out());
-    for (var report : ((Map<?, ?>) ((Map<?, ?>) job.get("artifacts")).get("reports")).values()) {
+    for (var report : ((Map<?, ?>) ((Map<?, ?>) checkout.jobDefinition().get("artifacts")).get("reports")).values()) {
       assertTrue(Files.readString(checkout.work().resolve(report.toString())).contains("bad/my file.upg"), "" + report);
     }
-  }
-
-  /** As GitHub runs the only step of action.yml, with the inputs where they are named. */
-  private Result action(Map<String, String> inputs) throws Exception {
-    var folder = checkout.upg().resolve(".github/actions/lint");
-    Map<String, Object> action = new Yaml().load(Files.readString(folder.resolve("action.yml")));
-    Map<?, ?> step = (Map<?, ?>) ((List<?>) ((Map<?, ?>) action.get("runs")).get("steps")).getFirst();
-    var variables = new HashMap<>(Map.of("GITHUB_ACTION_PATH", folder.toString()));
-    ((Map<?, ?>) step.get("env")).forEach((name, value) -> {
-      var input = value.toString().replaceAll("\\$\\{\\{ inputs\\.(.*) }}", "$1");
-      var standard = ((Map<?, ?>) ((Map<?, ?>) action.get("inputs")).get(input)).get("default").toString();
-      variables.put(name.toString(), inputs.getOrDefault(name.toString(), standard));
-    });
-    return checkout.run(variables, List.of("sh", "-e", "-c", step.get("run").toString()));
   }
 }
