@@ -63,7 +63,7 @@ record NodeShell(Map<String, HostAddress> addresses, Optional<Path> sshConfig, b
     if (address.local()) {
       return List.of(ownShell);
     }
-    var words = new ArrayList<>(List.of("ssh"));
+    var words = new ArrayList<>(List.of(address.arguments().program().orElse("ssh")));
     if (practice) {
       words.add("-T");
     }

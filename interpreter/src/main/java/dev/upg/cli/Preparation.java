@@ -108,6 +108,8 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
     if (unknown.isPresent()) {
       return environment.refuse(unknown.get());
     }
+    Transports.notices(options.transport().orElse(Transport.auto), target.sshConfig(), bound.get().addresses())
+        .forEach(display::hint);
     return SudoOption.offer(bound.get().sudo(), options.asksSudoPassword(), display.passphrases())
         ? work.with(bound.get(), target, signals)
         : environment
@@ -115,7 +117,7 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
   }
 
   Connector connector(RunTarget target) {
-    var connector = parts.connector(options.transport().orElse(Transport.sshj), target.sshConfig(),
+    var connector = parts.connector(options.transport().orElse(Transport.auto), target.sshConfig(),
         display.passphrases());
     return options.practice().filter(RunOptions.Practice::isSimulated)
         .<Connector>map(practice -> new FastConnector(connector,

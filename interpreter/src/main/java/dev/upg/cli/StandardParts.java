@@ -6,10 +6,6 @@ import dev.upg.machines.host.Connector;
 import dev.upg.machines.inventory.Inventory;
 import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.machines.inventory.InventoryUse;
-import dev.upg.machines.openssh.OpenSshConnector;
-import dev.upg.machines.openssh.OpenSshOptions;
-import dev.upg.machines.ssh.MachineConnector;
-import dev.upg.machines.ssh.SshOptions;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.journal.Journal;
@@ -33,7 +29,7 @@ class StandardParts implements Parts {
 
   @Override
   public Connector connector(Transport transport, Optional<Path> sshConfig, PassphrasePrompt person) {
-    return Connectors.of(transport, sshConfig, person);
+    return Transports.connector(transport, sshConfig, person);
   }
 
   @Override
@@ -45,23 +41,5 @@ class StandardParts implements Parts {
   @Override
   public Journal journal(Journal file) {
     return file;
-  }
-
-  /** How nodes are reached by each transport. It is a class of its own, or Java would load parts of SSH for short commands, too. */
-  private static final class Connectors {
-    private Connectors() {}
-
-    static Connector of(Transport transport, Optional<Path> sshConfig, PassphrasePrompt person) {
-      return switch (transport) {
-        case sshj -> {
-          var options = SshOptions.ofUser().withPassphrases(person);
-          yield new MachineConnector(sshConfig.map(file -> options.withConfigFiles(List.of(file))).orElse(options));
-        }
-        case openssh -> {
-          var options = OpenSshOptions.ofUser(person);
-          yield new MachineConnector(new OpenSshConnector(sshConfig.map(options::withConfigFile).orElse(options)));
-        }
-      };
-    }
   }
 }

@@ -2,6 +2,8 @@ package dev.upg.cli;
 
 /** What carries commands to hosts. */
 enum Transport {
+  /** The built-in client, except for hosts with settings that only the system's {@code ssh} supports. */
+  auto,
   /** upg's own SSH. */
   sshj,
   /** The system's {@code ssh}. */

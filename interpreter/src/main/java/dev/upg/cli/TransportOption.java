@@ -5,8 +5,8 @@ import picocli.CommandLine.Option;
 
 /** By what hosts are reached. */
 final class TransportOption {
-  @Option(names = "--transport", paramLabel = "TRANSPORT", description = "sshj (built in, the default) or openssh "
-      + "(the system's `ssh`, for security keys, GSSAPI, ProxyCommand, certificates and other OpenSSH features).")
+  @Option(names = "--transport", paramLabel = "TRANSPORT", description = "sshj (the built-in client), openssh (the "
+      + "system's `ssh`) or auto (the default: openssh for hosts whose SSH settings need it).")
   private Optional<Transport> given = Optional.empty();
 
   Optional<Transport> given() {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** Connections that don't come about, on a real OpenSSH server: the cause comes first, with its own remedy. */
 @Timeout(300)
@@ -73,7 +74,9 @@ final class FirstContactTest {
     write("name.ini", "[kv]\nkv-1 ansible_host=no-such-host.invalid\n");
     show("an unknown name", "name.ini");
     configure("user", "  ProxyCommand nc %h %p\n");
-    show("a ProxyCommand", "hosts.ini");
+    show("a ProxyCommand", "hosts.ini", "--transport", "sshj");
+    configure("user", "  RevokedHostKeys " + folder + "/host.pub\n");
+    show("a revoked host key", "hosts.ini");
     configure("user", "");
     write("known_hosts", "");
     write("three.ini", "[kv]\nkv-1 ansible_host=127.0.0.1\nkv-2 ansible_port=1 ansible_host=127.0.0.1\n"
@@ -108,20 +111,20 @@ final class FirstContactTest {
   }
 
   /** A plan says the same of the same cause. */
-  private void show(String cause, String inventory) {
-    var run = upg("run", inventory);
+  private void show(String cause, String inventory, String... options) {
+    var run = upg("run", inventory, options);
     assertEquals(Exit.REFUSED, run.code(), run.toString());
     assertEquals("", run.out(), "no run was begun");
     shown.append("== ").append(cause).append('\n').append(scrubbed(run.err()));
     if (!cause.startsWith("too few")) {
-      var plan = upg("plan", inventory);
-      var title = run.err().lines().findFirst().orElseThrow().replaceFirst("^error", "failed");
+      var plan = upg("plan", inventory, options);
+      var title = run.err().lines().filter(line -> line.startsWith("error")).findFirst().orElseThrow().replaceFirst("^error", "failed");
       assertTrue(plan.out().lines().anyMatch(title::equals), plan.out());
     }
   }
 
-  private Session.Result upg(String command, String inventory) {
-    return new Session(folder).run(command, "look.upg", "-i", inventory, "--ssh-config", "config");
+  private Session.Result upg(String command, String inventory, String... options) {
+    return new Session(folder).run(Stream.concat(Stream.of(command, "look.upg", "-i", inventory, "--ssh-config", "config"), Stream.of(options)).toArray(String[]::new));
   }
 
   private String scrubbed(String text) {

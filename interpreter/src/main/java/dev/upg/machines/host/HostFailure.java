@@ -265,9 +265,30 @@ public abstract sealed class HostFailure extends Exception {
   }
 
   /** No connection was tried, or it was refused here: the way to the host or the host's key has to be set right first. */
-  public static final class CannotConnect extends CannotRun {
+  public static sealed class CannotConnect extends CannotRun {
     public CannotConnect(String host, String message, String remedy) {
       super(host, message, remedy);
+    }
+  }
+
+  /** The host, or one of its jump hosts, has a setting that the built-in client doesn't support. */
+  public static final class NeedsOpenSsh extends CannotConnect {
+    private final String place;
+    private final String setting;
+
+    public NeedsOpenSsh(String host, String place, String setting) {
+      super(host, place + ": " + setting + " isn't supported by the built-in client",
+          "Run again with `--transport auto` or `--transport openssh`.");
+      this.place = place;
+      this.setting = setting;
+    }
+
+    public String place() {
+      return place;
+    }
+
+    public String setting() {
+      return setting;
     }
   }
 

@@ -5,14 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What a command line of {@code ssh} says besides where to: settings that go before those of the OpenSSH configuration.
  *
+ * @param program to run instead of {@code ssh}
  * @param configFile instead of the user's and the system's configuration; {@code none}: no configuration
  * @param settings as {@code -o} takes them; of a keyword the first one counts
  */
-public record SshArguments(Optional<Path> configFile, List<String> settings) {
+public record SshArguments(Optional<String> program, Optional<Path> configFile, List<String> settings) {
   public static final SshArguments NONE = new SshArguments(Optional.empty(), List.of());
 
   /** Options of ssh(1) that are short for a setting. */
@@ -29,6 +32,26 @@ public record SshArguments(Optional<Path> configFile, List<String> settings) {
 
   public SshArguments {
     settings = List.copyOf(settings);
+  }
+
+  public SshArguments(Optional<Path> configFile, List<String> settings) {
+    this(Optional.empty(), configFile, settings);
+  }
+
+  /** Any other program may be a wrapper that connects differently. */
+  public static boolean isUsualProgram(String name) {
+    return List.of("ssh", "/usr/bin/ssh", "/bin/ssh").contains(name);
+  }
+
+  /** Distributions list these in {@code SendEnv}. upg doesn't send them: a command's output mustn't depend on the operator's locale. */
+  public static boolean isTerminalVariable(String name) {
+    return name.startsWith("LC_") || List.of("LANG", "LANGUAGE", "XMODIFIERS", "COLORTERM", "NO_COLOR").contains(name);
+  }
+
+  /** The first value of a keyword, without quotes. */
+  public Optional<String> value(String keyword) {
+    var setting = Pattern.compile("(?i)\\s*" + keyword + "[\\s=]+\"?(.*?)\"?\\s*");
+    return settings.stream().map(setting::matcher).filter(Matcher::matches).map(found -> found.group(1)).findFirst();
   }
 
   /**

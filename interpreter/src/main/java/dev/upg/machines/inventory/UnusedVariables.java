@@ -6,12 +6,9 @@ import dev.upg.language.diagnostic.Diagnostics;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** {@code ansible_…} variables that change how Ansible connects and have no effect here. Each is told, with what to do. */
 final class UnusedVariables {
-  private static final Set<Object> USUAL_PROGRAMS = Set.of("ssh", "/usr/bin/ssh");
-
   private UnusedVariables() {}
 
   static void report(Map<String, Variable> variables, Diagnostics diagnostics) {
@@ -46,20 +43,13 @@ final class UnusedVariables {
         "Log in with a key: set `ansible_ssh_private_key_file`, or load the key into ssh-agent.";
       case "ansible_sftp_extra_args", "ansible_scp_extra_args" ->
         "upg sends files and commands over one connection: put its options in `ansible_ssh_common_args`.";
-      case "ansible_paramiko_proxy_command" ->
-        "Move it to `ansible_ssh_common_args`, for example `-o ProxyJump=bastion`.";
       case "ansible_ssh_private_key", "ansible_private_key", "ansible_ssh_private_key_passphrase",
-          "ansible_private_key_passphrase", "ansible_ssh_pkcs11_provider" ->
+          "ansible_private_key_passphrase" ->
         "Load the key into ssh-agent: `ssh-add FILE`.";
-      case "ansible_ssh_executable" -> variable.value().filter(program -> USUAL_PROGRAMS.contains(program)).isPresent()
-          ? null
-          : "upg uses its built-in SSH client, or the `ssh` in `PATH` with `--transport openssh`.";
+      case "ansible_ssh_retries" -> "To retry connections, add `-o ConnectionAttempts=N` to `ansible_ssh_common_args`.";
       case "ansible_ssh_transfer_method" -> "Remove it: upg sends files and commands over one connection.";
       case "ansible_become_exe", "ansible_become_flags", "ansible_sudo_exe", "ansible_sudo_flags" ->
         "upg runs `sudo -u USER sh`: allow that in the node's sudoers.";
-      case "ansible_host_key_checking", "ansible_ssh_host_key_checking" ->
-        "Host keys are always checked: add them to ~/.ssh/known_hosts, or set "
-            + "`StrictHostKeyChecking` in ~/.ssh/config.";
       case "ansible_shell_type" -> variable.value().filter(kind -> kind.equals("sh")).isPresent()
           ? null
           : "upg runs commands with `sh` on the node.";

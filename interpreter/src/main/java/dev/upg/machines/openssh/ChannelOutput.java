@@ -3,6 +3,7 @@ package dev.upg.machines.openssh;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.util.Map;
 
 /**
  * What goes into a channel, in its order: nothing follows the message that closes it, since the server would end the
@@ -58,7 +59,10 @@ final class ChannelOutput extends OutputStream {
   }
 
   /** A line for a shell. Doesn't wait for the server to confirm it, which saves a round trip. */
-  synchronized void run(String commandLine) throws IOException {
+  synchronized void run(String commandLine, Map<String, String> environment) throws IOException {
+    for (var variable : environment.entrySet()) {
+      link.send(message(Packet.REQUEST).text("env").flag(false).text(variable.getKey()).text(variable.getValue()));
+    }
     link.send(message(Packet.REQUEST).text("exec").flag(true).text(commandLine));
   }
 

@@ -8,6 +8,7 @@ import dev.upg.machines.shell.StartedCommand;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
@@ -17,6 +18,7 @@ final class Connection implements SessionSource {
   private final Path socket;
   private final Link link;
   private final long process;
+  private final Map<String, String> environment;
 
   /**
    * @param socket of the master, for those who go through it
@@ -27,6 +29,7 @@ final class Connection implements SessionSource {
     this.socket = socket;
     this.link = link;
     this.process = process;
+    this.environment = destination.environment(System.getenv());
   }
 
   String name() {
@@ -48,7 +51,7 @@ final class Connection implements SessionSource {
   @Override
   public Session open() throws Refused, HostFailure, InterruptedException {
     try {
-      return new OpenedSession(name(), link.open("session", UnaryOperator.identity()));
+      return new OpenedSession(name(), link.open("session", UnaryOperator.identity()), environment);
     } catch (OpenRefused e) {
       throw new Refused(e.getMessage());
     } catch (IOException e) {
@@ -92,11 +95,11 @@ final class Connection implements SessionSource {
   }
 
   /** An open channel that waits for its command line. */
-  private record OpenedSession(String host, Channel channel) implements SessionSource.Session {
+  private record OpenedSession(String host, Channel channel, Map<String, String> environment) implements SessionSource.Session {
     @Override
     public StartedCommand start(String commandLine) throws HostFailure {
       try {
-        channel.output().run(commandLine);
+        channel.output().run(commandLine, environment);
         return new OpenedCommand(channel);
       } catch (IOException e) {
         throw new HostFailure.ConnectionLost(host,

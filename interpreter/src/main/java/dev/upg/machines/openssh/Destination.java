@@ -21,10 +21,10 @@ import java.util.stream.Stream;
  *
  * @param name as the inventory calls it
  * @param byHand the command that reaches it by hand
- * @param configFile given for this host only
+ * @param arguments from the inventory
  * @param settings by keyword, in lower case; of a keyword that is given several times, each
  */
-record Destination(String name, String byHand, Optional<Path> configFile, Map<String, List<String>> settings) {
+record Destination(String name, String byHand, SshArguments arguments, Map<String, List<String>> settings) {
   /** OpenSSH itself waits as long as the system does, and sends nothing. */
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
   private static final int ALIVE_INTERVAL = 15;
@@ -38,12 +38,12 @@ record Destination(String name, String byHand, Optional<Path> configFile, Map<St
     var settings = new HashMap<String, List<String>>();
     said.lines().map(line -> line.split(" ", 2)).filter(words -> words.length == 2)
         .forEach(words -> settings.computeIfAbsent(words[0], key -> new ArrayList<>()).add(words[1].strip()));
-    return new Destination(address.host(), byHand(address, configFile), address.arguments().configFile(), settings);
+    return new Destination(address.host(), byHand(address, configFile), address.arguments(), settings);
   }
 
   static String byHand(HostAddress address, Optional<Path> configFile) {
     var arguments = address.arguments().words();
-    return "ssh"
+    return address.arguments().program().orElse("ssh")
         + configFile.filter(file -> address.arguments().configFile().isEmpty()).map(file -> " -F " + file).orElse("")
         + (arguments.isEmpty() ? "" : " " + ShellQuote.words(arguments))
         + address.port().map(port -> " -p " + port).orElse("") + " "
@@ -56,6 +56,10 @@ record Destination(String name, String byHand, Optional<Path> configFile, Map<St
 
   String port() {
     return value("port").orElse("22");
+  }
+
+  boolean isSameServer(Destination other) {
+    return hostName().equals(other.hostName()) && port().equals(other.port());
   }
 
   String user() {
@@ -97,7 +101,7 @@ record Destination(String name, String byHand, Optional<Path> configFile, Map<St
   List<HostAddress> jumps() throws HostFailure.CannotRun {
     var hosts = new ArrayList<HostAddress>();
     var text = value("proxyjump").filter(jumps -> !jumps.equalsIgnoreCase("none"));
-    for (var one : text.stream().flatMap(jumps -> Stream.of(jumps.split(","))).toList()) {
+    for (var one : text.stream().flatMap(jumps -> Stream.of(expanded(jumps).split(",", -1))).toList()) {
       var jump = JUMP.matcher(one.strip());
       if (!jump.matches()) {
         throw new HostFailure.CannotConnect(name,
@@ -105,14 +109,34 @@ record Destination(String name, String byHand, Optional<Path> configFile, Map<St
             "Fix the SSH configuration.");
       }
       var host = jump.group("ip") == null ? jump.group("host") : jump.group("ip");
-      boolean isItself = host.equalsIgnoreCase(name)
-          && (jump.group("port") == null || jump.group("port").equals(port()));
-      if (!isItself) {
-        hosts.add(new HostAddress(host, Optional.ofNullable(jump.group("port")).map(Integer::valueOf),
-            Optional.ofNullable(jump.group("user")), Optional.empty(), new SshArguments(configFile, List.of()), false));
-      }
+      hosts.add(new HostAddress(host, Optional.ofNullable(jump.group("port")).map(Integer::valueOf),
+          Optional.ofNullable(jump.group("user")), Optional.empty(),
+          new SshArguments(arguments.program(), arguments.configFile(), List.of()), false));
     }
     return hosts;
+  }
+
+  /** {@code ssh -G} leaves the tokens in {@code ProxyJump}. */
+  private String expanded(String text) {
+    return text.replace("%%", "\0").replace("%n", name).replace("%p", port()).replace("%r", user())
+        .replace("%h", hostName()).replace("\0", "%");
+  }
+
+  boolean hasProxyCommand() {
+    return value("proxycommand").isPresent();
+  }
+
+  /** The variables of {@code SendEnv} and {@code SetEnv}. */
+  Map<String, String> environment(Map<String, String> local) {
+    var sent = new HashMap<String, String>();
+    for (var glob : settings.getOrDefault("sendenv", List.of())) {
+      var names = Pattern.compile(Pattern.quote(glob).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q"));
+      local.keySet().stream().filter(names.asMatchPredicate()).filter(key -> !SshArguments.isTerminalVariable(key))
+          .forEach(key -> sent.put(key, local.get(key)));
+    }
+    settings.getOrDefault("setenv", List.of()).stream().map(pair -> pair.split("=", 2))
+        .forEach(pair -> sent.put(pair[0], pair[1]));
+    return sent;
   }
 
   private Optional<String> value(String keyword) {

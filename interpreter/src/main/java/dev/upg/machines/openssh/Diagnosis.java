@@ -23,6 +23,7 @@ record Diagnosis(Destination destination, Optional<String> through, String said,
       .compile("The fingerprint for the (\\S+) key sent by the remote host is\\s+(\\S+?)\\.?\\s");
   private static final Pattern OFFENDING = Pattern.compile("Offending .*key in (.+:\\d+)");
   private static final Pattern REVOKED_KEY = Pattern.compile("(?m)^The (\\S+) host key for .* is marked as revoked");
+  private static final Pattern REVOKED_BY_FILE = Pattern.compile("(?m)^Host key (\\S+ \\S+) revoked by file (.+)");
   private static final Pattern REFUSED = Pattern
       .compile("(?m)Permission denied \\((.*)\\)|Too many authentication failures");
   private static final Pattern SERVER_KEY = Pattern.compile("Server host key: (\\S+ \\S+)");
@@ -58,10 +59,10 @@ record Diagnosis(Destination destination, Optional<String> through, String said,
       return new HostFailure.ChangedHostKey(name, changed.get().group(1), changed.get().group(2),
           first(OFFENDING, said).map(found -> found.group(1)).orElse(destination.knownHosts()));
     }
-    var revoked = first(REVOKED_KEY, said);
+    var revoked = first(REVOKED_KEY, said).or(() -> first(REVOKED_BY_FILE, said));
     if (revoked.isPresent()) {
       return new HostFailure.CannotConnect(name, "The host key of `" + name + "` (" + revoked.get().group(1)
-          + ") is revoked by " + destination.knownHosts(),
+          + ") is revoked by " + (revoked.get().groupCount() > 1 ? revoked.get().group(2) : destination.knownHosts()),
           "Find out why the key was revoked before you connect. The host needs a new key.");
     }
     var refused = first(REFUSED, said);
@@ -78,7 +79,9 @@ record Diagnosis(Destination destination, Optional<String> through, String said,
   HostFailure unreachable(String why) {
     return new HostFailure.Unreachable(destination.name(), destination.byHand(), "Can't connect to `"
         + destination.name() + "` (" + destination.hostName() + " port " + destination.port()
-        + through.map(jump -> ", through `" + jump + "`").orElse("") + "): " + why, null);
+        + through.map(jump -> ", through `" + jump + "`")
+            .orElse(destination.hasProxyCommand() ? ", through its `ProxyCommand`" : "")
+        + "): " + why, null);
   }
 
   private HostFailure refused(Matcher refused) {
@@ -89,7 +92,7 @@ record Diagnosis(Destination destination, Optional<String> through, String said,
             + (keys.isEmpty() ? "no key files found" : "key files: " + String.join(", ", keys))
             + (more.isEmpty() ? "" : "; " + String.join("; ", more))
             + (refused.group(1) == null ? "" : "; the server accepts " + refused.group(1).replace(",", ", "))
-            + "; `" + destination.byHand().replaceFirst("ssh", "ssh -v") + "` shows details");
+            + "; `" + destination.byHand().replaceFirst(" ", " -v ") + "` shows details");
   }
 
   private String words() {

@@ -101,7 +101,7 @@ final class Login {
   }
 
   private List<String> command(boolean batch) {
-    var words = new ArrayList<String>(List.of("sh", "-c", APART, "sh", options.program(), "-M", "-N", "-f", "-E",
+    var words = new ArrayList<String>(List.of("sh", "-c", APART, "sh", program.name(address), "-M", "-N", "-f", "-E",
         log().toString(), "-S", SshProgram.escaped(files.toString()), "-o",
         "ControlPersist=" + Math.max(1, options.orphan().toSeconds())));
     words.addAll(common());
@@ -113,7 +113,7 @@ final class Login {
   /** Options go before the configuration's. */
   private List<String> common() {
     var words = new ArrayList<String>(List.of("-T", "-x", "-a", "-o", "LogLevel=INFO", "-o", "ClearAllForwardings=yes",
-        "-o", "PermitLocalCommand=no", "-o", "StrictHostKeyChecking=" + program.strictHostKeys(destination), "-o",
+        "-o", "PermitLocalCommand=no", "-o", "StrictHostKeyChecking=" + program.strictHostKeys(address, destination), "-o",
         "ConnectTimeout=" + destination.connectTimeout().toSeconds(), "-o",
         "ServerAliveInterval=" + destination.aliveInterval()));
     through.ifPresent(jump -> words.addAll(List.of("-o", "ProxyUseFdpass=no", "-o", "ProxyCommand=" + by(jump))));
@@ -122,7 +122,7 @@ final class Login {
 
   /** A master that is gone mustn't be replaced by a connection of its own. */
   private String by(Connection jump) {
-    return ShellQuote.words(List.of(options.program(), "-F", "/dev/null", "-E", log().toString(), "-S",
+    return ShellQuote.words(List.of(program.name(address), "-F", "/dev/null", "-E", log().toString(), "-S",
         SshProgram.escaped(SshProgram.escaped(jump.socket().toString())), "-o", "ProxyCommand=false", "-W"))
         + " '[%h]:%p' upg";
   }
@@ -130,7 +130,7 @@ final class Login {
   /** The key of an unknown host is told only when asked for more words, and then before any key of ours is offered. */
   private Optional<String> hostKey() throws IOException, InterruptedException {
     var said = Path.of(files + ".key");
-    var words = new ArrayList<String>(List.of(options.program(), "-v", "-N", "-E", said.toString(), "-S", "none", "-o",
+    var words = new ArrayList<String>(List.of(program.name(address), "-v", "-N", "-E", said.toString(), "-S", "none", "-o",
         "BatchMode=yes"));
     words.addAll(common());
     words.set(words.indexOf("LogLevel=INFO"), "LogLevel=DEBUG");

@@ -7,6 +7,7 @@ import dev.upg.machines.host.HostFailure;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +57,7 @@ public final class OpenSshConnector implements Connector {
 
   private Connection open(Route route) throws HostFailure, InterruptedException {
     var destination = program.destination(route.address());
-    var jumps = route.jumps().isPresent() ? route.jumps().get() : destination.jumps();
+    var jumps = route.jumps().isPresent() ? route.jumps().get() : jumps(destination);
     if (jumps.isEmpty()) {
       return open(route, destination, Optional.empty());
     }
@@ -72,11 +73,22 @@ public final class OpenSshConnector implements Connector {
     return new Login(options, program, route.address(), destination, through, nextFile(destination.name())).open();
   }
 
+  /** Without the host itself, which is among them where {@code ProxyJump} is under {@code Host *}. */
+  private List<HostAddress> jumps(Destination destination) throws HostFailure, InterruptedException {
+    var others = new ArrayList<HostAddress>();
+    for (var jump : destination.jumps()) {
+      if (!jump.host().equalsIgnoreCase(destination.name()) || !program.destination(jump).isSameServer(destination)) {
+        others.add(jump);
+      }
+    }
+    return others;
+  }
+
   /** Of a chain, only the first host is reached by its own ProxyJump; each other one through the one before it. */
   private void refuseCircle(String name, HostAddress first) throws HostFailure, InterruptedException {
     var next = first;
     for (int way = 0; way < LONGEST_WAY; way++) {
-      var jumps = program.destination(next).jumps();
+      var jumps = jumps(program.destination(next));
       if (jumps.isEmpty()) {
         return;
       }

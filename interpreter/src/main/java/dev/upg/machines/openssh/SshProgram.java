@@ -8,7 +8,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +29,7 @@ final class SshProgram {
 
   private final OpenSshOptions options;
   private final Executor threads;
-  private int version;
+  private final Map<String, Integer> versions = new ConcurrentHashMap<>();
 
   SshProgram(OpenSshOptions options, Executor threads) {
     this.options = options;
@@ -40,8 +42,9 @@ final class SshProgram {
       throw new HostFailure.CannotConnect(address.host(), "Invalid host name `" + address.host() + "`",
           "Set `ansible_host` in the inventory to its name or address.");
     }
-    find(address.host());
-    var words = new ArrayList<String>(List.of(options.program(), "-G"));
+    find(address.host(), name(address));
+    // With BatchMode, Debian's ssh reports a ServerAliveInterval of five minutes that nobody set.
+    var words = new ArrayList<String>(List.of(name(address), "-G", "-T", "-o", "BatchMode=no"));
     words.addAll(naming(address));
     var answer = run(address.host(), words);
     if (answer.code != 0) {
@@ -67,8 +70,8 @@ final class SshProgram {
   }
 
   /** Where {@code accept-new} isn't known, an unknown key is refused. */
-  String strictHostKeys(Destination destination) {
-    return version() >= ACCEPTS_NEW ? destination.strictHostKeys() : "yes";
+  String strictHostKeys(HostAddress address, Destination destination) {
+    return versions.get(name(address)) >= ACCEPTS_NEW ? destination.strictHostKeys() : "yes";
   }
 
   /** For values in which {@code ssh} replaces {@code %h} and the like. */
@@ -76,27 +79,32 @@ final class SshProgram {
     return text.replace("%", "%%");
   }
 
-  private synchronized int version() {
-    return version;
+  String name(HostAddress address) {
+    return address.arguments().program().orElse(options.program());
   }
 
-  private synchronized void find(String host) throws HostFailure, InterruptedException {
-    if (version >= OLDEST) {
+  private synchronized void find(String host, String program) throws HostFailure, InterruptedException {
+    if (versions.containsKey(program)) {
       return;
     }
-    var said = run(host, List.of(options.program(), "-V")).text.strip();
+    var said = run(host, List.of(program, "-V")).text.strip();
     var numbers = VERSION.matcher(said);
     if (!numbers.find()) {
       throw new HostFailure.CannotConnect(host,
-          "`" + options.program() + "` on this machine isn't OpenSSH; it reports: " + said,
-          "Install the OpenSSH client (Debian, Ubuntu: openssh-client; RHEL: "
-              + "openssh-clients), or omit `--transport openssh`.");
+          "`" + program + "` on this machine isn't OpenSSH; it reports: " + said, remedy(program));
     }
-    version = Integer.parseInt(numbers.group(1)) * 100 + Integer.parseInt(numbers.group(2));
+    int version = Integer.parseInt(numbers.group(1)) * 100 + Integer.parseInt(numbers.group(2));
     if (version < OLDEST) {
-      throw new HostFailure.CannotConnect(host, "`" + options.program() + "` on this machine is too old: " + said,
-          "Install OpenSSH 7.4 or newer, or omit `--transport openssh`.");
+      throw new HostFailure.CannotConnect(host, "`" + program + "` on this machine is too old: " + said,
+          remedy(program));
     }
+    versions.put(program, version);
+  }
+
+  private String remedy(String program) {
+    return program.equals(options.program())
+        ? "Install the OpenSSH client, 7.4 or newer (Debian, Ubuntu: openssh-client; RHEL: openssh-clients)."
+        : "Set `ansible_ssh_executable` to OpenSSH 7.4 or newer, or to a script that passes its arguments to it.";
   }
 
   private record Answer(int code, String text) {}
@@ -107,10 +115,8 @@ final class SshProgram {
       process = new ProcessBuilder(words).redirectErrorStream(true).start();
       process.getOutputStream().close();
     } catch (IOException e) {
-      throw new HostFailure.CannotConnect(host, "Can't run `" + options.program() + "` on this machine: "
-          + e.getMessage(),
-          "Install the OpenSSH client (Debian, Ubuntu: openssh-client; RHEL: "
-              + "openssh-clients), or omit `--transport openssh`.");
+      throw new HostFailure.CannotConnect(host, "Can't run `" + words.getFirst() + "` on this machine: "
+          + e.getMessage(), remedy(words.getFirst()));
     }
     try {
       var text = CompletableFuture.supplyAsync(() -> readAll(process), threads).get(ANSWER_SECONDS, TimeUnit.SECONDS);

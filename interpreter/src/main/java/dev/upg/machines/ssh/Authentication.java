@@ -60,7 +60,10 @@ final class Authentication {
     var keysOnly = methods.isEmpty() || methods.contains("publickey");
     return new HostFailure.KeyRefused(settings.name(), message,
         "user `" + settings.user() + "`; " + (tried.isEmpty() ? "no keys found" : String.join("; ", tried))
-            + (keysOnly ? "" : "; the server only accepts " + String.join(", ", methods)));
+            + (keysOnly ? "" : "; the server only accepts " + String.join(", ", methods))
+            + (methods.stream().allMatch("publickey"::equals)
+                ? ""
+                : "; logins without a key need `--transport openssh`"));
   }
 
   private boolean byAgent(Path socket) throws TransportException {
@@ -115,7 +118,13 @@ final class Authentication {
     if (!offered.add(Arrays.toString(key.blob()))) {
       return false;
     }
-    for (var algorithm : key.algorithms()) {
+    var algorithms = key.algorithms().stream().filter(settings.crypto()::allowsUserKey).toList();
+    if (algorithms.isEmpty() || key.isRsaShorterThan(settings.crypto().rsaBits())) {
+      tried.add(key.label() + " (" + key.type() + "): not allowed by "
+          + (algorithms.isEmpty() ? "`PubkeyAcceptedAlgorithms`" : "`RequiredRSASize`"));
+      return false;
+    }
+    for (var algorithm : algorithms) {
       try {
         if (client.getUserAuth().authenticate(settings.user(), (Service) client.getConnection(),
             new PublicKeyMethod(key, algorithm), TIMEOUT_MILLIS)) {

@@ -2,19 +2,19 @@ package dev.upg.machines.ssh;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
  * One setting of an OpenSSH configuration file.
  *
- * @param keyword in lower case
+ * @param keyword its current name, in lower case
+ * @param spelling the keyword as it is written
  * @param arguments without their quotes
  * @param text all that follows the keyword, for those that take it as it is
  * @param place {@code file:line}
  * @param isComplete false when a quote isn't closed
  */
-record ConfigLine(String keyword, List<String> arguments, String text, String place, boolean isComplete) {
+record ConfigLine(String keyword, String spelling, List<String> arguments, String text, String place, boolean isComplete) {
   private static final String BLANKS = " \t\r\n\f";
 
   ConfigLine {
@@ -41,8 +41,8 @@ record ConfigLine(String keyword, List<String> arguments, String text, String pl
     var text = stripped(line.substring(next));
     var words = new ArrayList<String>();
     boolean isComplete = split(text, words);
-    return Optional.of(new ConfigLine(line.substring(begin, end).toLowerCase(Locale.ROOT), words, text, place,
-        isComplete));
+    var keyword = line.substring(begin, end);
+    return Optional.of(new ConfigLine(Keywords.canonical(keyword), keyword, words, text, place, isComplete));
   }
 
   /**

@@ -31,10 +31,9 @@ final class ConnectionOpener {
   /** The longest piece of output that a server may send at once: each stream of each command has room for one. */
   private static final int LONGEST_PACKET = 8 * 1024;
 
-  private final Config algorithms = Algorithms.config();
+  private final Map<CryptoPolicy, Config> algorithms = new ConcurrentHashMap<>();
   private final PassphraseSource passphrases;
   private final Executor threads;
-  private final KnownHostsFiles knownHosts = new KnownHostsFiles();
   private final Semaphore turns = new Semaphore(LOGINS_AT_ONCE);
   /** By server. */
   private final Map<String, Semaphore> logins = new ConcurrentHashMap<>();
@@ -63,8 +62,8 @@ final class ConnectionOpener {
 
   private SshConnection opened(HostSettings settings, Optional<SshConnection> through)
       throws HostFailure, InterruptedException {
-    var check = new HostKeyCheck(settings, knownHosts);
-    var client = new SSHClient(algorithms);
+    var check = new HostKeyCheck(settings);
+    var client = new SSHClient(algorithms.computeIfAbsent(settings.crypto(), Algorithms::config));
     boolean open = false;
     try {
       client.addHostKeyVerifier(check);
@@ -133,6 +132,8 @@ final class ConnectionOpener {
       case UnknownHostException unknown -> "unknown host name";
       case SocketTimeoutException timeout -> "timed out after " + settings.connectTimeout().toSeconds() + "s";
       case TimeoutException timeout -> "the key exchange timed out";
+      case TransportException e when String.valueOf(e.getMessage()).startsWith("Unable to reach a settlement") ->
+        "no common algorithm; `--transport openssh` supports more. " + e.getMessage();
       default -> cause.getMessage() == null ? cause.toString() : cause.getMessage();
     };
     return new HostFailure.Unreachable(settings.name(), settings.ssh(), "Can't connect to " + place + ": " + reason,

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
+import java.security.interfaces.RSAPublicKey;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -21,14 +22,9 @@ final class HostKeyCheck implements HostKeyVerifier {
   private final KnownHosts known;
   private volatile HostFailure failure;
 
-  HostKeyCheck(HostSettings settings, KnownHostsFiles files) throws HostFailure.CannotRun {
+  HostKeyCheck(HostSettings settings) throws HostFailure.CannotRun {
     this.settings = settings;
-    try {
-      this.known = files.read(settings.knownHostsFiles());
-    } catch (IOException e) {
-      throw new HostFailure.CannotConnect(settings.name(), "Can't read a known_hosts file: " + e.getMessage(),
-          "Make the file readable by your user.");
-    }
+    this.known = KnownHostsFiles.read(settings.name(), settings.knownHostsFiles());
   }
 
   /** Why the key was refused. */
@@ -38,6 +34,12 @@ final class HostKeyCheck implements HostKeyVerifier {
 
   @Override
   public boolean verify(String hostname, int port, PublicKey key) {
+    if (key instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < settings.crypto().rsaBits()) {
+      failure = new HostFailure.CannotConnect(settings.name(), "The RSA host key of `" + settings.name() + "` has "
+          + rsa.getModulus().bitLength() + " bits, but `RequiredRSASize` is " + settings.crypto().rsaBits(),
+          "Give the host a longer key, or one of another type.");
+      return false;
+    }
     var bytes = new Buffer.PlainBuffer().putPublicKey(key).getCompactData();
     var type = KeyType.fromKey(key).toString();
     failure = switch (known.judge(settings.keyName(), settings.keyPort(), bytes)) {

@@ -26,7 +26,7 @@ record HostSettings(String name, String ssh, String hostName, String keyName, in
     List<Path> identities,
     boolean givenIdentities, boolean identitiesOnly, Optional<Path> agent, List<JumpHost> jumps,
     List<Path> userKnownHosts, List<Path> globalKnownHosts, StrictHostKeys strictHostKeys, Duration connectTimeout,
-    Duration aliveInterval, int aliveCount) {
+    Duration aliveInterval, int aliveCount, CryptoPolicy crypto) {
   /** What to do with a key that known_hosts doesn't have; one that differs from it is refused always. */
   enum StrictHostKeys {
     REFUSE, ADD, ACCEPT

@@ -13,7 +13,7 @@ record JumpHost(Optional<String> user, String host, Optional<Integer> port, SshA
   static List<JumpHost> chain(String text) {
     var hosts = new ArrayList<JumpHost>();
     if (!text.equalsIgnoreCase("none")) {
-      for (var one : text.split(",")) {
+      for (var one : text.split(",", -1)) {
         hosts.add(of(one.strip()));
       }
     }
@@ -42,7 +42,7 @@ record JumpHost(Optional<String> user, String host, Optional<Integer> port, SshA
       host = host.substring(1, bracket);
     }
     if (host.isEmpty() || host.startsWith("-")) {
-      throw new IllegalArgumentException("`" + text + "` isn't a valid jump host");
+      throw new IllegalArgumentException((text.isEmpty() ? "an empty name" : "`" + text + "`") + " isn't a valid jump host");
     }
     return new JumpHost(user, host, hasPort ? Optional.of(port(rest.substring(colon + 1))) : Optional.empty(),
         SshArguments.NONE);

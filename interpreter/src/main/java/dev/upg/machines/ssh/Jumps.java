@@ -55,7 +55,7 @@ record Jumps(OpenSshConfig config, Tokens tokens, Optional<Path> configFile, Pat
     var text = QUIETLY.matcher(tokens.replaced(line, line.text())).replaceFirst("").replaceFirst("^exec\\s+", "");
     var words = new ArrayList<String>();
     if (!OF_SHELLS.matcher(text).find() && ConfigLine.split(text, words)
-        && Path.of(words.getFirst()).endsWith("ssh")) {
+        && !words.isEmpty() && SshArguments.isUsualProgram(words.getFirst())) {
       try {
         var command = SshArguments.read(words.subList(1, words.size()));
         var forward = command.forward().orElse("");
@@ -67,8 +67,7 @@ record Jumps(OpenSshConfig config, Tokens tokens, Optional<Path> configFile, Pat
         throw new OpenSshConfig.Refused(line.place() + ": " + e.getMessage());
       }
     }
-    throw new OpenSshConfig.Refused(line.place() + ": this `ProxyCommand` isn't supported",
-        "Run again with `--transport openssh`, or use `ProxyJump`, or `ProxyCommand none` for this host.");
+    throw new OpenSshConfig.Unsupported(line.place(), "this `ProxyCommand`");
   }
 
   /** That {@code ssh} knows nothing of the configuration file given to the target. */

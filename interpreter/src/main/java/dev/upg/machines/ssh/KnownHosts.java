@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -70,6 +71,12 @@ final class KnownHosts {
   /** The types of the keys known for this host: a server that has several keys must show one of these. */
   List<String> keyTypes(String host, int port) {
     return plain().filter(e -> isForHost(e, host, port)).map(KnownHostsEntry::keyType).distinct().toList();
+  }
+
+  /** The certificate authority of a host that has no known key of its own. */
+  Optional<KnownHostsEntry> onlyAuthority(String host, int port) {
+    return entries().filter(e -> e.marker() == Marker.CERT_AUTHORITY && isForHost(e, host, port)).findFirst()
+        .filter(authority -> keyTypes(host, port).isEmpty());
   }
 
   /** Adds a host as OpenSSH does, with the rights OpenSSH gives. */

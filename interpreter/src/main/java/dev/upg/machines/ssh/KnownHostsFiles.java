@@ -1,5 +1,7 @@
 package dev.upg.machines.ssh;
 
+import dev.upg.machines.host.HostFailure;
+
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -8,16 +10,21 @@ import java.util.List;
 
 /** The known_hosts files of all connections. Thread-safe. */
 final class KnownHostsFiles {
-  private final UnchangedFiles<KnownHostsEntry> files = new UnchangedFiles<>(KnownHosts::entries);
+  private static final UnchangedFiles<KnownHostsEntry> FILES = new UnchangedFiles<>(KnownHosts::entries);
+
+  private KnownHostsFiles() {}
 
   /** Files that don't exist are empty. */
-  KnownHosts read(List<Path> wanted) throws IOException {
+  static KnownHosts read(String host, List<Path> wanted) throws HostFailure.CannotConnect {
     var entries = new ArrayList<List<KnownHostsEntry>>();
     for (var file : wanted) {
       try {
-        entries.add(files.read(file));
+        entries.add(FILES.read(file));
       } catch (NoSuchFileException missing) {
         continue;
+      } catch (IOException e) {
+        throw new HostFailure.CannotConnect(host, "Can't read a known_hosts file: " + e.getMessage(),
+            "Make the file readable by your user.");
       }
     }
     return new KnownHosts(entries);

@@ -1,5 +1,7 @@
 package dev.upg.machines.ssh;
 
+import net.schmizz.sshj.common.Buffer;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +30,22 @@ record OfferedKey(String label, byte[] blob, Signer signer) {
     return length < 0 || length > blob.length - Integer.BYTES
         ? "unknown"
         : new String(blob, Integer.BYTES, length, StandardCharsets.US_ASCII);
+  }
+
+  boolean isRsaShorterThan(int bits) {
+    if (!type().startsWith("ssh-rsa")) {
+      return false;
+    }
+    try {
+      var fields = new Buffer.PlainBuffer(blob);
+      // The modulus follows the type, a certificate's nonce, and the exponent.
+      for (int before = type().endsWith(CERTIFICATE) ? 3 : 2; before > 0; before--) {
+        fields.readBytes();
+      }
+      return fields.readMPInt().bitLength() < bits;
+    } catch (Buffer.BufferException | NumberFormatException damaged) {
+      return true;
+    }
   }
 
   /** The ways to sign with this key, best first. SHA-1 isn't among them. */

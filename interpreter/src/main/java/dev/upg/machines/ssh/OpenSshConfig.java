@@ -1,6 +1,7 @@
 package dev.upg.machines.ssh;
 
 import dev.upg.machines.host.HostAddress;
+import dev.upg.machines.host.HostFailure;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,37 +19,43 @@ import java.util.Set;
 /**
  * The settings of one host, from the inventory's arguments and OpenSSH configuration files: the first value of a keyword wins; {@code IdentityFile} adds
  * up. Blocks by {@code Host} and by {@code Match} are honoured, the latter with {@code all}, {@code host}, {@code originalhost}, {@code user},
- * {@code localuser} and {@code final}. A {@code Match} with another condition can't be judged: it is refused when its block
- * sets anything that upg reads, and passed over otherwise.
+ * {@code localuser} and {@code final}. A {@code Match} with another condition can't be judged: it is unsupported unless all of its block
+ * is harmless.
  */
 final class OpenSshConfig {
   /** A configuration that can't be followed, in words for the person. */
-  static final class Refused extends Exception {
+  static sealed class Refused extends Exception {
     private static final long serialVersionUID = 1;
 
-    private final String remedy;
-
     Refused(String message) {
-      this(message, "Fix the SSH configuration.");
-    }
-
-    Refused(String message, String remedy) {
       super(message);
-      this.remedy = remedy;
     }
 
-    String remedy() {
-      return remedy;
+    HostFailure.CannotConnect failure(String host) {
+      return new HostFailure.CannotConnect(host, getMessage(), "Fix the SSH configuration.");
     }
   }
 
-  private static final Path SYSTEM_FILE = Path.of("/etc/ssh/ssh_config");
+  /** A setting that is left to the system's {@code ssh}. */
+  static final class Unsupported extends Refused {
+    private static final long serialVersionUID = 1;
+
+    private final String place;
+
+    Unsupported(String place, String setting) {
+      super(setting);
+      this.place = place;
+    }
+
+    @Override
+    HostFailure.CannotConnect failure(String host) {
+      return new HostFailure.NeedsOpenSsh(host, place, getMessage());
+    }
+  }
+
+  private static final Path SYSTEM_FOLDER = Path.of("/etc/ssh");
   private static final int DEEPEST_INCLUDE = 16;
   private static final UnchangedFiles<ConfigLine> FILES = new UnchangedFiles<>(OpenSshConfig::parse);
-  private static final Set<String> READ = Set.of("hostname", "user", "port", "identityfile", "identitiesonly",
-      "proxyjump", "proxycommand", "userknownhostsfile", "globalknownhostsfile", "stricthostkeychecking",
-      "identityagent", "include", "connecttimeout", "serveraliveinterval", "serveralivecountmax", "hostkeyalias",
-      "canonicalizehostname");
   private static final Set<String> NO = Set.of("no", "false", "none");
   private static final Set<String> TIMES = Set.of("connecttimeout", "serveraliveinterval");
   /** Conditions of {@code Match} that upg can judge and that have patterns. */
@@ -70,11 +77,14 @@ final class OpenSshConfig {
   }
 
   static OpenSshConfig read(HostAddress address, SshOptions options) throws Refused {
+    if (address.arguments().program().isPresent()) {
+      throw new Unsupported("`ansible_ssh_executable`", "running `" + address.arguments().program().get() + "`");
+    }
     var config = new OpenSshConfig(address, options);
     for (var setting : address.arguments().settings()) {
       var line = ConfigLine.of(setting, "SSH arguments in the inventory");
-      if (line.isPresent() && READ.contains(line.get().keyword())) {
-        config.take(line.get(), true);
+      if (line.isPresent()) {
+        config.take(line.get(), false);
       }
     }
     config.readFiles();
@@ -124,7 +134,7 @@ final class OpenSshConfig {
     } else if (given.isEmpty()) {
       for (var file : options.configFiles()) {
         if (Files.exists(file)) {
-          readFile(file, file.equals(SYSTEM_FILE), true, 0);
+          readFile(file, !file.equals(options.configFiles().getFirst()), true, 0);
         }
       }
     }
@@ -137,25 +147,21 @@ final class OpenSshConfig {
     var block = applies ? Block.APPLIES : Block.PASSED_OVER;
     for (var line : lines(file)) {
       if (line.keyword().equals("host")) {
+        refuseIncomplete(line);
         block = applies && HostPattern.anyMatches(line.arguments(), name) ? Block.APPLIES : Block.PASSED_OVER;
       } else if (line.keyword().equals("match")) {
         var judged = judged(line);
         block = applies ? judged : Block.PASSED_OVER;
-      } else if (READ.contains(line.keyword())) {
-        if (block == Block.UNKNOWN) {
-          throw new Refused(line.place() + ": `" + line.keyword()
-              + "` is under a `Match` with a condition that upg can't evaluate",
-              "Run again with `--transport openssh`, or use `Host`, or `Match` with all, host, originalhost, user, localuser or final.");
-        }
+      } else if (block == Block.UNKNOWN && !Keywords.isHarmless(line, isSystem)) {
+        throw new Unsupported(line.place(), "the `Match` condition above `" + line.spelling() + "`");
+      } else if (line.keyword().equals("include")) {
         refuseIncomplete(line);
-        if (line.keyword().equals("include")) {
-          for (var included : Included.by(line, isSystem ? SYSTEM_FILE.getParent() : options.home().resolve(".ssh"),
-              options.home())) {
-            readFile(included, isSystem, block == Block.APPLIES, depth + 1);
-          }
-        } else {
-          take(line, block == Block.APPLIES);
+        for (var included : Included.by(line, isSystem ? SYSTEM_FOLDER : options.home().resolve(".ssh"),
+            options.home())) {
+          readFile(included, isSystem, block == Block.APPLIES, depth + 1);
         }
+      } else if (block == Block.APPLIES) {
+        take(line, isSystem);
       }
     }
   }
@@ -169,10 +175,14 @@ final class OpenSshConfig {
     }
   }
 
-  private void take(ConfigLine line, boolean applies) throws Refused {
+  private void take(ConfigLine line, boolean isSystem) throws Refused {
     refuseIncomplete(line);
+    boolean counts = !first.containsKey(line.keyword()) || line.keyword().equals("sendenv");
+    if (counts && !Keywords.IMPLEMENTED.contains(line.keyword()) && !Keywords.isHarmless(line, isSystem)) {
+      throw new Unsupported(line.place(), "`" + line.spelling() + "`");
+    }
     // What the host is called was settled before the second pass. A time `none` is as if not said: a later one counts.
-    if (!applies || isFinalPass && line.keyword().equals("hostname")
+    if (isFinalPass && line.keyword().equals("hostname")
         || TIMES.contains(line.keyword()) && line.arguments().getFirst().equals("none")) {
       return;
     }
@@ -253,6 +263,9 @@ final class OpenSshConfig {
     static List<Path> by(ConfigLine include, Path base, Path home) throws OpenSshConfig.Refused {
       var found = new ArrayList<Path>();
       for (var pattern : include.arguments()) {
+        if (pattern.contains("%") || pattern.contains("${") || pattern.matches("~[^/].*")) {
+          throw new Unsupported(include.place(), "`Include " + pattern + "`");
+        }
         try {
           var path = base.resolve(pattern.startsWith("~/") ? home + pattern.substring(1) : pattern).normalize();
           expand(path.getRoot(), path, 0, found);

@@ -32,20 +32,35 @@ record Route(List<HostSettings> hops) {
       }
       var settings = SettingsReader.of(next.get(), options);
       hops.addFirst(settings);
-      var jumps = settings.jumps().stream().filter(jump -> !isItself(jump, settings)).toList();
+      var jumps = new ArrayList<JumpHost>();
+      for (var jump : settings.jumps()) {
+        if (!isItself(jump, settings, options)) {
+          jumps.add(jump);
+        }
+      }
       // Of a chain, only the first host is reached by its own ProxyJump; each other one through the one before it.
       for (int i = jumps.size() - 1; i > 0; i--) {
         hops.addFirst(SettingsReader.of(jumps.get(i).address(), options));
       }
       next = jumps.stream().findFirst().map(JumpHost::address);
     }
+    for (var hop : hops) {
+      var authority = KnownHostsFiles.read(hop.name(), hop.knownHostsFiles()).onlyAuthority(hop.keyName(), hop.keyPort());
+      if (authority.isPresent()) {
+        throw new HostFailure.NeedsOpenSsh(hop.name(), authority.get().place(), "`@cert-authority`");
+      }
+    }
     return new Route(hops);
   }
 
   /** As where {@code ProxyJump} stands under {@code Host *}. */
-  private static boolean isItself(JumpHost jump, HostSettings settings) {
-    return jump.host().equalsIgnoreCase(settings.name())
-        && jump.port().map(port -> port == settings.port()).orElse(jump.arguments().settings().isEmpty());
+  private static boolean isItself(JumpHost jump, HostSettings settings, SshOptions options)
+      throws HostFailure.CannotRun {
+    if (!jump.host().equalsIgnoreCase(settings.name())) {
+      return false;
+    }
+    var its = SettingsReader.of(jump.address(), options);
+    return its.hostName().equals(settings.hostName()) && its.port() == settings.port();
   }
 
   HostSettings target() {

@@ -21,6 +21,7 @@ final class SettingsReader {
   private static final Duration ALIVE_INTERVAL = Duration.ofSeconds(15);
   private static final int ALIVE_COUNT = 3;
   private static final int SSH_PORT = 22;
+  private static final int RSA_BITS = 1024;
   /** As sshd_config(5) has it under TIME FORMATS. */
   private static final Pattern TIME = Pattern.compile("(?:\\d{1,6}[smhdwSMHDW])*(?:\\d{1,6}[smhdwSMHDW]?)");
   private static final Pattern TIME_PART = Pattern.compile("(\\d+)([a-zA-Z]?)");
@@ -55,7 +56,7 @@ final class SettingsReader {
     try {
       return new SettingsReader(address, options).settings();
     } catch (OpenSshConfig.Refused e) {
-      throw new HostFailure.CannotConnect(address.host(), e.getMessage(), e.remedy());
+      throw e.failure(address.host());
     }
   }
 
@@ -81,7 +82,9 @@ final class SettingsReader {
             List.of(Path.of("/etc/ssh/ssh_known_hosts"), Path.of("/etc/ssh/ssh_known_hosts2"))),
         strictHostKeys(), connectTimeout(),
         seconds("serveraliveinterval", 0, ALIVE_INTERVAL),
-        config.line("serveralivecountmax").isPresent() ? number("serveralivecountmax", 1, 1000) : ALIVE_COUNT);
+        config.line("serveralivecountmax").isPresent() ? number("serveralivecountmax", 1, 1000) : ALIVE_COUNT,
+        CryptoPolicy.of(config,
+            config.line("requiredrsasize").isPresent() ? number("requiredrsasize", RSA_BITS, 65536) : RSA_BITS));
   }
 
   private Optional<String> alias() {
@@ -155,6 +158,9 @@ final class SettingsReader {
 
   private Path path(ConfigLine line, String text) throws OpenSshConfig.Refused {
     var expanded = tokens.replaced(line, text);
+    if (expanded.matches("~[^/].*")) {
+      throw new OpenSshConfig.Unsupported(line.place(), "`~USER` in `" + line.spelling() + "`");
+    }
     try {
       return expanded.equals("~") || expanded.startsWith("~/")
           ? Path.of(options.home() + expanded.substring(1))

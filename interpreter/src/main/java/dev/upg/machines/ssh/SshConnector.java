@@ -16,24 +16,45 @@ public final class SshConnector implements Connector {
   private final SshOptions options;
   private final ExecutorService threads = Executors
       .newCachedThreadPool(Thread.ofPlatform().daemon().name("upg-ssh-", 0).factory());
+  private final Optional<Connector> fallback;
   private final ConnectionOpener opener;
   private final Map<HostAddress, Host> hosts = new ConcurrentHashMap<>();
   private final Map<HostAddress, SharedConnection> byAddress = new ConcurrentHashMap<>();
   private final Map<Route, SharedConnection> byRoute = new ConcurrentHashMap<>();
 
   public SshConnector(SshOptions options) {
+    this(options, Optional.empty());
+  }
+
+  /** @param fallback for hosts with an {@link #unsupported} setting, which fail without one; it is closed with this connector */
+  public SshConnector(SshOptions options, Optional<Connector> fallback) {
     this.options = options;
+    this.fallback = fallback;
     this.opener = new ConnectionOpener(options.passphrases(), threads);
+  }
+
+  /** The first setting of a host or its jump hosts that needs the system's {@code ssh}. Only reads files. */
+  public static Optional<HostFailure.NeedsOpenSsh> unsupported(HostAddress address, SshOptions options) {
+    try {
+      Route.to(address, options);
+      return Optional.empty();
+    } catch (HostFailure.CannotRun e) {
+      // The first command reports any other failure.
+      return e instanceof HostFailure.NeedsOpenSsh reason ? Optional.of(reason) : Optional.empty();
+    }
   }
 
   @Override
   public Host host(HostAddress address) {
-    return hosts.computeIfAbsent(address, wanted -> new SshHost(wanted, this));
+    return hosts.computeIfAbsent(address, wanted -> fallback.isPresent() && unsupported(wanted, options).isPresent()
+        ? fallback.get().host(wanted)
+        : new SshHost(wanted, this));
   }
 
   @Override
   public void close() {
     byRoute.values().forEach(SharedConnection::close);
+    fallback.ifPresent(Connector::close);
     threads.shutdown();
   }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * Where the connector looks for what the inventory doesn't say.
  *
- * @param configFiles OpenSSH configuration files; the first value found wins; files that don't exist are passed over
+ * @param configFiles the user's OpenSSH configuration, then the system's; the first value found wins; files that don't exist are passed over
  * @param home of the user who runs upg: {@code ~}, {@code ~/.ssh/known_hosts} and the default keys
  * @param userName the user to log in as when nothing else says so
  * @param environment for {@code SSH_AUTH_SOCK} and for <code>${NAME}</code> in configuration files

@@ -27,7 +27,7 @@ record Tokens(Map<Character, String> values, Map<String, String> environment) {
       }
       var value = i + 1 < text.length() ? value(text.charAt(++i)) : Optional.<String>empty();
       result.append(value.orElseThrow(
-          () -> new OpenSshConfig.Refused(line.place() + ": `" + text + "` has an unsupported `%` token")));
+          () -> new OpenSshConfig.Unsupported(line.place(), "a `%` token in `" + line.spelling() + "`")));
     }
     return VARIABLE.matcher(result)
         .replaceAll(found -> Matcher.quoteReplacement(environment.getOrDefault(found.group(1), "")));

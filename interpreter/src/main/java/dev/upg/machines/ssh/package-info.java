@@ -12,17 +12,14 @@
  * sshj holds 256 KiB and a thread for each connection. Sockets have TCP_NODELAY. {@code ProxyJump} hosts are connections like any other, so they are shared too.
  *
  * <p><b>Configuration.</b> The inventory goes first, its arguments for {@code ssh} last of it; then {@code ~/.ssh/config} and {@code /etc/ssh/ssh_config}, then
- * OpenSSH's defaults. Read are Host, Match, Include, HostName, User, Port, IdentityFile, IdentitiesOnly, IdentityAgent,
- * ProxyJump, UserKnownHostsFile, GlobalKnownHostsFile, StrictHostKeyChecking, HostKeyAlias, ConnectTimeout,
- * ServerAliveInterval and ServerAliveCountMax; all else is passed over. {@code ProxyCommand} is refused when it would
- * count, unless it is {@code ssh -W %h:%p HOST}: that is a jump. {@code CanonicalDomains} aren't tried. {@code Match} knows all, host, originalhost, user, localuser and final; a block under another condition is refused when
- * it sets one of these keywords and none of its known conditions rules it out, since guessing could lead to another host.
- * A value that can't be understood is refused with file and line. Files are read once per host.
+ * OpenSSH's defaults. {@code Keywords} lists what is implemented and what is harmless. A host with any other setting, also on a jump host, is left to
+ * the system's {@code ssh}. So is one with a {@code ProxyCommand} other than {@code ssh -W %h:%p HOST}, or under a {@code Match} that can't be evaluated here.
+ * A value that can't be understood is refused with file and line.
  *
  * <p><b>Host keys.</b> Strict unless the configuration says otherwise: {@code ask} is {@code yes}, as there is nobody to
  * ask; {@code accept-new} adds an unknown key to the first UserKnownHostsFile; {@code no} lets an unknown key pass. A
- * changed key is refused always, whatever its type, and so is one marked {@code @revoked}. {@code @cert-authority} lines
- * are passed over, and host certificates aren't asked for: a host known only by its authority is unknown. The types of
+ * changed key is refused always, whatever its type, and so is one marked {@code @revoked}. Host certificates
+ * aren't asked for: a host known only by its {@code @cert-authority} is left to the system's {@code ssh}. The types of
  * the keys that known_hosts has are asked for first.
  *
  * <p><b>Logging in.</b> By public keys only: those of the agent (with {@code IdentitiesOnly}, just the configured ones),

@@ -1,6 +1,7 @@
 package dev.upg.machines.inventory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.machines.host.SshArguments;
@@ -74,8 +75,29 @@ final class SshVariablesTest {
     assertEquals("warning `-A -L` in `ansible_ssh_args` is ignored | only Ansible uses this",
         told(node("ansible_ssh_args: -A -L 1:a:1 -p 23")));
     var template = node("ansible_ssh_common_args: -o ProxyJump={{ bastion }}");
-    assertEquals("warning upg ignores `ansible_ssh_common_args` | only Ansible can evaluate this",
-        told(template));
-    assertEquals(SshArguments.NONE, template.address().arguments());
+    assertTrue(template.unusable().isPresent());
+    assertTrue(told(template).contains("`ansible_ssh_common_args`"), told(template));
+    assertEquals("error `ansible_ssh_args` can't be [-J, gate] | expected a string",
+        told(node("ansible_ssh_args: [-J, gate]")));
+    assertEquals("error `ansible_user` conflicts with `User=root` in `ansible_ssh_args` | Ansible ignores this value",
+        told(node("ansible_ssh_args: -l root -p 23\nansible_user: ops\nansible_port: 23")));
+    assertEquals("warning `-o ForwardAgent` in `ansible_ssh_args` is ignored | only Ansible uses this",
+        told(node("ansible_ssh_args: -o ForwardAgent=yes -o ForwardX11=no")));
+  }
+
+  @Test
+  void otherVariablesBecomeSettings() throws IOException {
+    assertEquals(new SshArguments(Optional.of("./wrapper"), Optional.empty(), List.of("PKCS11Provider=/p.so",
+        "Compression=yes", "StrictHostKeyChecking=no", "ConnectTimeout=40", "ConnectTimeout=5")), arguments("""
+            ansible_ssh_common_args: -o ConnectTimeout=5
+            ansible_ssh_timeout: 40
+            ansible_host_key_checking: 'False'
+            ansible_ssh_args: -C
+            ansible_ssh_pkcs11_provider: /p.so
+            ansible_ssh_executable: ./wrapper
+            """));
+    assertEquals(SshArguments.NONE, arguments("ansible_host_key_checking: no\nansible_ssh_host_key_checking: yes"));
+    assertEquals(List.of("ProxyCommand=nc %h %p"),
+        arguments("ansible_connection: paramiko\nansible_paramiko_proxy_command: nc %h %p").settings());
   }
 }

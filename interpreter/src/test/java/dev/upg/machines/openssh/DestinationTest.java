@@ -8,6 +8,7 @@ import dev.upg.machines.host.HostFailure;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 class DestinationTest {
@@ -25,14 +26,20 @@ class DestinationTest {
     assertEquals(List.of(host("a", Optional.of(2222), Optional.of("me@example.org")),
         host("::1", Optional.of(22), Optional.empty()), host("fe80::2", Optional.empty(), Optional.empty()),
         host("c", Optional.empty(), Optional.empty())),
-        saying("proxyjump me@example.org@a:2222,ssh://[::1]:22,fe80::2,c,db-1\n").jumps());
+        saying("proxyjump me@example.org@a:2222,ssh://[::1]:22,fe80::2,c\n").jumps());
     assertEquals(List.of(), saying("proxyjump none\n").jumps());
     assertEquals(List.of(), saying("proxycommand nc %h %p\n").jumps());
   }
 
   @Test
+  void sendsTheConfiguredVariablesButNotTheLocale() {
+    assertEquals(Map.of("APP_A", "1", "APP_B", "set"), saying("sendenv LANG\nsendenv APP_*\nsetenv APP_B=set\n")
+        .environment(Map.of("LANG", "de_DE", "APP_A", "1", "APP_B", "2", "OTHER", "3")));
+  }
+
+  @Test
   void refusesAHostToJumpOverThatIsNone() {
-    for (var text : List.of("a:", ":22", "a:123456", ",a", "[::1")) {
+    for (var text : List.of("a:", ":22", "a:123456", ",a", ",", "[::1")) {
       assertThrows(HostFailure.CannotRun.class, () -> saying("proxyjump " + text + "\n").jumps(), text);
     }
   }
