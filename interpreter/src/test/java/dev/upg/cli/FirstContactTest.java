@@ -118,13 +118,16 @@ final class FirstContactTest {
     shown.append("== ").append(cause).append('\n').append(scrubbed(run.err()));
     if (!cause.startsWith("too few")) {
       var plan = upg("plan", inventory, options);
-      var title = run.err().lines().filter(line -> line.startsWith("error")).findFirst().orElseThrow().replaceFirst("^error", "failed");
+      var title = run.err().lines().filter(line -> line.startsWith("error")).findFirst().orElseThrow()
+          .replaceFirst("^error", "failed");
       assertTrue(plan.out().lines().anyMatch(title::equals), plan.out());
     }
   }
 
   private Session.Result upg(String command, String inventory, String... options) {
-    return new Session(folder).run(Stream.concat(Stream.of(command, "look.upg", "-i", inventory, "--ssh-config", "config"), Stream.of(options)).toArray(String[]::new));
+    return new Session(folder).run(
+        Stream.concat(Stream.of(command, "look.upg", "-i", inventory, "--ssh-config", "config"), Stream.of(options))
+            .toArray(String[]::new));
   }
 
   private String scrubbed(String text) {

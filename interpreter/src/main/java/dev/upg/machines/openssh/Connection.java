@@ -95,7 +95,8 @@ final class Connection implements SessionSource {
   }
 
   /** An open channel that waits for its command line. */
-  private record OpenedSession(String host, Channel channel, Map<String, String> environment) implements SessionSource.Session {
+  private record OpenedSession(String host, Channel channel,
+      Map<String, String> environment) implements SessionSource.Session {
     @Override
     public StartedCommand start(String commandLine) throws HostFailure {
       try {

@@ -122,6 +122,10 @@ record Destination(String name, String byHand, SshArguments arguments, Map<Strin
         .replace("%h", hostName()).replace("\0", "%");
   }
 
+  boolean hasProxyJump() {
+    return value("proxyjump").isPresent();
+  }
+
   boolean hasProxyCommand() {
     return value("proxycommand").isPresent();
   }

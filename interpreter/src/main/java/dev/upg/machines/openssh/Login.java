@@ -113,10 +113,15 @@ final class Login {
   /** Options go before the configuration's. */
   private List<String> common() {
     var words = new ArrayList<String>(List.of("-T", "-x", "-a", "-o", "LogLevel=INFO", "-o", "ClearAllForwardings=yes",
-        "-o", "PermitLocalCommand=no", "-o", "StrictHostKeyChecking=" + program.strictHostKeys(address, destination), "-o",
+        "-o", "PermitLocalCommand=no", "-o", "StrictHostKeyChecking=" + program.strictHostKeys(address, destination),
+        "-o",
         "ConnectTimeout=" + destination.connectTimeout().toSeconds(), "-o",
         "ServerAliveInterval=" + destination.aliveInterval()));
     through.ifPresent(jump -> words.addAll(List.of("-o", "ProxyUseFdpass=no", "-o", "ProxyCommand=" + by(jump))));
+    if (through.isEmpty() && destination.hasProxyJump()) {
+      // The host is its own jump host: ssh would start itself without end.
+      words.addAll(List.of("-o", "ProxyCommand=none"));
+    }
     return words;
   }
 
@@ -130,8 +135,9 @@ final class Login {
   /** The key of an unknown host is told only when asked for more words, and then before any key of ours is offered. */
   private Optional<String> hostKey() throws IOException, InterruptedException {
     var said = Path.of(files + ".key");
-    var words = new ArrayList<String>(List.of(program.name(address), "-v", "-N", "-E", said.toString(), "-S", "none", "-o",
-        "BatchMode=yes"));
+    var words = new ArrayList<String>(
+        List.of(program.name(address), "-v", "-N", "-E", said.toString(), "-S", "none", "-o",
+            "BatchMode=yes"));
     words.addAll(common());
     words.set(words.indexOf("LogLevel=INFO"), "LogLevel=DEBUG");
     words.addAll(program.naming(address));

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param place {@code file:line}
  * @param isComplete false when a quote isn't closed
  */
-record ConfigLine(String keyword, String spelling, List<String> arguments, String text, String place, boolean isComplete) {
+record ConfigLine(String keyword, String spelling, List<String> arguments, String text, String place,
+    boolean isComplete) {
   private static final String BLANKS = " \t\r\n\f";
 
   ConfigLine {

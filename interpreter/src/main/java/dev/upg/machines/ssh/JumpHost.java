@@ -42,7 +42,8 @@ record JumpHost(Optional<String> user, String host, Optional<Integer> port, SshA
       host = host.substring(1, bracket);
     }
     if (host.isEmpty() || host.startsWith("-")) {
-      throw new IllegalArgumentException((text.isEmpty() ? "an empty name" : "`" + text + "`") + " isn't a valid jump host");
+      throw new IllegalArgumentException(
+          (text.isEmpty() ? "an empty name" : "`" + text + "`") + " isn't a valid jump host");
     }
     return new JumpHost(user, host, hasPort ? Optional.of(port(rest.substring(colon + 1))) : Optional.empty(),
         SshArguments.NONE);

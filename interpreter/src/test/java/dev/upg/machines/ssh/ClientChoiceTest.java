@@ -173,7 +173,8 @@ final class ClientChoiceTest {
         "HostKeyAlgorithms ssh-ed25519,rsa-sha2-512", "HostKey " + files.ssh("key"))) {
       var address = SshFiles.address(server.port());
       assertEquals("in", echo(address, "Ciphers aes128-ctr"));
-      for (var line : List.of("Ciphers -aes128*", "MACs -*sha1*", "KexAlgorithms -curve*", "HostKeyAlgorithms ecdsa*")) {
+      for (var line : List.of("Ciphers -aes128*", "MACs -*sha1*", "KexAlgorithms -curve*",
+          "HostKeyAlgorithms ecdsa*")) {
         assertRefused("no common algorithm", address, line);
       }
       assertRefused("not allowed by `PubkeyAcceptedAlgorithms`", address, "PubkeyAcceptedKeyTypes -rsa*");
@@ -192,7 +193,7 @@ final class ClientChoiceTest {
       assertRefused("valid", address, choice, "ProxyJump ,");
       assertRefused("port " + closed, address, choice, "Port " + closed, "ProxyJump %h");
       assertFalse(Files.readString(folder.resolve("server/log")).contains("Accepted"));
-      assertEquals("in", echo(address, choice, "Port " + server.port(), "ProxyJump %h"));
+      assertEquals("in", echo(DB, choice, "HostName 127.0.0.1", "Port " + server.port(), "ProxyJump db"));
     }
   }
 }

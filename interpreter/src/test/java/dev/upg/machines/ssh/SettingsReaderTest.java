@@ -156,12 +156,14 @@ final class SettingsReaderTest {
         """.formatted(System.getProperty("user.name")));
     assertEquals(5, settings("db1").port());
     assertEquals(7, settings("db2").port());
-    assertTrue(refusal("Match exec \"true\"\n User x\n").contains(files.ssh("config") + ":2: the `Match` condition above `User`"));
+    assertTrue(refusal("Match exec \"true\"\n User x\n")
+        .contains(files.ssh("config") + ":2: the `Match` condition above `User`"));
   }
 
   @Test
   void saysWhatItCannotFollow() throws Exception {
-    assertTrue(refusal("ProxyCommand nc %h %p\n").endsWith("config:1: this `ProxyCommand` isn't supported by the built-in client"));
+    assertTrue(refusal("ProxyCommand nc %h %p\n")
+        .endsWith("config:1: this `ProxyCommand` isn't supported by the built-in client"));
     assertTrue(refusal("Port abc\n").contains("config:1: `port` is `abc`; expected a number from 1 to 65535"));
     assertTrue(refusal("StrictHostKeyChecking maybe\n").contains("expected yes, no, ask or accept-new"));
     assertTrue(refusal("User \"x\n").contains("has an unclosed quote"));
