@@ -130,7 +130,7 @@ final class LintCommand implements Callable<Integer> {
       return fixes.print(files) ? Exit.PROBLEMS : Exit.FINE;
     }
     boolean written = !options.fix() || fixes.write(files);
-    var results = new LintResults();
+    var results = new LintResults(environment.directory());
     linting.lint(files).forEach((file, found) -> results.add(file.toString(),
         found.stream().map(Finding::diagnostic).toList()));
     format.print(results, environment, environment.isColoured(colour, environment.outIsTerminal()));

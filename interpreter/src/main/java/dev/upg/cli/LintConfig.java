@@ -5,6 +5,7 @@ import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Settings;
+import dev.upg.lint.command.CommandTable;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +28,10 @@ import java.util.Optional;
  */
 record LintConfig(Path folder, Optional<Profile> profile, boolean strict, boolean stopsRun,
     Optional<Integer> maxWarnings,
-    Map<Code, Optional<Severity>> rules, List<PathRules> paths) {
+    Map<Code, Optional<Severity>> rules, List<PathRules> paths, CommandTable commands) {
   static final String FILE = ".upg-lint.yml";
   static final LintConfig NONE = new LintConfig(Path.of(""), Optional.empty(), false, false, Optional.empty(), Map.of(),
-      List.of());
+      List.of(), CommandTable.BUILT_IN);
 
   /** Other rules for some files. */
   record PathRules(PathMatcher files, Optional<Profile> profile, Map<Code, Optional<Severity>> rules) {}
@@ -58,6 +59,6 @@ record LintConfig(Path folder, Optional<Profile> profile, boolean strict, boolea
         severities.putAll(some.rules);
       }
     }
-    return new Settings(chosen.orElse(effective.orElse(Profile.STANDARD)), severities);
+    return new Settings(chosen.orElse(effective.orElse(Profile.STANDARD)), severities, commands);
   }
 }

@@ -9,6 +9,8 @@ import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
+import dev.upg.lint.command.CommandTable;
+import dev.upg.lint.command.CommandTable.Trait;
 import dev.upg.lint.rule.Rules;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -59,17 +61,37 @@ final class LintConfigFile {
       if (root == null) {
         return LintConfig.NONE;
       }
-      var all = mapping(root, List.of("profile", "strict", "stop-run", "max-warnings", "rules", "paths"));
+      var all = mapping(root, List.of("profile", "strict", "stop-run", "max-warnings", "rules", "paths", "commands"));
       return new LintConfig(folder, Optional.ofNullable(all.get("profile")).flatMap(this::profile),
           isTrue(all, "strict"),
           isTrue(all, "stop-run"),
           Optional.ofNullable(all.get("max-warnings")).flatMap(this::number),
           Optional.ofNullable(all.get("rules")).map(this::rules).orElse(Map.of()),
-          Optional.ofNullable(all.get("paths")).map(this::paths).orElse(List.of()));
+          Optional.ofNullable(all.get("paths")).map(this::paths).orElse(List.of()),
+          Optional.ofNullable(all.get("commands")).map(this::commands).orElse(CommandTable.BUILT_IN));
     } catch (MarkedYAMLException e) {
       report("Invalid YAML", e.getProblemMark(), e.getProblem(), "");
       return LintConfig.NONE;
     }
+  }
+
+  private CommandTable commands(Node node) {
+    var traits = List.of(Trait.values());
+    var names = traits.stream().map(Trait::word).toList();
+    var patterns = new HashMap<Trait, List<String>>();
+    mapping(node, names).forEach((name, value) -> {
+      var trait = traits.get(names.indexOf(name));
+      var items = value instanceof SequenceNode list ? list.getValue() : List.of(value);
+      for (var item : items) {
+        var mistake = item instanceof ScalarNode
+            ? CommandTable.mistake(trait, text(item))
+            : Optional.of("expected a text");
+        mistake.ifPresent(
+            label -> report("Invalid command pattern", item, label, "`upg explain settings` describes the patterns."));
+      }
+      patterns.put(trait, items.stream().map(LintConfigFile::text).toList());
+    });
+    return new CommandTable(patterns);
   }
 
   private List<LintConfig.PathRules> paths(Node node) {

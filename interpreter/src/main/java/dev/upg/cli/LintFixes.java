@@ -2,6 +2,7 @@ package dev.upg.cli;
 
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Severity;
+import dev.upg.language.format.Formatter;
 import dev.upg.language.source.FileErrors;
 import dev.upg.language.source.SourceFile;
 import dev.upg.lint.Edit;
@@ -82,7 +83,7 @@ final class LintFixes {
     for (int round = 0; round < MOST_ROUNDS; round++) {
       var source = new SourceFile(file.name(), text);
       var found = linting.lint(source, path);
-      var fixes = found.stream().map(Finding::fix).filter(fix -> !fix.isEmpty())
+      var fixes = found.stream().filter(Finding::isSafe).map(Finding::fix)
           .filter(fix -> fix.stream().allMatch(edit -> edit.span().file() == source)).toList();
       if (fixes.isEmpty()) {
         break;
@@ -94,7 +95,9 @@ final class LintFixes {
       mended += fixes.size();
       text = next;
     }
-    return text;
+    return text.equals(file.text())
+        ? text
+        : Formatter.format(new SourceFile(file.name(), text), new Diagnostics()).orElse(text);
   }
 
   private static boolean hasErrors(List<Finding> findings) {

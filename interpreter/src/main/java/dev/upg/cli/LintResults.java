@@ -10,22 +10,39 @@ import dev.upg.show.report.Report;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What was found in all files, and the ways to print it. A problem of a module that two playbooks use counts once. */
 final class LintResults {
   private final List<String> files = new ArrayList<>();
   /** Each with the file that was looked at when it was met first. */
   private final Map<Diagnostic, String> found = new LinkedHashMap<>();
-  private int filesWithProblems;
+  private final Set<List<Object>> seen = new HashSet<>();
+  private final Set<String> filesWithProblems = new HashSet<>();
+  private final Path directory;
+
+  LintResults(Path directory) {
+    this.directory = directory;
+  }
 
   void add(String file, List<Diagnostic> ofFile) {
     files.add(file);
-    ofFile.forEach(diagnostic -> found.putIfAbsent(diagnostic, file));
-    filesWithProblems += ofFile.isEmpty() ? 0 : 1;
+    for (var diagnostic : ofFile) {
+      // A module has one name on the command line, and may have another in a `use`.
+      var path = directory.resolve(diagnostic.at().map(at -> at.span().file().name()).orElse(file)).normalize()
+          .toString();
+      if (seen.add(List.of(path, diagnostic.code(), diagnostic.title(),
+          diagnostic.at().map(at -> at.span().start() + at.text())))) {
+        found.putIfAbsent(diagnostic, file);
+        filesWithProblems.add(file);
+      }
+    }
   }
 
   boolean hasErrors() {
@@ -64,11 +81,14 @@ final class LintResults {
     if (count(Severity.WARNING) > 0) {
       parts.add(plural(count(Severity.WARNING), "warning"));
     }
+    if (count(Severity.NOTE) > 0) {
+      parts.add(plural(count(Severity.NOTE), "note"));
+    }
     if (parts.isEmpty()) {
       return "no problems in " + plural(files.size(), "file");
     }
     return String.join(", ", parts) + " in "
-        + (files.size() == 1 ? "1 file" : filesWithProblems + " of " + files.size() + " files");
+        + (files.size() == 1 ? "1 file" : filesWithProblems.size() + " of " + files.size() + " files");
   }
 
   private long count(Severity severity) {

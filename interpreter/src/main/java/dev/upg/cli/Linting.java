@@ -216,7 +216,7 @@ final class Linting {
       if (longest.compareTo(limit) <= 0) {
         return Optional.empty();
       }
-      return Optional.of(new Finding(Diagnostic.warning(Code.OVER_WINDOW,
+      return Optional.of(new Finding(Diagnostic.error(Code.OVER_WINDOW,
           "This playbook may take longer than its window", directive.span(),
           "its timeouts add up to " + Show.duration(longest))
           .note("Calculated with "

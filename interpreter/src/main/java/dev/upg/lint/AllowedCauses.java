@@ -43,7 +43,7 @@ final class AllowedCauses {
   /** What a function does that this rule may report in its callers. */
   private List<? extends Hazard> hazards(Code rule, CheckedFunction function) {
     return switch (rule) {
-      case NO_GATE, NODE_GATE_ONLY, SCOPE_ENDS_EARLY, BACK_WHILE_DOWN -> List.of(new Hazard.LeavesDown());
+      case NO_GATE, WEAK_GATE, NODE_GATE_ONLY, SCOPE_ENDS_EARLY, BACK_WHILE_DOWN -> List.of(new Hazard.LeavesDown());
       case BATCH_TOO_LARGE, GOES_ON_AFTER_FAILURE, MIXED_ROLES, NODES_SHARE_HOST -> List.of(new Hazard.TakesDown());
       case NO_PRECONDITION -> List.of(new Hazard.SkipsPrecondition());
       case MISSED_UNDO -> Undoing.opensOf(function, functions).stream().map(Hazard.LeavesSet::new).toList();

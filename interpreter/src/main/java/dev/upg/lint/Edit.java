@@ -8,7 +8,7 @@ import java.util.List;
 
 /** A stretch of a text and what is to stand there instead. */
 public record Edit(Span span, String text) {
-  /** A whole line that has only this in it, its line end too, and one of two blank lines around it. */
+  /** A whole line that has only this in it, its line end too, and one of two blank lines around it. A comment after it stays. */
   public static Edit removeLine(Span span) {
     var file = span.file();
     int first = file.lineStart(span.line());
@@ -20,7 +20,10 @@ public record Edit(Span span, String text) {
     }
     var before = file.text().substring(first, span.start());
     var after = file.text().substring(span.end(), end);
-    return before.isBlank() && (after.isBlank() || after.strip().startsWith("#"))
+    if (after.strip().startsWith("#")) {
+      return new Edit(new Span(file, span.start(), span.end() + after.indexOf('#')), "");
+    }
+    return before.isBlank() && after.isBlank()
         ? new Edit(new Span(file, first, end), "")
         : new Edit(span, "");
   }

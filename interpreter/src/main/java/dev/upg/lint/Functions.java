@@ -7,10 +7,10 @@ import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.language.type.Effect;
+import dev.upg.lint.command.CommandTable;
 import dev.upg.lint.command.CommandText;
-import dev.upg.lint.command.ShellCommand;
 import dev.upg.lint.flow.Bodies;
-import dev.upg.lint.flow.Disruption;
+import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.FunctionFacts;
 import dev.upg.lint.flow.Gate;
 import dev.upg.lint.flow.Hazard;
@@ -39,17 +39,17 @@ public final class Functions implements FunctionFacts {
   private final Map<CheckedModule, Boolean> markingGates = new IdentityHashMap<>();
   private final Map<Node, List<Expression>> changes = new IdentityHashMap<>();
   private final Map<Expression, Effect> effects = new IdentityHashMap<>();
-  private final Map<Expression.RemoteCommand, Optional<ShellCommand>> disruptions = new IdentityHashMap<>();
+  private final Commands commands;
   private final Map<Expression.RemoteCommand, CommandText> texts = new IdentityHashMap<>();
 
   /** @param library what is known of its functions before they are looked at */
   public Functions(LibraryFacts library) {
-    this.library = library;
+    this(library, CommandTable.BUILT_IN);
   }
 
-  /** Whether a function is of the standard library: its body needn't be looked at for each playbook. */
-  public boolean isOfLibrary(CheckedFunction function) {
-    return library.of(function).isPresent();
+  Functions(LibraryFacts library, CommandTable table) {
+    this.library = library;
+    this.commands = new Commands(this, table);
   }
 
   @Override
@@ -86,8 +86,8 @@ public final class Functions implements FunctionFacts {
   }
 
   @Override
-  public Optional<ShellCommand> takesDown(Expression.RemoteCommand command) {
-    return disruptions.computeIfAbsent(command, any -> Disruption.in(text(command)));
+  public Commands commands() {
+    return commands;
   }
 
   @Override
@@ -123,10 +123,10 @@ public final class Functions implements FunctionFacts {
     var lets = Bodies.lets(body);
     var module = function.module();
 
-    var paths = new HealthPaths(this, module, lets, any -> true);
+    var paths = new HealthPaths(this, module, any -> true);
     var clean = ends(new Paths<>(paths).follow(statements, Health.WHOLE), paths);
     var marker = new Expression.NoneLiteral(body.span());
-    var dirtyPaths = new HealthPaths(this, module, lets, any -> true);
+    var dirtyPaths = new HealthPaths(this, module, any -> true);
     var dirty = ends(new Paths<>(dirtyPaths).follow(statements, new Health(null, null, marker, null)), dirtyPaths);
 
     var looking = new Looking(this, module, lets);

@@ -9,6 +9,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,13 +45,19 @@ public final class Linter {
   public List<Finding> lint(Subject subject, Settings settings) {
     var found = new ArrayList<>(subject.found());
     var byCode = rules.stream().collect(Collectors.toMap(Rule::code, rule -> rule));
-    var functions = functions();
+    var functions = new Functions(library, settings.commands());
     var causes = new AllowedCauses(functions, byCode.keySet(), today);
     var place = new Place(subject.module(), subject.program(), functions, causes, subject.fleet(), found);
     new Walk(listeners.computeIfAbsent(settings, this::listeners), place).file();
     var weighed = found.stream().filter(finding -> settings.has(byCode.get(finding.diagnostic().code())))
-        .map(finding -> finding.with(settings.severity(byCode.get(finding.diagnostic().code())))).toList();
-    return allowed(subject, settings, causes, weighed).stream().distinct().sorted(byPlace()).toList();
+        .map(finding -> finding.with(settings.severity(finding.diagnostic().code(), finding.diagnostic().severity())))
+        .toList();
+    // Nested loops, and several calls of one function, find the same thing.
+    var seen = new HashSet<List<Object>>();
+    return allowed(subject, settings, causes, weighed).stream()
+        .filter(finding -> seen
+            .add(List.of(finding.diagnostic().code(), finding.diagnostic().title(), finding.diagnostic().at())))
+        .sorted(byPlace()).toList();
   }
 
   private Listeners listeners(Settings settings) {

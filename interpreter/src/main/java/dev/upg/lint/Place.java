@@ -11,6 +11,7 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.lint.flow.Bodies;
 import dev.upg.lint.flow.Hazard;
+import dev.upg.lint.flow.Term;
 
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -52,6 +53,10 @@ public final class Place {
 
   public Functions functions() {
     return functions;
+  }
+
+  public Term term(Node node) {
+    return Term.of(node, module);
   }
 
   public Fleet fleet() {
@@ -114,7 +119,12 @@ public final class Place {
     findings.add(new Finding(diagnostic));
   }
 
-  /** @param fix the one right answer */
+  /** @param fix may change what the playbook does, so a person must choose it */
+  public void suggest(Diagnostic diagnostic, List<Edit> fix) {
+    findings.add(new Finding(diagnostic, fix, false));
+  }
+
+  /** @param fix doesn't change what the playbook does */
   public void report(Diagnostic diagnostic, List<Edit> fix) {
     findings.add(new Finding(diagnostic, fix));
   }

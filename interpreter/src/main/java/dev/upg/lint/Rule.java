@@ -2,9 +2,11 @@ package dev.upg.lint;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Label;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.source.Span;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -43,8 +45,9 @@ public abstract class Rule {
     return severity;
   }
 
+  /** With the severity of the rule. An error that lint isn't sure of is reported {@link Diagnostic#asWarning as a warning}. */
   protected final Diagnostic finding(String title, Span at, String label) {
-    return Diagnostic.warning(code, title, at, label);
+    return new Diagnostic(severity, code, title, Optional.of(new Label(at, label)), List.of(), List.of());
   }
 
   /** A rule's code by the word or number that a person writes. */

@@ -2,6 +2,7 @@ package dev.upg.lint;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Severity;
+import dev.upg.lint.command.CommandTable;
 
 import java.util.HashMap;
 import java.util.List;
@@ -13,21 +14,21 @@ import java.util.Optional;
  *
  * @param chosen rules for which something else was chosen than their own severity; empty: off
  */
-public record Settings(Profile profile, Map<Code, Optional<Severity>> chosen) {
+public record Settings(Profile profile, Map<Code, Optional<Severity>> chosen, CommandTable commands) {
   public Settings {
     chosen = Map.copyOf(chosen);
   }
 
   public static Settings of(Profile profile) {
-    return new Settings(profile, Map.of());
+    return new Settings(profile, Map.of(), CommandTable.BUILT_IN);
   }
 
   /** The same without the rules that only warn. */
   public Settings errorsOnly(List<Rule> rules) {
     var errors = new HashMap<>(chosen);
-    rules.stream().filter(rule -> severity(rule) != Severity.ERROR)
+    rules.stream().filter(rule -> severity(rule.code(), rule.severity()) != Severity.ERROR)
         .forEach(rule -> errors.put(rule.code(), Optional.empty()));
-    return new Settings(profile, errors);
+    return new Settings(profile, errors, commands);
   }
 
   /** A rule that was chosen by name counts in every profile. */
@@ -36,8 +37,9 @@ public record Settings(Profile profile, Map<Code, Optional<Severity>> chosen) {
     return choice == null ? profile.includes(rule.profile()) : choice.isPresent();
   }
 
-  Severity severity(Rule rule) {
-    var choice = chosen.get(rule.code());
-    return choice == null ? rule.severity() : choice.orElse(rule.severity());
+  /** The strict profile turns notes into warnings. */
+  Severity severity(Code rule, Severity found) {
+    return chosen.getOrDefault(rule, Optional.empty())
+        .orElse(found == Severity.NOTE && profile == Profile.STRICT ? Severity.WARNING : found);
   }
 }

@@ -2,10 +2,8 @@ package dev.upg.lsp;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Label;
-import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.source.Span;
 import dev.upg.lint.Finding;
-
 import org.eclipse.lsp4j.Diagnostic;
 import org.eclipse.lsp4j.DiagnosticCodeDescription;
 import org.eclipse.lsp4j.DiagnosticRelatedInformation;
@@ -97,7 +95,11 @@ final class Problems {
     found.at().map(Label::text).filter(text -> !text.isEmpty()).ifPresent(text -> message.append('\n').append(text));
     found.notes().forEach(note -> message.append('\n').append(note.label()).append(": ").append(note.text()));
     var range = found.at().map(at -> Positions.range(at.span())).orElse(new Range(new Position(), new Position()));
-    var severity = found.severity() == Severity.WARNING ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error;
+    var severity = switch (found.severity()) {
+      case ERROR, FAILED -> DiagnosticSeverity.Error;
+      case WARNING -> DiagnosticSeverity.Warning;
+      case NOTE -> DiagnosticSeverity.Information;
+    };
     var result = new Diagnostic(range, message.toString(), severity, "upg", found.code().id());
     workspace.bundled().page(found.code())
         .ifPresent(page -> result.setCodeDescription(new DiagnosticCodeDescription(page.toUri().toString())));

@@ -63,7 +63,7 @@ final class QuickFixes {
     }
     // Editors ask after every cursor movement, and fixing the file checks it several times.
     if (requested.test(FIX_ALL) && (only != null || !actions.isEmpty())
-        && document.findings().stream().anyMatch(finding -> !finding.fix().isEmpty())) {
+        && document.findings().stream().anyMatch(Finding::isSafe)) {
       var fixed = document.imports().lint().fixed(file);
       if (!fixed.equals(file.text())) {
         add("Apply all safe fixes", FIX_ALL, List.of(new Edit(new Span(file, 0, file.text().length()), fixed)));
@@ -76,7 +76,7 @@ final class QuickFixes {
     var diagnostic = finding.diagnostic();
     var span = at.span();
     if (!finding.fix().isEmpty() && finding.fix().stream().allMatch(edit -> edit.span().file() == file)) {
-      add("Fix: " + diagnostic.title(), finding, finding.fix()).setIsPreferred(true);
+      add("Fix: " + diagnostic.title(), finding, finding.fix()).setIsPreferred(finding.isSafe());
     }
     for (var text : Stream.concat(Stream.of(at.text()), diagnostic.notes().stream().map(Note::text)).toList()) {
       var suggestion = SUGGESTION.matcher(text);

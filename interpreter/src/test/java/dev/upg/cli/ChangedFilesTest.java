@@ -57,7 +57,7 @@ class ChangedFilesTest {
   @Test
   void aDeletedModuleIsAChange() throws IOException {
     Files.delete(folder.resolve("lib/times.upg"));
-    assertTrue(lint(folder, "--changed-since", "HEAD").out().contains("in 2 of 2 files"));
+    assertTrue(lint(folder, "--changed-since", "HEAD").out().contains("in 1 of 2 files"));
   }
 
   @Test

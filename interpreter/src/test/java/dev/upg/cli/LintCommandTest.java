@@ -70,7 +70,7 @@ class LintCommandTest {
         "module kv\n\n## Doubles.\nfun doubled(n: int) -> int {\n  let m = n\n  return 2 * o\n}\n");
     var wrong = new Session(folder).run("lint", "--format", "concise", "library");
     assertTrue(wrong.out().startsWith("library/kv/parts.upg:6:14: error[UPG2001]"), wrong.out());
-    assertTrue(wrong.out().endsWith("\n1 error in 2 of 2 files\n"), wrong.out());
+    assertTrue(wrong.out().endsWith("\n1 error in 1 of 2 files\n"), wrong.out());
     write("library/kv/parts.upg", "module store\n\n## Doubles.\nfun doubled(n: int) -> int {\n  return n + n\n}\n");
     var elsewhere = new Session(folder).run("lint", "--format", "concise", "library/kv/parts.upg");
     assertTrue(elsewhere.out().contains("This file belongs to the module `kv`"), elsewhere.out());

@@ -41,7 +41,8 @@ final class LintRulesTest {
 
       inventory { group kv { nodes 3..; home: path } }
 
-      let left_over = 5
+      let left_over = 5 # Was the batch size.
+      say    "start"
       foreach node in kv {
         # Not as this user.
         remote node timeout 1m "sudo sysctl -p"
@@ -97,6 +98,28 @@ final class LintRulesTest {
     write("empty.yml", "");
     Golden.compare(GOLDEN.resolve("lint-settings-mistakes.txt"), shown("lint kv.upg", "lint --config list.yml kv.upg",
         "lint --config broken.yml kv.upg", "lint --config paths.yml kv.upg", "lint --config empty.yml kv.upg"));
+  }
+
+  @Test
+  void notesAndOwnCommands() throws IOException {
+    write("kv.upg", "playbook \"kv\"\n\ninventory { group kv { nodes 3.. } }\n\nconfirm \"Healthy?\"\n"
+        + "foreach node in kv { remote node \"timeout 60 bin/kvctl -v rotate\" }\n");
+    write("disrupts.yml", "commands:\n  disrupts: [./kvctl rotate|reinit]\n");
+    write("harmless.yml", "commands:\n  harmless: kv*\n");
+    write("temporary.yml", "commands:\n  temporary: [kvctl rotate => kvctl settle]\n");
+    write("wrong.yml", "commands:\n  disrupt: [a]\n  harmless: ['', sudo kvctl, [a]]\n  temporary: [kvctl]\n");
+    Golden.compare(GOLDEN.resolve("lint-commands.txt"), shown("lint --strict kv.upg", "lint --format json kv.upg",
+        "lint --format github kv.upg", "lint --strict --profile strict --format concise kv.upg",
+        "lint --format concise --config disrupts.yml kv.upg", "lint --config harmless.yml kv.upg",
+        "lint --config temporary.yml kv.upg", "lint --config wrong.yml kv.upg"));
+  }
+
+  @Test
+  void aModuleWithTwoNamesIsReportedOnce() throws IOException {
+    write("ports.upg", "module ports\n\nfun first() -> int { return true }\n");
+    write("roll.upg", "playbook \"kv\"\n\nuse \"./ports.upg\" as ports\n\nsay \"${ports.first()}\"\n");
+    var out = new Session(folder).run("lint", "--format", "concise", ".").out();
+    assertTrue(out.endsWith("\n1 error in 1 of 2 files\n"), out);
   }
 
   @Test

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 public final class CheckedModule {
   private final String name;
   private final SourceUnit unit;
+  private final boolean isLibrary;
   private final Map<String, CheckedModule> uses = new LinkedHashMap<>();
   private final Map<String, CheckedFunction> functions = new LinkedHashMap<>();
   private final Map<String, Type> aliases = new LinkedHashMap<>();
@@ -40,13 +41,18 @@ public final class CheckedModule {
   private Inspection inspection;
 
   /** @param name of the module; {@code ""} for a playbook */
-  CheckedModule(String name, SourceUnit unit) {
+  CheckedModule(String name, SourceUnit unit, boolean isLibrary) {
+    this.isLibrary = isLibrary;
     this.name = name;
     this.unit = unit;
   }
 
   public String name() {
     return name;
+  }
+
+  public boolean isLibrary() {
+    return isLibrary;
   }
 
   public SourceUnit unit() {

@@ -40,7 +40,7 @@ final class DeclarationChecker {
 
   DeclarationChecker(SourceUnit unit, String name, ModuleSource modules, Diagnostics diagnostics) {
     this.unit = unit;
-    this.module = new CheckedModule(name, unit);
+    this.module = new CheckedModule(name, unit, modules.isLibrary());
     this.modules = modules;
     this.diagnostics = diagnostics;
     this.types = new TypeResolver(records, module, diagnostics);

@@ -139,6 +139,7 @@ public final class Renderer {
     return switch (severity) {
       case ERROR, FAILED -> RED;
       case WARNING -> YELLOW;
+      case NOTE -> BLUE;
     };
   }
 

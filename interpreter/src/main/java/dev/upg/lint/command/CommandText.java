@@ -62,7 +62,7 @@ public final class CommandText {
 
   /** What a private character stands for. */
   public Optional<TemplatePart.Hole> hole(char c) {
-    return isHole(c) ? Optional.of(holes.get(c - FIRST_HOLE)) : Optional.empty();
+    return isHole(c) && c - FIRST_HOLE < holes.size() ? Optional.of(holes.get(c - FIRST_HOLE)) : Optional.empty();
   }
 
   /** All programs it calls, in the order written, those in {@code $(…)} too. */
@@ -71,6 +71,11 @@ public final class CommandText {
       commands = new ShellReader(text.toString()).read();
     }
     return commands;
+  }
+
+  /** The same, with wrappers such as {@code sudo} replaced by what they run. */
+  public List<ShellCommand> unwrapped() {
+    return Wrappers.unwrap(commands());
   }
 
   /** Where a stretch of the text stands in the playbook. */

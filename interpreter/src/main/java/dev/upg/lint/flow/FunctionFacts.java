@@ -6,10 +6,8 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.language.type.Effect;
 import dev.upg.lint.command.CommandText;
-import dev.upg.lint.command.ShellCommand;
 
 import java.util.List;
-import java.util.Optional;
 
 /** What an analysis of one body needs to know about the functions it calls and the commands it runs. */
 public interface FunctionFacts {
@@ -23,8 +21,7 @@ public interface FunctionFacts {
 
   CommandText text(Expression.RemoteCommand command);
 
-  /** The program after which something doesn't serve. */
-  Optional<ShellCommand> takesDown(Expression.RemoteCommand command);
+  Commands commands();
 
   /** What evaluating an expression of this module may do. */
   Effect effect(Expression expression, CheckedModule module);

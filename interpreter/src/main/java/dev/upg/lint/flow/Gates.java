@@ -1,93 +1,113 @@
 package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedFunction;
-import dev.upg.language.check.CheckedModule;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
-import dev.upg.language.tree.Expression.UnaryOperator;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
 
-import java.util.Map;
+import java.util.function.Function;
 
 /**
- * What the truth of a condition says about health. In a module that marks its gates only these are any. Elsewhere whatever looks at the
- * cluster is one, unless it is denied: {@code not running(node)} is what a stop waits for. Asked for a node it speaks of the node,
- * asked for all of a list, or of nothing in particular, of the cluster.
+ * What a condition says about health, taken at its word; {@link Conditions} looks closer. In a module that marks its gates, only those
+ * count. Elsewhere any probe does, unless it asks for a server to be down: {@code not running(node)} is what a stop waits for. A probe of
+ * one node speaks for that node. One of a whole list, or of no node in particular, speaks for the cluster.
  */
 public final class Gates {
+  private static final int DEEPEST = 4;
+
   private final FunctionFacts functions;
-  private final CheckedModule module;
-  private final Map<String, Expression> lets;
 
-  /** @param lets what the names in reach stand for: a condition on what was found out is one on the finding out */
-  public Gates(FunctionFacts functions, CheckedModule module, Map<String, Expression> lets) {
+  public Gates(FunctionFacts functions) {
     this.functions = functions;
-    this.module = module;
-    this.lets = lets;
   }
 
-  public Gate of(Expression condition) {
-    return of(condition, false, 0);
+  /** {@code wanted} is the value with which the condition passes. */
+  public Gate of(Term condition, boolean wanted) {
+    return of(condition, wanted, false, 0);
   }
 
-  private Gate of(Expression expression, boolean ofAll, int depth) {
-    return switch (expression) {
-      case Expression.Unary(var span, var operator, var operand) when operator == UnaryOperator.NOT -> denied(operand,
-          ofAll, depth);
-      case Expression.Binary binary -> {
-        var left = of(binary.left(), ofAll, depth);
-        var right = of(binary.right(), ofAll, depth);
-        yield binary.operator() == BinaryOperator.OR ? left.and(right) : left.or(right);
-      }
-      case Expression.Conditional choice -> of(choice.then(), ofAll, depth).and(of(choice.otherwise(), ofAll, depth));
-      case Expression.Member member -> of(member.target(), ofAll, depth);
-      case Expression.Index index -> of(index.target(), ofAll, depth);
-      case Expression.Call call -> call(call, ofAll, depth);
-      case Expression.RemoteCommand ignored -> ofAll ? Gate.CLUSTER : Gate.NODE;
-      case Expression.NameUse use when lets.containsKey(use.name()) && depth < 4 -> of(lets.get(use.name()), ofAll,
-          depth + 1);
-      case Expression.ListLiteral list -> list.items().stream().map(item -> of(item, ofAll, depth)).reduce(Gate.NONE,
-          Gate::or);
-      case Expression ignored -> Gate.NONE;
+  private Gate of(Term term, boolean wanted, boolean ofAll, int depth) {
+    Function<Expression, Gate> part = inner -> of(term.at(inner), wanted, ofAll, depth);
+    if (!wanted && term.module().isLibrary() && !(term.node() instanceof Expression.Unary)) {
+      return Gate.NONE;
+    }
+    return switch (term.node()) {
+      case Expression.Unary unary -> of(term.at(unary.operand()), !wanted, ofAll, depth);
+      case Expression.Binary binary -> switch (binary.operator()) {
+        // In a lambda, one side may only pick the items that the other side checks.
+        case AND, OR -> (binary.operator() == BinaryOperator.AND) == wanted || (ofAll && !term.module().isLibrary())
+            ? part.apply(binary.left()).or(part.apply(binary.right()))
+            : part.apply(binary.left()).and(part.apply(binary.right()));
+        case OR_ELSE -> part.apply(binary.left()).or(part.apply(binary.right()));
+        default -> asksForDown(term, binary, wanted)
+            ? Gate.NONE
+            : value(term.at(binary.left()), ofAll, depth).or(value(term.at(binary.right()), ofAll, depth));
+      };
+      case Expression.Conditional choice -> part.apply(choice.then()).and(part.apply(choice.otherwise()));
+      case Expression.Member member ->
+        of(term.at(member.target()), wanted || !Vocabulary.UP.names(member.name().text()), ofAll, depth);
+      case Expression.Index index -> part.apply(index.target());
+      case Expression.Call call -> call(term, call, wanted, ofAll, depth);
+      case Expression.RemoteCommand ignored when wanted -> ofAll ? Gate.CLUSTER : Gate.NODE;
+      case Expression.NameUse ignored when depth < DEEPEST ->
+        term.definition().map(value -> of(value, wanted, ofAll, depth + 1)).orElse(Gate.NONE);
+      case Expression.ListLiteral list -> list.items().stream().map(part).reduce(Gate.NONE, Gate::or);
+      default -> Gate.NONE;
     };
   }
 
-  /** {@code not down(node).is_empty()} says nothing; {@code not (a or b)} neither. A double no is a yes. */
-  private Gate denied(Expression operand, boolean ofAll, int depth) {
-    return operand instanceof Expression.Unary(var span, var operator, var inner) && operator == UnaryOperator.NOT
-        ? of(inner, ofAll, depth)
-        : Gate.NONE;
+  /** {@code db.count(node -> not healthy(node)) == 0} is as good as its opposite. */
+  private Gate value(Term term, boolean ofAll, int depth) {
+    var gate = of(term, true, ofAll, depth);
+    return gate == Gate.NONE && term.calls("count", "where")
+        ? of(Nodes.body(term.arguments().getLast()), false, true, depth)
+        : gate;
   }
 
-  private Gate call(Expression.Call call, boolean ofAll, int depth) {
-    var resolution = module.resolution(call);
-    var function = resolution.function();
-    var own = function.map(called -> gate(called, ofAll)).orElse(Gate.NONE);
-    if (own != Gate.NONE || function.filter(called -> resolution.effect() != Effect.PURE).isPresent()) {
+  private static boolean asksForDown(Term term, Expression.Binary test, boolean wanted) {
+    var state = term.at(
+        test.operator() == BinaryOperator.IN || test.operator() == BinaryOperator.NOT_IN ? test.left() : test.right());
+    if (term.module().isLibrary() || !(state.node() instanceof Expression.Template)
+        || !state.text().matches("[a-zA-Z]+")) {
+      return false;
+    }
+    boolean equal = wanted != (test.operator() == BinaryOperator.NOT_EQUAL || test.operator() == BinaryOperator.NOT_IN);
+    return (equal ? Vocabulary.DOWN : Vocabulary.UP).names(state.text());
+  }
+
+  private Gate call(Term term, Expression.Call call, boolean wanted, boolean ofAll, int depth) {
+    var function = term.called();
+    if (function.isEmpty() && term.at(call.callee()).value().node() instanceof Expression.Lambda) {
+      return of(Nodes.body(term.at(call.callee())), wanted, ofAll, depth + 1);
+    }
+    var own = function.map(called -> gate(called, wanted, ofAll)).orElse(Gate.NONE);
+    if (own != Gate.NONE || (function.isPresent() && term.module().resolution(call).effect() != Effect.PURE)) {
       return own;
     }
-    var inside = Gate.NONE;
-    for (var argument : resolution.arguments()) {
-      if (argument.isPresent()) {
-        inside = inside.or(argument.get() instanceof Expression.Lambda lambda
-            ? of(lambda.body(), true, depth)
-            : of(argument.get(), ofAll, depth));
-      }
-    }
-    return inside;
+    boolean denied = !wanted && (term.calls("is_empty") || Vocabulary.UP.names(term.calledName()));
+    return denied
+        ? Gate.NONE
+        : term.arguments().stream().map(argument -> argument.node() instanceof Expression.Lambda lambda
+            ? of(term.at(lambda.body()), wanted, true, depth)
+            : value(argument, ofAll, depth)).reduce(Gate.NONE, Gate::or);
   }
 
-  private Gate gate(CheckedFunction function, boolean ofAll) {
+  private Gate gate(CheckedFunction function, boolean wanted, boolean ofAll) {
     var mark = functions.marks(function).get("gate");
     if (mark.isPresent()) {
-      return mark.get().rest().startsWith("node") && !ofAll ? Gate.NODE : Gate.CLUSTER;
+      return !wanted ? Gate.NONE : mark.get().rest().startsWith("node") && !ofAll ? Gate.NODE : Gate.CLUSTER;
     }
-    if (function.signature().kind().effect() != Effect.PROBE || functions.marksGates(function.module())) {
+    var signature = function.signature();
+    var name = signature.name();
+    boolean goodNews = wanted
+        ? signature.result() != Type.Simple.BOOL || !Vocabulary.DOWN.names(name)
+        : Vocabulary.TROUBLE.names(name)
+            || !(function.module().isLibrary() || Vocabulary.UP.names(name) || Vocabulary.LEADER.names(name));
+    if (!goodNews || signature.kind().effect() != Effect.PROBE || functions.marksGates(function.module())) {
       return Gate.NONE;
     }
-    boolean ofNode = function.signature().parameters().stream()
-        .anyMatch(parameter -> parameter.type() instanceof Type.NodeWith);
+    boolean ofNode = signature.parameters().stream().anyMatch(parameter -> parameter.type() instanceof Type.NodeWith);
     return ofNode && !ofAll ? Gate.NODE : Gate.CLUSTER;
   }
 }

@@ -26,13 +26,9 @@ public sealed interface Hazard {
     @Override
     public boolean inBody(CheckedFunction function, FunctionFacts facts, Predicate<Expression> counts) {
       return Bodies.statements(function.declaration()).stream()
-          .anyMatch(statement -> Children.any(statement, node -> switch (node) {
-            case Expression.Call call -> function.module().resolution(call).function()
-                .filter(called -> of(called, facts)).isPresent() && counts.test(call);
-            case Expression.RemoteCommand command -> command.changes() && facts.takesDown(command).isPresent()
-                && counts.test(command);
-            default -> false;
-          }));
+          .anyMatch(statement -> Children.any(statement, node -> node instanceof Expression change
+              && Commands.isChange(Term.of(change, function.module()))
+              && !facts.commands().disruptions(Term.of(change, function.module())).isEmpty() && counts.test(change)));
     }
   }
 
@@ -45,7 +41,7 @@ public sealed interface Hazard {
 
     @Override
     public boolean inBody(CheckedFunction function, FunctionFacts facts, Predicate<Expression> counts) {
-      var health = new HealthPaths(facts, function.module(), Bodies.lets(function.declaration()), counts);
+      var health = new HealthPaths(facts, function.module(), counts);
       return onReturn(function, health, Health.WHOLE).anyMatch(end -> end.down() != null);
     }
   }

@@ -25,6 +25,12 @@ public record Health(Expression down, Expression nodeOnly, Expression earlier, E
     };
   }
 
+  /** After a check that says one thing about this round's node, and another about the earlier ones. */
+  Health passed(Gate current, Gate previous) {
+    return new Health(passed(current).down, passed(current).nodeOnly, passed(previous).earlier,
+        passed(previous).earlierNodeOnly);
+  }
+
   /** As the next round of a loop finds it. */
   public Health nextRound() {
     return new Health(null, null, either(earlier, down), either(earlierNodeOnly, nodeOnly));

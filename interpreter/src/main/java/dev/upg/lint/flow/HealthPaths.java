@@ -1,51 +1,110 @@
 package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.Block;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
+import dev.upg.language.type.Effect;
+import dev.upg.lint.command.CommandTable.Trait;
+import dev.upg.lint.command.Invocation;
 
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** What goes down, and which gates find it healthy again. */
+/** What goes down, and which gates find it healthy again. What happens in the user's own functions is attributed to the outermost call. */
 public final class HealthPaths implements Paths.Meaning<Health> {
   private final FunctionFacts functions;
-  private final CheckedModule module;
+  private final Commands commands;
   private final Gates gates;
   private final Predicate<Expression> counts;
+  private final Optional<Rounds> rounds;
   private final Map<Expression, Expression> clashes = new LinkedHashMap<>();
   private final Map<Expression, Expression> nodeClashes = new LinkedHashMap<>();
+  /** The commands that start what was stopped, each with its stop. A check between the two says nothing about the new process. */
+  private final Map<String, Expression> starts = new HashMap<>();
+  private final Map<String, Set<Span>> blocksByCondition = new HashMap<>();
+  private Term function;
+  private Optional<Expression> outerCall = Optional.empty();
+  private Health onFailure = Health.WHOLE;
 
-  /** @param counts which calls and commands are about what is looked at; the others take nothing down */
-  public HealthPaths(FunctionFacts functions, CheckedModule module, Map<String, Expression> lets,
-      Predicate<Expression> counts) {
-    this.functions = functions;
-    this.module = module;
-    this.gates = new Gates(functions, module, lets);
-    this.counts = counts;
+  /** {@code counts} says which calls and commands matter; the others take nothing down. */
+  public HealthPaths(FunctionFacts functions, CheckedModule module, Predicate<Expression> counts) {
+    this(functions, module, counts, Optional.empty());
   }
 
-  /** What takes something down while an earlier round's is: what that was, by what comes now. */
+  HealthPaths(FunctionFacts functions, CheckedModule module, Predicate<Expression> counts, Optional<Rounds> rounds) {
+    this.functions = functions;
+    this.commands = functions.commands();
+    this.gates = new Gates(functions);
+    this.counts = counts;
+    this.rounds = rounds;
+    this.function = Term.of(module.unit(), module);
+  }
+
+  /** What an earlier round left down, by the change that takes the next server down. */
   public Map<Expression, Expression> clashes() {
     return clashes;
   }
 
-  /** The same where only the node was asked. */
+  /** The same where only the node was checked. */
   public Map<Expression, Expression> nodeClashes() {
     return nodeClashes;
   }
 
   @Override
   public Health after(Node step, Health before) {
+    rounds.ifPresent(loop -> loop.passes(step));
+    onFailure = before;
     var now = before;
-    for (var change : functions.changes(step, module)) {
+    var changes = functions.changes(step, function.module());
+    for (var change : changes) {
       now = effect(change, now);
     }
-    return now == Health.WHOLE ? now : now.passed(gate(step));
+    return switch (step) {
+      case WaitUntil wait -> checked(wait.condition(), true, now);
+      case Statement.Ensure ensure -> checked(ensure.condition(), true, now);
+      case Statement.Require require -> checked(require.condition(), true, now);
+      case Statement.Evaluate probe when changes.isEmpty() && isUsers() -> effect(probe.expression(), now);
+      case Statement.Confirm ignored -> Health.WHOLE;
+      default -> now;
+    };
+  }
+
+  @Override
+  public Health failed(Health before, Health after) {
+    return onFailure;
+  }
+
+  @Override
+  public Optional<Health> assuming(Statement.If branch, boolean holds, Health before) {
+    var condition = branch.condition();
+    if (function.at(condition).truth().equals(Optional.of(!holds))) {
+      return Optional.empty();
+    }
+    if (functions.effect(condition, function.module()) == Effect.PURE) {
+      // What went down under the same condition didn't go down on this path.
+      var blocks = blocksByCondition.computeIfAbsent(condition.span().text(), any -> new HashSet<>());
+      blocks.add(branch.then().span());
+      if (!holds && before.down() != null && blocks.stream()
+          .anyMatch(block -> block.end() < condition.span().start() && block.contains(before.down().span()))) {
+        return Optional.of(before.passed(Gate.CLUSTER, Gate.NONE));
+      }
+    }
+    var other = (holds ? branch.otherwise() : Optional.of(branch.then())).map(Block::statements).orElse(List.of());
+    boolean isCheck = other.stream().anyMatch(Statement.Fail.class::isInstance)
+        || gates.of(function.at(condition), !holds) == Gate.NONE;
+    return Optional.of(isUsers() && isCheck ? checked(condition, holds, before) : before);
   }
 
   @Override
@@ -53,55 +112,99 @@ public final class HealthPaths implements Paths.Meaning<Health> {
     return one.join(other);
   }
 
-  private Gate gate(Node step) {
-    return switch (step) {
-      case WaitUntil wait -> gates.of(wait.condition());
-      case Statement.Ensure ensure -> gates.of(ensure.condition());
-      case Statement.Require require -> gates.of(require.condition());
-      // A person was asked.
-      case Statement.Confirm ignored -> Gate.CLUSTER;
-      case Node ignored -> Gate.NONE;
-    };
+  /** The library marks its gates, so nothing else is taken for one there. */
+  private boolean isUsers() {
+    return !function.module().isLibrary();
+  }
+
+  Health checked(Expression condition, boolean wanted, Health before) {
+    var check = function.at(condition);
+    return before.equals(Health.WHOLE) ? before : passed(gates.of(check, wanted), check, wanted, before);
+  }
+
+  private Health passed(Gate gate, Term check, boolean wanted, Health before) {
+    if (gate == Gate.NONE || rounds.isEmpty()) {
+      return before.passed(gate);
+    }
+    return before.passed(
+        before.down() == null || rounds.get().clears(check, wanted, before.down(), false) ? gate : Gate.NONE,
+        before.earlier() == null || rounds.get().clears(check, wanted, before.earlier(), true) ? gate : Gate.NONE);
   }
 
   private Health effect(Expression effect, Health before) {
-    return switch (effect) {
-      case Expression.Call call -> {
-        var function = module.resolution(call).function();
-        if (function.isEmpty()) {
-          yield before;
-        }
-        var summary = functions.summary(function.get());
-        var now = summary.gatesFirst() ? before.passed(summary.firstGate()) : before;
-        if (summary.disrupts() && counts.test(call)) {
-          now = disrupted(call, now);
-        } else if (!summary.disrupts()) {
-          now = now.passed(summary.gate());
-        }
-        // Taken down and found healthy again in the call itself.
-        yield summary.disruptsWithin() && !summary.disrupts() && counts.test(call)
-            ? clash(call, before, summary, now)
-            : now;
-      }
-      case Expression.RemoteCommand command when functions.takesDown(command).isPresent()
-          && counts.test(command) ->
-        disrupted(command, before);
-      case Expression ignored -> before;
-    };
+    var term = function.at(effect);
+    var site = outerCall.orElse(effect);
+    var callee = commands.unmarkedCallee(term);
+    if (callee.isPresent()) {
+      return inside(callee.get(), site, before);
+    }
+    var programs = commands.of(term);
+    if (!programs.isEmpty()) {
+      return script(term, programs, site, before);
+    }
+    var summary = term.called().map(functions::summary).orElse(Summary.NOTHING);
+    var now = before.passed(summary.firstGate());
+    if (summary.disruptsWithin() && counts(term, site)) {
+      var down = disrupted(site, now);
+      now = summary.disrupts() ? down : now;
+    }
+    if (!summary.disrupts()) {
+      boolean completes = !Commands.isChange(term)
+          && term.called().filter(called -> called.declaration() instanceof Declaration.Function probe
+              && probe.result().isEmpty()).isPresent();
+      now = now.passed(completes ? gates.of(term, true) : summary.gate());
+    }
+    onFailure = now;
+    return now;
   }
 
-  private Health clash(Expression.Call call, Health before, Summary summary, Health after) {
-    note(call, summary.gatesFirst() ? before.passed(summary.firstGate()) : before);
-    return after;
+  private Health inside(Term callee, Expression site, Health before) {
+    var caller = function;
+    var callersCall = outerCall;
+    function = callee;
+    outerCall = Optional.of(site);
+    var ends = new Paths<>(this).follow(Bodies.statements(callee.node()), before);
+    function = caller;
+    outerCall = callersCall;
+    onFailure = ends.failed().orElse(before);
+    return Stream.concat(ends.normal().stream(), ends.returned().stream()).reduce(Health::join).orElse(Health.WHOLE);
+  }
+
+  private Health script(Term script, List<Invocation> programs, Expression site, Health before) {
+    var table = commands.table();
+    boolean changes = Commands.isChange(script);
+    boolean canFail = isUsers() && script.node() instanceof Expression.RemoteCommand command
+        && command.accept().isEmpty();
+    var now = before;
+    for (var program : programs) {
+      var stop = starts.get(program.text());
+      if (changes
+          && (table.is(Trait.DISRUPTS, program)
+              || (isUsers() && rounds.filter(loop -> loop.suspects(program)).isPresent()))
+          && counts(script, site)) {
+        now = disrupted(site, now);
+        starts.put(program.text().replace("stop", "start"), site);
+      } else if (stop != null && isUsers() && counts(script, site)) {
+        now = now.disrupted(stop);
+      }
+      onFailure = onFailure.join(now);
+      // A probe whose result isn't used is there for its exit status, unless it only prints.
+      if (canFail && (table.is(Trait.CHECKS, program) || program.isPolled()
+          || (!changes && (program.program().matches("e?grep|test|\\[") || commands.isUnknown(program))))) {
+        now = passed(table.is(Trait.CLUSTER_WIDE, program) ? Gate.CLUSTER : Gate.NODE, script, true, now);
+      }
+    }
+    return now;
+  }
+
+  private boolean counts(Term change, Expression site) {
+    return counts.test(site) && rounds.map(loop -> loop.concerns(change)).orElse(true);
   }
 
   private Health disrupted(Expression by, Health before) {
-    note(by, before);
-    return before.disrupted(by);
-  }
-
-  private void note(Expression by, Health before) {
+    rounds.ifPresent(Rounds::disrupted);
     Optional.ofNullable(before.earlier()).ifPresent(earlier -> clashes.putIfAbsent(by, earlier));
     Optional.ofNullable(before.earlierNodeOnly()).ifPresent(earlier -> nodeClashes.putIfAbsent(by, earlier));
+    return before.disrupted(by);
   }
 }

@@ -49,6 +49,10 @@ public final class Looking implements Paths.Meaning<Boolean> {
       case WaitUntil wait -> looks(wait.condition());
       case Statement.Ensure ensure -> looks(ensure.condition());
       case Statement.Require require -> looks(require.condition());
+      case Statement.If branch when !module.isLibrary() ->
+        looks(branch.condition()) && Children.any(branch, Statement.Fail.class::isInstance);
+      case Statement.Evaluate probe when !module.isLibrary() ->
+        functions.effect(probe.expression(), module) == Effect.PROBE;
       case Statement.Confirm ignored -> true;
       case Node ignored -> false;
     };
@@ -64,13 +68,13 @@ public final class Looking implements Paths.Meaning<Boolean> {
     switch (effect) {
       case Expression.Call call -> {
         var summary = module.resolution(call).function().map(functions::summary).orElse(Summary.NOTHING);
-        if (!looked && summary.disruptsUnlooked()) {
+        if (!looked && summary.disruptsUnlooked() && disrupts(call)) {
           unlooked.add(call);
         }
         return looked || summary.looks();
       }
       case Expression.RemoteCommand command -> {
-        if (!looked && functions.takesDown(command).isPresent()) {
+        if (!looked && disrupts(command)) {
           unlooked.add(command);
         }
         return looked;
@@ -79,5 +83,9 @@ public final class Looking implements Paths.Meaning<Boolean> {
         return looked;
       }
     }
+  }
+
+  private boolean disrupts(Expression change) {
+    return !functions.commands().disruptions(Term.of(change, module)).isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.upg.lint.flow;
 
+import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
@@ -13,7 +14,7 @@ import java.util.Optional;
  * Follows statements along all their paths. What is known at a place is an {@code S}, which never changes and has
  * {@code equals}; where paths meet, {@link Meaning#join} says what is known of both.
  *
- * <p>A statement that fails has had its effect: what it was about to do may have happened. A loop is taken to run at least once,
+ * <p>By default, a statement that fails has had its effect: what it was about to do may have happened. A loop is taken to run at least once,
  * since a rule about nodes that aren't there would be of no use.
  */
 public final class Paths<S> {
@@ -31,6 +32,16 @@ public final class Paths<S> {
     S after(Node step, S before);
 
     S join(S one, S other);
+
+    /** What is known if the step that was just passed to {@link #after} fails. */
+    default S failed(S before, S after) {
+      return after;
+    }
+
+    /** What is known in one branch of an {@code if}; empty if it is never taken. */
+    default Optional<S> assuming(Statement.If branch, boolean holds, S before) {
+      return Optional.of(before);
+    }
 
     /** The scopes of a {@code with} are left: at the end of its block, and when that fails or returns. */
     default S left(Statement.With with, S before) {
@@ -81,7 +92,7 @@ public final class Paths<S> {
 
   private Ends<S> step(Node step, S start) {
     var after = meaning.after(step, start);
-    return new Ends<>(Optional.of(after), Optional.empty(), Optional.of(after));
+    return new Ends<>(Optional.of(after), Optional.empty(), Optional.of(meaning.failed(start, after)));
   }
 
   private Ends<S> certain(Node step, S start) {
@@ -90,9 +101,11 @@ public final class Paths<S> {
 
   private Ends<S> branch(Statement.If branch, S start) {
     var asked = meaning.after(branch, start);
-    var then = follow(branch.then().statements(), asked);
-    var otherwise = branch.otherwise().map(block -> follow(block.statements(), asked))
-        .orElseGet(() -> new Ends<>(Optional.of(asked), Optional.empty(), Optional.empty()));
+    var never = new Ends<S>(Optional.empty(), Optional.empty(), Optional.empty());
+    var then = meaning.assuming(branch, true, asked).map(known -> follow(branch.then().statements(), known))
+        .orElse(never);
+    var otherwise = meaning.assuming(branch, false, asked)
+        .map(known -> follow(branch.otherwise().map(Block::statements).orElse(List.of()), known)).orElse(never);
     return alsoFails(either(then, otherwise), asked);
   }
 

@@ -23,8 +23,4 @@ public record Summary(boolean disrupts, boolean disruptsWithin, Gate gate, Gate 
     opens = Set.copyOf(opens);
     closes = Set.copyOf(closes);
   }
-
-  boolean gatesFirst() {
-    return firstGate != Gate.NONE;
-  }
 }

@@ -4,26 +4,63 @@ import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Statement;
+import dev.upg.lint.command.CommandTable.Trait;
+import dev.upg.lint.command.Invocation;
 
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 
-/** What was set and isn't undone yet: by {@code @undo}, or by a command whose opposite has a well-known word. */
+/** What was set and isn't undone yet: by {@code @undo}, by the table of commands, or by the {@link Shapes shape} of a later command. */
 public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
+  /** Starts the key of a command. The rest of the key shows what undoes it. */
+  private static final String COMMAND = "$ ";
+
   private final FunctionFacts functions;
+  private final Commands commands;
   private final CheckedModule module;
   private final BiPredicate<Expression, String> counts;
   private final Set<String> closed = new LinkedHashSet<>();
+  private final Map<Invocation, Invocation> undoByShape = new HashMap<>();
 
-  /** @param counts whether it matters that a change sets what this key stands for */
+  /** {@code counts} says whether it matters that a change sets what this key stands for. */
   public Undoing(FunctionFacts functions, CheckedModule module, BiPredicate<Expression, String> counts) {
     this.functions = functions;
+    this.commands = functions.commands();
     this.module = module;
     this.counts = counts;
+  }
+
+  /** Also follows the settings that these statements make before a server goes down, and take back afterwards. */
+  public Undoing withShapesOf(List<Statement> statements) {
+    var earlier = new LinkedHashSet<Invocation>();
+    var inForce = new LinkedHashSet<Invocation>();
+    for (var change : statements.stream().flatMap(statement -> commands.changes(Term.of(statement, module)).stream())
+        .toList()) {
+      var programs = commands.of(change);
+      for (var program : programs) {
+        var undone = earlier.stream().filter(
+            set -> (inForce.contains(set) || commands.table().undoOf(set).isPresent()) && Shapes.undoes(program, set))
+            .toList();
+        undone.forEach(set -> undoByShape.putIfAbsent(set, program));
+        if (commands.table().is(Trait.DISRUPTS, program) || (undone.isEmpty() && commands.isUnknown(program))) {
+          inForce.addAll(earlier);
+        }
+        if (undone.isEmpty() && !commands.table().is(Trait.DISRUPTS, program)) {
+          earlier.add(program);
+        }
+      }
+      if (programs.isEmpty()) {
+        inForce.addAll(earlier);
+      }
+    }
+    return this;
   }
 
   /** All that is undone anywhere. */
@@ -31,9 +68,11 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
     return closed;
   }
 
-  /** How a thing that undoes is called in what {@link #after} gives. */
-  public static String key(CheckedFunction function) {
-    return function.module().name() + "." + function.signature().name();
+  /** What undoes a change with this key, for a message. */
+  public static String undo(String key) {
+    return key.startsWith(COMMAND)
+        ? key.substring(COMMAND.length()).replaceAll("<[\\w.]*>", "…").replaceAll("\\s+", " ")
+        : key.substring(key.indexOf('.') + 1);
   }
 
   @Override
@@ -44,12 +83,49 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
     }
     var open = new HashMap<>(before);
     for (var change : changes) {
-      closes(change).forEach(key -> {
+      Consumer<String> opens = key -> {
+        if (counts.test(change, key)) {
+          open.putIfAbsent(key, change);
+        }
+      };
+      apply(Term.of(change, module), opens, key -> {
         open.remove(key);
         closed.add(key);
       });
-      opens(change).stream().filter(key -> counts.test(change, key)).forEach(key -> open.putIfAbsent(key, change));
     }
+    return open;
+  }
+
+  private void apply(Term change, Consumer<String> opens, Consumer<String> closes) {
+    var called = change.called();
+    called.ifPresent(function -> {
+      closes.accept(function.module().name() + "." + function.signature().name());
+      functions.summary(function).closes().forEach(closes);
+      opensOf(function, functions).forEach(opens);
+    });
+    if (called.filter(function -> functions.marks(function).has("undo")).isPresent()) {
+      return;
+    }
+    // The arguments may decide what a function sets, and its summary doesn't know them.
+    for (var program : commands.outsideScopes(change)) {
+      var undo = undoOf(program);
+      commands.table().undoes(program).forEach(key -> closes.accept(COMMAND + key));
+      undoByShape.keySet().stream().filter(set -> Shapes.undoes(program, set))
+          .forEach(set -> undoOf(set).ifPresent(closes));
+      undo.filter(any -> !undoByShape.containsValue(program)).ifPresent(opens);
+    }
+  }
+
+  private Optional<String> undoOf(Invocation program) {
+    return commands.table().undoOf(program)
+        .or(() -> Optional.ofNullable(undoByShape.get(program)).map(Invocation::text)).map(COMMAND::concat);
+  }
+
+  /** A change that fails isn't expected to be undone. */
+  @Override
+  public Map<String, Expression> failed(Map<String, Expression> before, Map<String, Expression> after) {
+    var open = new HashMap<>(after);
+    open.keySet().retainAll(before.keySet());
     return open;
   }
 
@@ -63,32 +139,9 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
     return all;
   }
 
-  private Set<String> opens(Expression effect) {
-    return switch (effect) {
-      case Expression.Call call ->
-        module.resolution(call).function().map(called -> opensOf(called, functions)).orElse(Set.of());
-      case Expression.RemoteCommand command -> Opposites.opens(functions.text(command));
-      case Expression ignored -> Set.of();
-    };
-  }
-
   /** The keys of what a call of the function leaves set. */
   public static Set<String> opensOf(CheckedFunction function, FunctionFacts functions) {
-    Optional<String> undo = functions.marks(function).get("undo").map(mark -> mark.rest());
-    return undo.isPresent()
-        ? Set.of(function.module().name() + "." + undo.get())
-        : functions.summary(function).opens();
-  }
-
-  private Set<String> closes(Expression effect) {
-    return switch (effect) {
-      case Expression.Call call -> module.resolution(call).function().map(function -> {
-        var keys = new LinkedHashSet<>(functions.summary(function).closes());
-        keys.add(key(function));
-        return (Set<String>) keys;
-      }).orElse(Set.of());
-      case Expression.RemoteCommand command -> Opposites.closes(functions.text(command));
-      case Expression ignored -> Set.of();
-    };
+    return functions.marks(function).get("undo").map(mark -> Set.of(function.module().name() + "." + mark.rest()))
+        .orElseGet(() -> functions.summary(function).opens());
   }
 }

@@ -28,7 +28,7 @@ final class BackWhileDown extends Rule {
   }
 
   private void with(Statement.With with, Place at) {
-    var paths = new HealthPaths(at.functions(), at.module(), at.lets(), at.counts(code(), new Hazard.LeavesDown()));
+    var paths = new HealthPaths(at.functions(), at.module(), at.counts(code(), new Hazard.LeavesDown()));
     new Paths<>(paths).follow(with.body().statements(), Health.WHOLE).failed().map(Health::down)
         .ifPresent(down -> with.scopes().forEach(scope -> scope(scope, down, at)));
   }
@@ -36,7 +36,7 @@ final class BackWhileDown extends Rule {
   private void scope(Expression scope, Expression down, Place at) {
     if (scope instanceof Expression.Call call) {
       // The library's own scopes are looked at in the library.
-      at.called(call).filter(called -> called.module() == at.module() || !at.functions().isOfLibrary(called))
+      at.called(call).filter(called -> called.module() == at.module() || !called.module().isLibrary())
           .filter(called -> called.declaration() instanceof Declaration.Scope declared
               && !declared.staysOnFailure() && !looks(declared) && new Draining(at.functions()).isDoneBy(called))
           .filter(called -> !at.isAllowedInScope(code(), called))

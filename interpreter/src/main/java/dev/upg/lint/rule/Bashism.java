@@ -63,7 +63,7 @@ final class Bashism extends Rule {
   }
 
   private void report(Span span, String what, List<Edit> fix, Place at) {
-    at.report(finding("This needs bash, but commands run in `sh`", span, what + " isn't POSIX")
+    at.suggest(finding("This needs bash, but commands run in `sh`", span, what + " isn't POSIX")
         .help("Use POSIX syntax, or run it with `bash -c '…'`."), fix);
   }
 

@@ -2,18 +2,26 @@ package dev.upg.lint.rule;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Severity;
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Foreach;
-import dev.upg.lint.Constants;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.WaitUntil;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
+import dev.upg.lint.command.CommandTable.Trait;
+import dev.upg.lint.flow.Hazard;
+import dev.upg.lint.flow.Nodes;
+import dev.upg.lint.flow.Term;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
+import java.util.Optional;
+import java.util.Set;
 
-/** More nodes down at once than their group stands. */
+/** More nodes are down at once than their group can lose. */
 final class BatchTooLarge extends Rule {
   BatchTooLarge() {
     super(Code.BATCH_TOO_LARGE, Profile.STANDARD, Severity.ERROR);
@@ -21,38 +29,64 @@ final class BatchTooLarge extends Rule {
 
   @Override
   public void listen(Listeners on) {
-    on.each(Foreach.class, this::loop);
+    on.each(Foreach.class, (loop, at) -> check(at.term(loop), Optional.empty(), at));
+    // A function's list and batch size may be known only at its call.
+    on.each(Statement.Evaluate.class, (step, at) -> at.term(step.expression()).callee()
+        .filter(any -> at.counts(code(), new Hazard.TakesDown()).test(step.expression()))
+        .ifPresent(callee -> callee.parts().stream().filter(part -> part.node() instanceof Foreach)
+            .forEach(
+                loop -> check(loop, Optional.of(step.span()).filter(any -> !loop.module().equals(at.module())), at))));
   }
 
-  private void loop(Foreach loop, Place at) {
-    if (loop.sizes().isEmpty() || loop.isRestricted() || !(loop.items() instanceof Expression.NameUse use)
-        || !Loops.disrupts(code(), loop, at)) {
+  /** {@code call} is where to report a loop of another file. */
+  private void check(Term term, Optional<Span> call, Place at) {
+    var loop = (Foreach) term.node();
+    if (loop.sizes().isEmpty() || loop.isRestricted()) {
       return;
     }
-    var group = at.program().map(program -> program.groups().get(use.name()));
-    if (group.isEmpty()) {
+    var nodes = Nodes.of(loop, term).filter(some -> !some.shareFailureDomain() && !some.areDown());
+    var commands = at.functions().commands();
+    var disruptions = Loops.disruptions(code(), term, at);
+    // Whoever waits for health after an unknown command expects it to take the server down.
+    boolean suspected = Children.any(loop.body(), WaitUntil.class::isInstance)
+        && commands.changes(term.at(loop.body())).stream()
+            .anyMatch(change -> commands.of(change).stream().anyMatch(commands::isUnknown));
+    if (nodes.isEmpty() || (disruptions.isEmpty() && !suspected)) {
       return;
     }
-    var hosts = at.fleet().hostsOf(use.name());
-    long nodes = hosts.map(all -> (long) all.size()).orElse(group.get().declaration().min());
-    for (var size : loop.sizes()) {
-      long atOnce = count(size, nodes, at);
-      if (nodes > 0 && atOnce > 1 && atOnce * 2 >= nodes) {
-        at.report(finding("This batch takes down half of the nodes or more", size.span(),
-            atOnce + " of " + nodes + (hosts.isPresent() ? "" : ", at the group's minimum size"))
-            .related(group.get().span(), hosts.isPresent() ? "has " + nodes + " nodes" : "may have as few as " + nodes)
-            .help("Use a smaller batch, so that a majority of replicas stays up."));
-        return;
+    boolean stateless = !disruptions.isEmpty()
+        && disruptions.stream().allMatch(change -> commands.has(Trait.STATELESS, change));
+    var group = nodes.get().group();
+    var known = at.fleet().hostsOf(group.name().text()).map(hosts -> (long) hosts.size());
+    long least = known.orElse(group.min());
+    // A percentage is rounded down, so the next few sizes can be worse than the smallest.
+    long most = known.orElse(Math.min(group.max().orElse(Long.MAX_VALUE), least + 4));
+    for (long count = least; count <= most; count++) {
+      for (var size : loop.sizes()) {
+        long atOnce = Math.min(count, nodes.get().number(term.at(size), count).orElse(0L));
+        if (atOnce > 1 && atOnce * (stateless ? 1 : 2) >= count) {
+          boolean certain = count == least && !disruptions.isEmpty()
+              && nodes.get().filters().stream().allMatch(BatchTooLarge::keepsMost);
+          var found = finding("This batch " + (certain ? "takes" : "can take") + " down half of the nodes or more",
+              call.orElse(size.span()),
+              (nodes.get().filters().isEmpty() ? "" : "up to ") + atOnce + " of " + count
+                  + (known.isEmpty() && count == least ? ", at the group's minimum size" : ""))
+              .related(group.name().span(),
+                  known.isPresent()
+                      ? "has " + count + " nodes"
+                      : count == least ? "may have as few as " + count : "may have " + count + " nodes")
+              .help("Use a smaller batch, so that a majority of replicas stays up.");
+          at.report(certain ? found : found.asWarning());
+          return;
+        }
       }
     }
   }
 
-  private static long count(Expression size, long nodes, Place at) {
-    return switch (new Constants(at, at.lets()).of(size)) {
-      case Expression.IntLiteral(var span, var number) -> Math.min(number, nodes);
-      case Expression.PercentLiteral(var span, var share) -> share.multiply(BigDecimal.valueOf(nodes))
-          .divide(BigDecimal.valueOf(100), RoundingMode.FLOOR).max(BigDecimal.ONE).longValue();
-      case Expression ignored -> 0;
-    };
+  /** A filter that leaves some nodes out, as opposed to one that picks some. */
+  private static boolean keepsMost(Term filter) {
+    return filter.node() instanceof Expression.Binary test
+        ? Set.of(BinaryOperator.NOT_EQUAL, BinaryOperator.NOT_IN, BinaryOperator.LESS).contains(test.operator())
+        : filter.calledName().equals("due");
   }
 }

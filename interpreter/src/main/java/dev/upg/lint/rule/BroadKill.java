@@ -19,7 +19,7 @@ final class BroadKill extends Rule {
   }
 
   private void command(CommandText text, Place at) {
-    for (var one : text.commands()) {
+    for (var one : text.unwrapped()) {
       if ((one.program().equals("pkill") || one.program().equals("killall")) && !one.hasArgument("-F", "--pidfile")) {
         at.report(finding("This kills every matching process on the host", text.span(one),
             "may match other servers too")

@@ -31,7 +31,7 @@ final class Deprecated extends Rule {
           : Optional.<CheckedFunction>empty();
       var name = call.callee() instanceof Expression.Member member ? member.name().span() : call.callee().span();
       var found = finding("`" + function.qualifiedName() + "` is deprecated", name, mark.rest());
-      at.report(instead.map(other -> found.help("Use `" + other.qualifiedName() + "`.")).orElse(found),
+      at.suggest(instead.map(other -> found.help("Use `" + other.qualifiedName() + "`.")).orElse(found),
           instead.filter(other -> other.signature().parameters().equals(function.signature().parameters()))
               .map(other -> List.of(new Edit(name, words.get(1)))).orElse(List.of()));
     }));

@@ -97,6 +97,9 @@ final class GateTrueOnFailure extends Rule {
           case LESS_OR_EQUAL -> Optional.of(number >= 0);
           default -> Optional.empty();
         };
+      case Expression.Binary test when isOutput(test.right())
+          && (test.operator() == BinaryOperator.IN || test.operator() == BinaryOperator.NOT_IN) ->
+        Optional.of(test.operator() == BinaryOperator.NOT_IN);
       case Expression.Call call when call
           .callee() instanceof Expression.Member(var span, var target, var name, var optional)
           && isOutput(target) ->

@@ -10,6 +10,7 @@ import dev.upg.lint.command.ShellCommand;
 import dev.upg.lint.command.ShellWord;
 
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** SIGKILL: caches and logs aren't written, and the next start recovers, or doesn't. */
 final class KillNine extends Rule {
@@ -28,7 +29,7 @@ final class KillNine extends Rule {
   }
 
   private void command(CommandText text, Place at) {
-    for (var one : text.commands()) {
+    for (var one : Stream.concat(text.commands().stream(), text.unwrapped().stream()).toList()) {
       if (KILLERS.contains(one.program()) || one.program().equals("timeout")
           || one.hasArgument("kill")) {
         one.arguments().stream().filter(word -> SIGNALS.contains(word.text()) || afterSignal(one, word)).findFirst()

@@ -44,7 +44,7 @@ final class LinesWithoutSetE extends Rule {
           && one.before() != ShellCommand.Joint.OR;
       // What only asks something for a condition or a loop ends with it.
       if (lost && comesMore(commands, i)) {
-        at.report(finding("If this fails, the next command still runs", text.span(one),
+        at.suggest(finding("If this fails, the next command still runs", text.span(one),
             "only the last command's exit status is checked")
             .help("Start the script with `set -e`."), fix(text));
         return;

@@ -1,40 +1,77 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.lint.Place;
+import dev.upg.lint.flow.Commands;
+import dev.upg.lint.flow.Flaw;
 import dev.upg.lint.flow.Hazard;
+import dev.upg.lint.flow.Nodes;
+import dev.upg.lint.flow.Rounds;
+import dev.upg.lint.flow.Term;
+import dev.upg.lint.flow.Vocabulary;
 
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 
 /** What loops do to the nodes they go through. */
 final class Loops {
   private Loops() {}
 
-  /** Whether a round takes its node down, healthy again at its end or not. */
-  static boolean disrupts(Code rule, Foreach loop, Place at) {
-    return first(rule, loop, at).isPresent();
+  /** A change after which the next node can go down too early, and what is wrong with its check, if it has one. */
+  record Gap(Expression change, Optional<Flaw> flaw) {
+    Diagnostic explain(Diagnostic finding, Foreach loop, String help) {
+      return flaw.map(found -> finding.related(found.span(), found.reason()).help(found.help()))
+          .orElseGet(() -> finding.related(loop.variable().span(), "for each node in this loop").help(help));
+    }
   }
 
-  /** The first call or command of a round that takes its node down. */
-  static Optional<Expression> first(Code rule, Foreach loop, Place at) {
-    var concerns = LoopRounds.concerns(loop.variable().text(), at.lets(), at)
-        .and(at.counts(rule, new Hazard.TakesDown()));
-    var found = new Expression[1];
+  /** Whether a round takes its node down, healthy again at its end or not. */
+  static boolean disrupts(Code rule, Foreach loop, Place at) {
+    return !disruptions(rule, at.term(loop), at).isEmpty();
+  }
+
+  /** The changes of a loop that take its node down. */
+  static List<Term> disruptions(Code rule, Term term, Place at) {
+    var loop = (Foreach) term.node();
+    var commands = at.functions().commands();
+    var counts = at.counts(rule, new Hazard.TakesDown());
+    var found = new ArrayList<Term>();
     Children.walk(loop.body(), node -> {
-      boolean down = switch (node) {
-        case Expression.Call call -> at.called(call).map(function -> at.functions().summary(function).disruptsWithin())
-            .orElse(false) && concerns.test(call);
-        case Expression.RemoteCommand command -> command.changes()
-            && at.functions().takesDown(command).isPresent() && concerns.test(command);
-        default -> false;
-      };
-      if (down && found[0] == null) {
-        found[0] = (Expression) node;
+      if (node instanceof Expression change && Commands.isChange(term.at(change))
+          && (!term.module().equals(at.module()) || counts.test(change))) {
+        commands.disruptions(term.at(change)).stream().filter(inner -> commands.concerns(inner, loop))
+            .forEach(found::add);
       }
     });
-    return Optional.ofNullable(found[0]);
+    return found;
+  }
+
+  /** Empty if less doubt already finds a gap, because that is reported instead. */
+  static List<Gap> gaps(Code rule, Foreach loop, Rounds.Doubt doubt, Place at) {
+    if ((at.module().isLibrary() && doubt != Rounds.Doubt.NONE) || Nodes
+        .of(loop, at.term(loop)).filter(nodes -> nodes.areDown()
+            || (doubt == Rounds.Doubt.COMMANDS
+                && nodes.filters().stream().anyMatch(filter -> Vocabulary.LEADER.names(filter.calledName())))
+            || (nodes.shareFailureDomain() && (!loop.sizes().isEmpty() || at.isInside(Foreach.class::isInstance))))
+        .isPresent()) {
+      return List.of();
+    }
+    var counts = at.counts(rule, new Hazard.LeavesDown()).and(at.counts(Code.NO_GATE, new Hazard.LeavesDown()));
+    for (var level : EnumSet.range(Rounds.Doubt.NONE, doubt)) {
+      var rounds = new Rounds(at.functions(), at.module(), loop, level);
+      var changes = rounds.follow(at.around(), counts).clashes().values();
+      if (!changes.isEmpty()) {
+        return level == doubt
+            ? changes.stream().distinct().map(change -> new Gap(change, rounds.flawAfter(change))).toList()
+            : List.of();
+      }
+    }
+    return List.of();
   }
 }

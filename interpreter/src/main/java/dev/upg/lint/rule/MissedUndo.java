@@ -9,14 +9,18 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
+import dev.upg.lint.command.Invocation;
 import dev.upg.lint.flow.Bodies;
 import dev.upg.lint.flow.Hazard;
-import dev.upg.lint.flow.Opposites;
 import dev.upg.lint.flow.Paths;
+import dev.upg.lint.flow.Shapes;
 import dev.upg.lint.flow.Undoing;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 
 /** Something that is set, and stays so on a path: nobody thinks of it when the statement between fails. */
 final class MissedUndo extends Rule {
@@ -28,11 +32,13 @@ final class MissedUndo extends Rule {
   public void listen(Listeners on) {
     on.each(SourceUnit.Playbook.class, (playbook, at) -> check(playbook, at));
     on.each(Declaration.Function.class, this::check);
+    on.each(Declaration.Scope.class, this::scope);
   }
 
   private void check(Node body, Place at) {
     var undoing = new Undoing(at.functions(), at.module(),
-        (change, key) -> at.counts(code(), new Hazard.LeavesSet(key)).test(change));
+        (change, key) -> at.counts(code(), new Hazard.LeavesSet(key)).test(change))
+        .withShapesOf(at.module().isLibrary() ? List.of() : Bodies.statements(body));
     var ends = new Paths<>(undoing).follow(Bodies.statements(body), Map.of());
     var open = new HashMap<String, Expression>();
     ends.normal().ifPresent(open::putAll);
@@ -42,12 +48,33 @@ final class MissedUndo extends Rule {
     // A function that only sets it leaves the undoing to its caller, and is looked at there.
     open.keySet().removeIf(key -> body instanceof Declaration && !undoing.closed().contains(key));
     open.forEach((key, set) -> {
-      var undo = key.startsWith("$ ") ? Opposites.undo(key) : key.substring(key.indexOf('.') + 1);
+      var undo = open.keySet().stream()
+          .filter(other -> open.get(other) == set && afterSuccess.containsKey(other) == afterSuccess.containsKey(key))
+          .map(Undoing::undo).sorted().collect(Collectors.joining("` and `"));
       at.report(finding(afterSuccess.containsKey(key)
           ? "This change is never undone"
           : "This change isn't undone if a later statement fails", set.span(), "needs a matching `" + undo + "`")
           .help(
               "Use a `scope`: its `leave` block runs on success, on failure, on Ctrl-C and on `upg abort`."));
     });
+  }
+
+  /** A {@code leave} that repeats a setting or forgets one. A command that lint doesn't know may undo anything. */
+  private void scope(Declaration.Scope scope, Place at) {
+    var commands = at.functions().commands();
+    var table = commands.table();
+    var set = commands.outsideScopes(at.term(scope.enter()));
+    var reset = commands.outsideScopes(at.term(scope.leave()));
+    BiPredicate<Invocation, Invocation> undoes = (later, earlier) -> !later.equals(earlier)
+        && (Shapes.undoes(later, earlier) || table.undoOf(earlier).filter(table.undoes(later)::contains).isPresent());
+    boolean understood = commands.changes(at.term(scope.leave())).stream()
+        .noneMatch(change -> commands.of(change).isEmpty())
+        && reset.stream().allMatch(later -> set.contains(later) || !table.undoes(later).isEmpty()
+            || set.stream().anyMatch(earlier -> undoes.test(later, earlier)));
+    set.stream().filter(earlier -> understood && reset.stream().noneMatch(later -> undoes.test(later, earlier)))
+        .flatMap(earlier -> table.undoOf(earlier).stream()).findFirst()
+        .ifPresent(undo -> at.report(
+            finding("This scope doesn't undo its change", scope.name().span(), "needs a matching `" + undo + "`")
+                .help("In `leave`, undo each change that `enter` makes.")));
   }
 }

@@ -52,7 +52,7 @@ final class NewlineCompared extends Rule {
     if (isOutput(output, at) && isWithoutNewline(text, at)) {
       boolean isNever = operator == BinaryOperator.EQUAL || operator == BinaryOperator.IN;
       var span = output.span();
-      at.report(finding("This output ends with a newline", span,
+      at.suggest(finding("This output ends with a newline", span,
           "so the comparison is " + (isNever ? "never" : "always") + " true")
           .help("Trim it: `" + span.text().lines().findFirst().orElse("…") + ".trim()`."),
           List.of(new Edit(new Span(span.file(), span.end(), span.end()), ".trim()")));

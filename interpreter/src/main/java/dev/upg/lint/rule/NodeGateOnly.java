@@ -7,6 +7,8 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
+import dev.upg.lint.flow.Hazard;
+import dev.upg.lint.flow.Rounds;
 
 import java.util.Comparator;
 import java.util.Optional;
@@ -23,7 +25,13 @@ final class NodeGateOnly extends Rule {
   }
 
   private void loop(Foreach loop, Place at) {
-    LoopRounds.of(code(), loop, at).filter(paths -> paths.clashes().isEmpty() && !paths.nodeClashes().isEmpty())
+    if (at.module().uses().isEmpty()) {
+      return;
+    }
+    Optional
+        .of(new Rounds(at.functions(), at.module(), loop, Rounds.Doubt.NONE).follow(at.around(),
+            at.counts(code(), new Hazard.LeavesDown())))
+        .filter(paths -> paths.clashes().isEmpty() && !paths.nodeClashes().isEmpty())
         .ifPresent(paths -> clusterGate(at).ifPresent(wider -> paths.nodeClashes().values().stream().distinct()
             .forEach(down -> at.report(
                 finding("Only the node is checked, not the cluster, before the next one goes down", down.span(),

@@ -70,7 +70,7 @@ final class NotReplaced extends Rule {
 
   private void report(Span place, String value, boolean isWhole, Place at) {
     var own = "${" + own(value, at) + "}";
-    at.report(finding("`" + place.text() + "` isn't interpolated", place, "upg treats this as literal text")
+    at.suggest(finding("`" + place.text() + "` isn't interpolated", place, "upg treats this as literal text")
         .help("Write `" + own + "`."), isWhole && hasText(value, at) ? List.of(new Edit(place, own)) : List.of());
   }
 

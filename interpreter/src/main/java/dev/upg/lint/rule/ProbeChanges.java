@@ -1,14 +1,18 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Severity;
+import dev.upg.language.source.Span;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
+import dev.upg.lint.command.CommandTable.Trait;
 import dev.upg.lint.command.CommandText;
 import dev.upg.lint.command.ShellCommand;
 
+import java.util.Optional;
 import java.util.Set;
 
 /** A command that promises only to look, and changes: plan runs it, conditions repeat it, and resume asks it anew. */
@@ -30,9 +34,17 @@ final class ProbeChanges extends Rule {
     if (text.command().changes()) {
       return;
     }
-    text.commands().stream().filter(ProbeChanges::changes).findFirst().ifPresent(one -> at.report(
-        finding("This `probe` changes something", text.span(one), "a probe must be read-only")
-            .help("Use `remote`, so that the change runs once and is recorded in the journal.")));
+    text.unwrapped().stream().filter(ProbeChanges::changes).findFirst().map(one -> finding(text.span(one)))
+        // The table goes by single words, which a read-only command may have too.
+        .or(() -> !at.module().isLibrary() && at.functions().commands().has(Trait.DISRUPTS, at.term(text.command()))
+            ? Optional.of(finding(text.command().command().span()).asWarning())
+            : Optional.empty())
+        .ifPresent(at::report);
+  }
+
+  private Diagnostic finding(Span command) {
+    return finding("This `probe` changes something", command, "a probe must be read-only")
+        .help("Use `remote`, so that the change runs once and is recorded in the journal.");
   }
 
   private static boolean changes(ShellCommand one) {
@@ -45,6 +57,7 @@ final class ProbeChanges extends Rule {
       return one.hasArgument("start", "stop", "restart", "reload", "enable", "disable", "mask");
     }
     return program.equals("sed") && one.arguments().stream().anyMatch(word -> word.text().matches("-[nErz]*i.*"))
-        || Set.of("apt", "apt-get", "yum", "dnf").contains(program) && one.hasArgument("install", "remove", "upgrade");
+        || Set.of("apt", "apt-get", "yum", "dnf").contains(program) && one.hasArgument("install", "remove", "upgrade")
+            && !one.hasArgument("-s", "--simulate", "--dry-run", "--assumeno");
   }
 }

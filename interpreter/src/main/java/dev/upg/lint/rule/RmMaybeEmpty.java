@@ -28,7 +28,7 @@ final class RmMaybeEmpty extends Rule {
   }
 
   private void command(CommandText text, Place at) {
-    for (var one : text.commands()) {
+    for (var one : text.unwrapped()) {
       if (one.program().equals("rm") && (one.hasFlag('r') || one.hasFlag('R') || one.hasArgument("--recursive"))) {
         one.operands().forEach(operand -> operand(operand, text, at));
       }

@@ -12,7 +12,7 @@ public final class Rules {
   public static final List<Rule> ALL = List.of(ofAllowances(Code.BAD_ALLOWANCE), ofAllowances(Code.ALLOWANCE_OVER),
       ofAllowances(Code.UNUSED_ALLOWANCE), new BadMark(), new NoGate(), new NodeGateOnly(), new GateTrueOnFailure(),
       new ConditionNeverChanges(), new ConstantCondition(), new VacuousGate(), new NoPrecondition(),
-      new NewlineCompared(), new MissedUndo(),
+      new NewlineCompared(), new WeakGate(), new UncheckedChange(), new VersionAsText(), new MissedUndo(),
       new ScopeEndsEarly(), new UseScope(), new FailureSwallowed(), new BackWhileDown(), new TimeoutGoesOn(),
       new TimeoutTooShort(),
       new OverWindow(), new PollOutlastsTimeout(), new BatchTooLarge(), new LeaderNotLast(), new RolesUnordered(),

@@ -23,7 +23,7 @@ final class ScopeEndsEarly extends Rule {
   }
 
   private void with(Statement.With with, Place at) {
-    var paths = new HealthPaths(at.functions(), at.module(), at.lets(), at.counts(code(), new Hazard.LeavesDown()));
+    var paths = new HealthPaths(at.functions(), at.module(), at.counts(code(), new Hazard.LeavesDown()));
     var end = new Paths<>(paths).follow(with.body().statements(), Health.WHOLE).normal();
     end.map(Health::down).ifPresent(down -> at.report(
         finding("This scope ends while a server may be down", with.scopes().getLast().span(),

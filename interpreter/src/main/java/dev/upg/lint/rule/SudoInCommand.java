@@ -28,8 +28,9 @@ final class SudoInCommand extends Rule {
       if (one.program().equals("sudo") || one.program().equals("su") || one.program().equals("doas")) {
         var finding = finding("This command switches users itself", text.span(one.words().getFirst()),
             "a denied switch looks like a failed command")
-            .help("Let upg switch users: `" + word(text) + " NODE as \"root\" …`.");
-        at.report(finding, fix(one, text));
+            .help("Let upg switch users: `" + word(text)
+                + " NODE as \"root\" …`. That needs the right to run a shell with sudo.");
+        at.suggest(finding, fix(one, text));
       }
     }
   }

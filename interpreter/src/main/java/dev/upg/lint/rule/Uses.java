@@ -11,7 +11,6 @@ import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TypeName;
-import dev.upg.language.type.Effect;
 import dev.upg.lint.Edit;
 import dev.upg.lint.Place;
 
@@ -87,7 +86,7 @@ final class Uses {
       switch (node) {
         case Expression.NameUse use -> used.add(use.name());
         case Statement.Let let -> declared.put(let.name(),
-            at.functions().effect(let.value(), at.module()) == Effect.PURE
+            !Children.any(let.value(), Uses::canFail) && !let.span().text().contains("#")
                 ? List.of(Edit.removeLine(let.span()))
                 : List.of());
         case Foreach loop -> declared.put(loop.variable(), List.of());
@@ -109,5 +108,12 @@ final class Uses {
 
   private static List<? extends Node> parts(Node body) {
     return body instanceof SourceUnit.Playbook playbook ? playbook.statements() : List.of(body);
+  }
+
+  /** Even a value that nothing uses can stop a run. */
+  private static boolean canFail(Node node) {
+    return node instanceof Expression.Call || node instanceof Expression.RemoteCommand
+        || node instanceof Expression.Index
+        || node instanceof Expression.Binary || node instanceof Expression.Member;
   }
 }

@@ -12,7 +12,7 @@ public final class CheckstyleFormat implements Format {
       xml.open("file", "name", report.paths().path(file));
       for (var finding : report.of(file)) {
         xml.empty("error", "line", finding.line(), "column", finding.column(), "severity",
-            finding.isError() ? "error" : "warning", "message", finding.words(), "source", "upg." + finding.code());
+            finding.level("error", "warning", "info"), "message", finding.words(), "source", "upg." + finding.code());
       }
       xml.close("file");
     }

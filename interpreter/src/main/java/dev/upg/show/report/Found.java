@@ -49,7 +49,16 @@ public record Found(String lookedAt, Diagnostic diagnostic) {
   }
 
   boolean isError() {
-    return diagnostic.severity() != Severity.WARNING;
+    return diagnostic.severity() != Severity.WARNING && !isNote();
+  }
+
+  boolean isNote() {
+    return diagnostic.severity() == Severity.NOTE;
+  }
+
+  /** Picks a format's word for the severity. */
+  String level(String error, String warning, String note) {
+    return isError() ? error : isNote() ? note : warning;
   }
 
   String code() {

@@ -7,7 +7,7 @@ public final class GithubFormat implements Format {
   @Override
   public void write(Report report, PrintWriter out) {
     for (var finding : report.found()) {
-      var line = new StringBuilder(finding.isError() ? "::error " : "::warning ");
+      var line = new StringBuilder(finding.level("::error ", "::warning ", "::notice "));
       line.append("file=").append(property(report.paths().path(finding.file())));
       line.append(",line=").append(finding.line()).append(",endLine=").append(finding.endLine());
       // GitHub takes columns only of what lies in one line.

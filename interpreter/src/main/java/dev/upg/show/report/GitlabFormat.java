@@ -17,7 +17,7 @@ public final class GitlabFormat implements Format {
       json.writeStringField("description", finding.words());
       json.writeStringField("check_name", finding.code());
       json.writeStringField("fingerprint", fingerprints.of(finding));
-      json.writeStringField("severity", finding.isError() ? "critical" : "minor");
+      json.writeStringField("severity", finding.level("critical", "minor", "info"));
       json.writeObjectFieldStart("location");
       json.writeStringField("path", report.paths().path(finding.file()));
       json.writeObjectFieldStart("lines");

@@ -21,7 +21,7 @@ public record Report(List<Found> found, List<String> files, Paths paths) {
   }
 
   long warnings() {
-    return found.size() - errors();
+    return found.stream().filter(finding -> !finding.isNote()).count() - errors();
   }
 
   List<Found> of(String file) {

@@ -147,7 +147,7 @@ public final class SarifFormat implements Format {
     json.writeStartObject();
     json.writeStringField("ruleId", finding.code());
     json.writeNumberField("ruleIndex", rule);
-    json.writeStringField("level", finding.isError() ? "error" : "warning");
+    json.writeStringField("level", finding.level("error", "warning", "note"));
     text(json, "message", literal(finding.words()));
     json.writeArrayFieldStart("locations");
     location(json, finding.file(), finding.span(), Optional.empty(), paths);

@@ -1,0 +1,102 @@
+package dev.upg.lint.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** A pattern of {@link CommandTable}. The head of {@code lint/commands.txt} has the syntax. */
+final class CommandPattern {
+  private static final Pattern SPACE = Pattern.compile("\\s+");
+  private static final Pattern FLAGS = Pattern.compile("-[A-Za-z]{2,}");
+  private static final String REST = "...";
+
+  private record Word(List<String> globs, boolean isRest) {
+    boolean matches(String word) {
+      for (var glob : globs) {
+        if (fits(glob, word) || (glob.length() == 2 && glob.charAt(0) == '-' && word.indexOf(glob.charAt(1)) > 0
+            && FLAGS.matcher(word).matches())) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  private final List<Word> wanted = new ArrayList<>();
+  private final List<Word> unwanted = new ArrayList<>();
+
+  CommandPattern(String text, Map<String, List<String>> lists) {
+    for (var word : SPACE.split(text.strip(), -1)) {
+      boolean isRest = word.endsWith(REST);
+      boolean negated = word.startsWith("!") && !wanted.isEmpty();
+      var globs = new ArrayList<String>();
+      for (var glob : word.substring(negated ? 1 : 0, word.length() - (isRest ? REST.length() : 0)).split("\\|", -1)) {
+        globs.addAll(
+            lists.getOrDefault(glob, List.of(wanted.isEmpty() ? glob.substring(glob.lastIndexOf('/') + 1) : glob)));
+      }
+      (negated ? unwanted : wanted).add(new Word(globs, isRest));
+    }
+  }
+
+  boolean matches(Invocation command) {
+    if (!wanted.getFirst().matches(command.program())) {
+      return false;
+    }
+    var words = command.words();
+    int at = 1;
+    for (var word : wanted.subList(1, wanted.size())) {
+      if (word.isRest()) {
+        var operands = words.stream().skip(at).filter(one -> !one.startsWith("-")).toList();
+        if (operands.isEmpty() || !operands.stream().allMatch(word::matches)) {
+          return false;
+        }
+      } else {
+        while (at < words.size() && !word.matches(words.get(at).strip())) {
+          at++;
+        }
+        if (at++ == words.size()) {
+          return false;
+        }
+      }
+    }
+    return unwanted.stream().noneMatch(word -> words.stream().anyMatch(word::matches));
+  }
+
+  /** The program, if it matches only one. */
+  Optional<String> program() {
+    var globs = wanted.getFirst().globs();
+    return Optional.of(globs.getFirst()).filter(name -> globs.size() == 1 && !name.contains("*"));
+  }
+
+  /** Arguments that it matches, for a message. */
+  String example() {
+    return wanted.stream().skip(1).map(word -> word.globs().getFirst().replace('*', ' ').strip())
+        .collect(Collectors.joining(" "));
+  }
+
+  private static boolean fits(String glob, String word) {
+    boolean anyCase = !glob.startsWith("-");
+    int star = -1;
+    int retry = 0;
+    int g = 0;
+    int w = 0;
+    while (w < word.length()) {
+      if (g < glob.length() && glob.charAt(g) == '*') {
+        star = g++;
+        retry = w;
+      } else if (glob.regionMatches(anyCase, g, word, w, 1)) {
+        g++;
+        w++;
+      } else if (star < 0) {
+        return false;
+      } else {
+        g = star + 1;
+        w = ++retry;
+      }
+    }
+    return glob.substring(g).replace("*", "").isEmpty();
+  }
+}

@@ -1,0 +1,130 @@
+package dev.upg.lint.command;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.WeakHashMap;
+import java.util.stream.Stream;
+
+/** What lint knows about commands: a project's patterns, then those of {@code lint/commands.txt}. */
+public final class CommandTable {
+  public static final CommandTable BUILT_IN = new CommandTable(Map.of());
+
+  /** The sections of the table, which describes them. */
+  public enum Trait {
+    DISRUPTS, HARMLESS, CHECKS, SHALLOW, EXITS_ZERO, CLUSTER_WIDE, ONE_SERVER, STATELESS, TEMPORARY, PERMANENT;
+
+    public String word() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  private record Row(Trait trait, CommandPattern pattern, Optional<CommandPattern> undo) {
+    static Row of(Trait trait, String text, Map<String, List<String>> lists) {
+      var sides = text.split("=>", 2);
+      return new Row(trait, new CommandPattern(sides[0], lists),
+          sides.length > 1 ? Optional.of(new CommandPattern(sides[1], lists)) : Optional.empty());
+    }
+  }
+
+  private final List<Row> own = new ArrayList<>();
+  private final Map<Invocation, List<Row>> matches = Collections.synchronizedMap(new WeakHashMap<>());
+
+  /** If a command matches a project's patterns for both, it disrupts and isn't harmless. */
+  public CommandTable(Map<Trait, List<String>> patterns) {
+    new TreeMap<>(patterns).forEach((trait, texts) -> texts.forEach(text -> own.add(Row.of(trait, text, Map.of()))));
+  }
+
+  /** Why a project's pattern can't work. */
+  public static Optional<String> mistake(Trait trait, String pattern) {
+    var sides = List.of(pattern.split("=>", -1));
+    if (sides.size() != (trait == Trait.TEMPORARY ? 2 : 1) || sides.stream().anyMatch(String::isBlank)) {
+      return Optional
+          .of(trait == Trait.TEMPORARY ? "expected `COMMAND => UNDO`" : "expected a program and its arguments");
+    }
+    if (pattern.matches("(?s).*([$'\";&]| \\| ).*")) {
+      return Optional.of("expected plain words; use `*` for values and spaces");
+    }
+    return sides.stream().map(side -> new ShellReader(side).read()).filter(read -> !Wrappers.unwrap(read).equals(read))
+        .findFirst()
+        .map(read -> "leave out `" + read.getFirst().program() + "`: lint matches the command that it runs");
+  }
+
+  public boolean is(Trait trait, Invocation command) {
+    var rivals = trait == Trait.DISRUPTS || trait == Trait.HARMLESS
+        ? Set.of(Trait.DISRUPTS, Trait.HARMLESS)
+        : Set.of(trait);
+    return matching(command).filter(row -> rivals.contains(row.trait())).findFirst().filter(row -> row.trait() == trait)
+        .isPresent();
+  }
+
+  private Stream<Row> matching(Invocation command) {
+    return matches.computeIfAbsent(command, any -> rows().filter(row -> row.pattern().matches(command)).toList())
+        .stream();
+  }
+
+  /** What must follow a temporary change, such as {@code kubectl … uncordon}. A restart ends what takes a server down. */
+  public Optional<String> undoOf(Invocation command) {
+    return matching(command).filter(row -> row.undo().isPresent()).findFirst()
+        .filter(row -> own.contains(row) || !(is(Trait.PERMANENT, command) || is(Trait.DISRUPTS, command)))
+        .flatMap(Row::undo).map(undo -> shown(undo, command));
+  }
+
+  /** The results of {@link #undoOf} that this command is. */
+  public List<String> undoes(Invocation command) {
+    return rows().flatMap(row -> row.undo().stream()).filter(undo -> undo.matches(command))
+        .map(undo -> shown(undo, command)).toList();
+  }
+
+  private static String shown(CommandPattern undo, Invocation command) {
+    var program = undo.program().orElse(command.program());
+    return ((program.contains("<") ? "" : program) + " … " + undo.example()).strip();
+  }
+
+  private Stream<Row> rows() {
+    return Stream.concat(own.stream(), Shipped.ROWS.stream());
+  }
+
+  /** Read when the first command is looked up. */
+  private static final class Shipped {
+    static final List<Row> ROWS = read();
+
+    private static List<Row> read() {
+      var rows = new ArrayList<Row>();
+      var lists = new HashMap<String, List<String>>();
+      var trait = Trait.HARMLESS;
+      for (var line : text().replace("\n  |", "|").split("\n", -1)) {
+        int equals = line.indexOf(" = ");
+        if (line.isEmpty() || line.startsWith("#")) {
+          continue;
+        }
+        if (line.startsWith("[")) {
+          trait = Trait.valueOf(line.substring(1, line.length() - 1).toUpperCase(Locale.ROOT).replace('-', '_'));
+        } else if (equals > 0) {
+          lists.put(line.substring(0, equals), List.of(line.substring(equals + " = ".length()).split("\\|")));
+        } else {
+          rows.add(Row.of(trait, line, lists));
+        }
+      }
+      return List.copyOf(rows);
+    }
+
+    private static String text() {
+      try (var in = Objects.requireNonNull(CommandTable.class.getResourceAsStream("/lint/commands.txt"))) {
+        return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r", "");
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

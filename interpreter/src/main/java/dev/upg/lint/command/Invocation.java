@@ -1,0 +1,76 @@
+package dev.upg.lint.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A program and its arguments as {@link CommandTable} sees them: without wrappers, and with the known values filled in.
+ *
+ * @param words the program without its directory, then the arguments; never empty
+ * @param isPolled whether a loop of the script repeats it until it succeeds
+ */
+public record Invocation(List<String> words, boolean isPolled) {
+  private static final Pattern POLLING = Pattern.compile("(?s)\\bdo\\b.*\\bsleep\\b");
+
+  public Invocation {
+    words = List.copyOf(words);
+  }
+
+  public Invocation(List<String> words) {
+    this(words, false);
+  }
+
+  /**
+   * The programs that a script runs.
+   *
+   * @param fill replaces the interpolations in a word
+   * @param stdin of the script; may be empty
+   */
+  public static List<Invocation> in(String script, UnaryOperator<String> fill, String stdin) {
+    var all = new ArrayList<Invocation>();
+    var echoed = "";
+    for (var command : Wrappers.unwrap(new ShellReader(script).read())) {
+      var words = new ArrayList<>(command.words().stream().map(word -> fill.apply(word.text())).toList());
+      words.set(0, words.getFirst().substring(words.getFirst().lastIndexOf('/') + 1));
+      var input = command.before() == ShellCommand.Joint.PIPE
+          ? echoed
+          : stdin + fill.apply(hereDocument(command, script));
+      echoed = List.of("echo", "printf").contains(command.program())
+          ? String.join(" ", words.subList(1, words.size()))
+          : "";
+      if (!input.isBlank()) {
+        words.add(input);
+      }
+      if (echoed.isEmpty() || command.after() != ShellCommand.Joint.PIPE) {
+        all.add(new Invocation(words, command.isAsked() && POLLING.matcher(script).find()
+            && (command.condition() || command.loops() > 0)));
+      }
+    }
+    return all;
+  }
+
+  private static String hereDocument(ShellCommand command, String script) {
+    for (var redirect : command.redirects()) {
+      var target = redirect.target();
+      if (redirect.operator().equals("<<<")) {
+        return target.text();
+      }
+      if (redirect.operator().equals("<<")) {
+        return script.substring(Math.min(target.end(), script.length())).lines().skip(1)
+            .takeWhile(line -> !line.strip().equals(target.text())).collect(Collectors.joining("\n"));
+      }
+    }
+    return "";
+  }
+
+  public String program() {
+    return words.getFirst();
+  }
+
+  public String text() {
+    return String.join(" ", words);
+  }
+}

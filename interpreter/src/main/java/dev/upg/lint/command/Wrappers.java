@@ -1,0 +1,92 @@
+package dev.upg.lint.command;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the commands that {@code sudo}, {@code sh -c}, {@code timeout} and the like run. */
+final class Wrappers {
+  /**
+   * What comes between a wrapper and its command.
+   *
+   * @param valued the options that take a value
+   * @param operands how many of its own come before the command
+   */
+  private record Syntax(String valued, int operands) {}
+
+  private static final int DEEPEST = 8;
+  private static final Syntax PLAIN = new Syntax("", 0);
+  private static final Set<String> SHELLS = Set.of("sh", "bash", "dash", "ksh", "zsh", "su", "runuser", "flock");
+  private static final Set<String> CONTAINERS = Set.of("docker", "podman", "docker-compose", "kubectl", "oc",
+      "cephadm");
+  private static final Syntax EXEC = new Syntax("-u --user -e --env -w --workdir -n --namespace -c", 1);
+  private static final Map<String, Syntax> SYNTAX = Map.ofEntries(
+      Map.entry("sudo", new Syntax("-u --user -g --group -p -C -D", 0)), Map.entry("doas", new Syntax("-u", 0)),
+      Map.entry("runuser", new Syntax("-u -g", 0)), Map.entry("env", new Syntax("-u -C", 0)),
+      Map.entry("timeout", new Syntax("-s --signal -k --kill-after", 1)), Map.entry("nice", new Syntax("-n", 0)),
+      Map.entry("ionice", new Syntax("-c -n", 0)), Map.entry("flock", new Syntax("-w -E", 1)),
+      Map.entry("xargs", new Syntax("-n -I -P -L -d", 0)), Map.entry("chroot", new Syntax("", 1)),
+      Map.entry("systemd-run", new Syntax("-u --unit -p --on-active", 0)),
+      Map.entry("ssh", new Syntax("-i -o -p -l -J -F", 1)),
+      Map.entry("nohup", PLAIN), Map.entry("setsid", PLAIN), Map.entry("exec", PLAIN), Map.entry("time", PLAIN),
+      Map.entry("eval", PLAIN), Map.entry("sh", PLAIN), Map.entry("bash", PLAIN));
+
+  private Wrappers() {}
+
+  static List<ShellCommand> unwrap(List<ShellCommand> commands) {
+    return commands.stream().flatMap(command -> unwrap(command, 0)).toList();
+  }
+
+  private static Stream<ShellCommand> unwrap(ShellCommand command, int depth) {
+    var inner = depth < DEEPEST ? inner(command) : List.<ShellCommand>of();
+    return inner.isEmpty() ? Stream.of(command) : inner.stream().flatMap(one -> unwrap(one, depth + 1));
+  }
+
+  private static List<ShellCommand> inner(ShellCommand command) {
+    var words = command.words();
+    var program = command.program();
+    for (int i = 1; i < words.size() - 1; i++) {
+      var word = words.get(i).text();
+      if (SHELLS.contains(program) && word.matches("-[a-z]*c")) {
+        return script(words.get(i + 1));
+      }
+      if (CONTAINERS.contains(program) && (word.equals("exec") || word.equals("shell"))) {
+        int dashes = command.argument("--").map(words::indexOf).orElse(0);
+        return dashes > 0 ? rest(command, dashes, PLAIN) : rest(command, i + 1, word.equals("exec") ? EXEC : PLAIN);
+      }
+    }
+    var syntax = SYNTAX.get(program);
+    return syntax == null ? List.of() : rest(command, 1, syntax);
+  }
+
+  private static List<ShellCommand> rest(ShellCommand command, int from, Syntax syntax) {
+    var words = command.words();
+    int operands = syntax.operands();
+    int at = from;
+    while (at < words.size()) {
+      var word = words.get(at).text();
+      if (command.program().equals("sudo") && word.matches("-n?ln?|--list")) {
+        break;
+      }
+      if (!word.matches("-.*|\\w+=\\S*") && operands-- == 0) {
+        return at == words.size() - 1 && List.of("ssh", "eval").contains(command.program())
+            ? script(words.get(at))
+            : List.of(with(command, words.subList(at, words.size())));
+      }
+      at += List.of(syntax.valued().split(" ")).contains(word) ? 2 : 1;
+    }
+    return List.of();
+  }
+
+  /** The words of a quoted script all get the position of the whole. */
+  private static List<ShellCommand> script(ShellWord script) {
+    return new ShellReader(script.text()).read().stream().map(one -> with(one,
+        one.words().stream().map(word -> new ShellWord(word.text(), script.raw(), script.start())).toList())).toList();
+  }
+
+  private static ShellCommand with(ShellCommand one, List<ShellWord> words) {
+    return new ShellCommand(words, one.redirects(), one.before(), one.after(), one.condition(), one.loops(),
+        one.substituted());
+  }
+}

@@ -1,0 +1,162 @@
+package dev.upg.lint.flow;
+
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.TemplatePart;
+import dev.upg.language.type.Effect;
+import dev.upg.language.type.Type;
+import dev.upg.language.type.Types;
+import dev.upg.lint.command.CommandTable;
+import dev.upg.lint.command.CommandTable.Trait;
+import dev.upg.lint.command.CommandText;
+import dev.upg.lint.command.Invocation;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The commands that a part of a program runs, and what the table says about them. Not thread-safe. */
+public final class Commands {
+  private final FunctionFacts functions;
+  private final CommandTable table;
+  private final IdentityHashMap<Node, List<Invocation>> read = new IdentityHashMap<>();
+
+  public Commands(FunctionFacts functions, CommandTable table) {
+    this.functions = functions;
+    this.table = table;
+  }
+
+  public CommandTable table() {
+    return table;
+  }
+
+  /** The programs of a command, or an HTTP request. Empty for anything else. */
+  public List<Invocation> of(Term term) {
+    return term.hasArguments() ? read(term) : read.computeIfAbsent(term.node(), any -> read(term));
+  }
+
+  private List<Invocation> read(Term term) {
+    if (term.node() instanceof Expression.RemoteCommand command) {
+      var text = functions.text(command);
+      var script = fill(text.text(), text, hole -> Optional.of(hole).filter(TemplatePart.Hole::raw)
+          .map(raw -> term.at(raw).text().replaceAll("<[\\w.]*>", "'$0'")));
+      return Invocation.in(script, word -> fill(word, text, hole -> Optional.of(term.at(hole).text())),
+          command.stdin().map(input -> term.at(input).text()).orElse(""));
+    }
+    return !term.module().isLibrary()
+        && term.called().filter(function -> function.module().name().equals("http")).isPresent()
+        && term.calls("query", "get", "ask", "reply", "send", "send_once", "tell", "tell_once")
+            ? List.of(new Invocation(
+                Stream.concat(Stream.of("http"), term.arguments().stream().skip(1).map(Term::text)).toList()))
+            : List.of();
+  }
+
+  private static String fill(String part, CommandText text, Function<TemplatePart.Hole, Optional<String>> value) {
+    var filled = new StringBuilder();
+    part.chars().forEach(
+        c -> text.hole((char) c).flatMap(value).ifPresentOrElse(filled::append, () -> filled.append((char) c)));
+    return filled.toString();
+  }
+
+  public boolean has(Trait trait, Term term) {
+    return of(term).stream().anyMatch(command -> table.is(trait, command));
+  }
+
+  /** The function that a call runs, unless a mark says what it does. */
+  Optional<Term> unmarkedCallee(Term call) {
+    return call.called().map(functions::marks).filter(marks -> !marks.has("disrupts") && !marks.has("gate"))
+        .flatMap(any -> call.callee());
+  }
+
+  /** The changes in a part of a program in the order written, with the user's unmarked actions replaced by theirs. */
+  public List<Term> changes(Term term) {
+    var found = new ArrayList<Term>();
+    collect(term, true, found);
+    return found;
+  }
+
+  /** The programs of those changes, except what a scope undoes by itself. */
+  public List<Invocation> outsideScopes(Term term) {
+    var found = new ArrayList<Term>();
+    collect(term, false, found);
+    return found.stream().flatMap(change -> of(change).stream()).toList();
+  }
+
+  private void collect(Term term, boolean scopes, List<Term> found) {
+    if (term.node() instanceof Statement.If branch) {
+      var truth = term.at(branch.condition()).truth();
+      if (truth.isPresent()) {
+        (truth.get() ? Optional.of(branch.then()) : branch.otherwise())
+            .ifPresent(block -> collect(term.at(block), scopes, found));
+        return;
+      }
+    }
+    Children.each(term.node(), child -> collect(term.at(child), scopes, found));
+    if (isChange(term)) {
+      unmarkedCallee(term).filter(callee -> scopes || !(callee.node() instanceof Declaration.Scope)).ifPresentOrElse(
+          callee -> Bodies.statements(callee.node()).forEach(statement -> collect(callee.at(statement), scopes, found)),
+          () -> found.add(term));
+    }
+  }
+
+  public static boolean isChange(Term term) {
+    return term.node() instanceof Expression.RemoteCommand command
+        ? command.changes()
+        : term.node() instanceof Expression.Call call && term.module().resolution(call).effect() == Effect.ACTION;
+  }
+
+  /** The changes that take a server down, whether or not it is healthy afterwards. */
+  public List<Term> disruptions(Term term) {
+    return changes(term).stream().filter(change -> has(Trait.DISRUPTS, change)
+        || change.called().filter(function -> functions.summary(function).disruptsWithin()).isPresent()).toList();
+  }
+
+  /** Whether nothing says what a command does. A setting with a known way back is a matter for other rules. */
+  public boolean isUnknown(Invocation command) {
+    return Stream.of(Trait.HARMLESS, Trait.DISRUPTS, Trait.CHECKS, Trait.TEMPORARY)
+        .noneMatch(trait -> table.is(trait, command))
+        && table.undoes(command).isEmpty();
+  }
+
+  /** The node that a command runs on, or the first that a call is given. */
+  public static Optional<Term> node(Term change) {
+    return change.node() instanceof Expression.RemoteCommand command
+        ? Optional.of(change.at(command.node()).value())
+        : change.arguments().stream().map(Term::value)
+            .filter(value -> Nodes.around(value).isPresent() || value.declaration() instanceof Foreach).findFirst();
+  }
+
+  /** Whether a change runs on the item of a loop, or names it. */
+  public boolean concerns(Term change, Foreach loop) {
+    boolean ofNodes = isOverNodes(loop, change);
+    if (change.node() instanceof Expression.RemoteCommand command) {
+      // A loop over names may well stop several services of one node. Only an orchestrator's names stand for servers.
+      return change.at(command.node()).isAbout(loop)
+          || ((ofNodes || has(Trait.CLUSTER_WIDE, change)) && change.isAbout(loop));
+    }
+    var given = change.module().resolution((Expression.Call) change.node()).arguments();
+    return ofNodes && change.called()
+        .filter(function -> IntStream.range(0, given.size())
+            .anyMatch(i -> (holdsNode(function.signature().parameters().get(i).type()) || !of(change).isEmpty())
+                && given.get(i).filter(argument -> change.at(argument).isAbout(loop)).isPresent()))
+        .isPresent();
+  }
+
+  private static boolean isOverNodes(Foreach loop, Term change) {
+    return Stream.concat(Stream.of(change), change.arguments().stream()).flatMap(term -> term.parts().stream())
+        .filter(part -> part.isItemOf(loop)).findFirst().flatMap(item -> item.module().typeOf(loop.variable().span()))
+        .filter(Commands::holdsNode).isPresent();
+  }
+
+  private static boolean holdsNode(Type type) {
+    return Types.holds(type, Type.NodeWith.class::isInstance);
+  }
+}

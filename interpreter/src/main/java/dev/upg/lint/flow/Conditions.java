@@ -1,0 +1,123 @@
+package dev.upg.lint.flow;
+
+import dev.upg.language.tree.Block;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Expression.BinaryOperator;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.WaitUntil;
+import dev.upg.language.type.Effect;
+
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Takes a condition apart, down to the single checks that {@link Coverage} and {@link Answers} judge. */
+final class Conditions {
+  /** What is nested deeper is taken to be sound. */
+  private static final int DEEPEST = 12;
+
+  private final Coverage coverage;
+  private final Answers answers;
+  private final Predicate<Statement.Let> isStale;
+
+  /** {@code isStale} says whether a value was read before the change. */
+  Conditions(Coverage coverage, Answers answers, Predicate<Statement.Let> isStale) {
+    this.coverage = coverage;
+    this.answers = answers;
+    this.isStale = isStale;
+  }
+
+  /** Whether this asks a node: a command, or a call of a probe that stays closed. */
+  static boolean isRequest(Term term) {
+    return term.node() instanceof Expression.RemoteCommand
+        || (term.called().filter(function -> function.signature().kind().effect() != Effect.PURE).isPresent()
+            && term.callee().isEmpty());
+  }
+
+  /** {@code wanted} is the value with which the condition passes. */
+  Optional<Flaw> flaw(Term condition, boolean wanted) {
+    var current = condition
+        .parts(part -> !(part.node() instanceof Expression.NameUse && part.declaration() instanceof Statement.Let let
+            && isStale.test(let)));
+    if (probes(condition) && current.stream().noneMatch(Conditions::isRequest)) {
+      return Flaw.of(condition, "doesn't ask the server after the change", "Call the probe in the condition itself.",
+          true);
+    }
+    return flaw(condition, wanted, false, 0);
+  }
+
+  /** {@code covered} says whether the node is settled, because this is the test that a list function applies to each item. */
+  private Optional<Flaw> flaw(Term condition, boolean wanted, boolean covered, int depth) {
+    var term = condition.value();
+    if (depth > DEEPEST) {
+      return Optional.empty();
+    }
+    if (term.node() instanceof Expression.Unary not && not.operator() == Expression.UnaryOperator.NOT) {
+      return flaw(term.at(not.operand()), !wanted, covered, depth + 1);
+    }
+    if (term.node() instanceof Expression.Binary binary) {
+      if (binary.operator() == BinaryOperator.AND || binary.operator() == BinaryOperator.OR) {
+        var sides = Stream.of(binary.left(), binary.right()).map(term::at).filter(Conditions::probes)
+            .map(side -> flaw(side, wanted, covered, depth + 1));
+        return (binary.operator() == BinaryOperator.AND) == wanted ? Flaw.ofAll(sides) : Flaw.ofAny(sides);
+      }
+      if (binary.operator() == BinaryOperator.OR_ELSE && term.at(binary.right()).truth().equals(Optional.of(wanted))) {
+        return Answers.missingPasses(term);
+      }
+    }
+    var elsewhere = covered ? Optional.<Flaw>empty() : coverage.flaw(term, wanted);
+    Optional<Flaw> inside;
+    if (term.callee().isPresent()) {
+      // A probe of one node is judged at its call, where its name and its marks say what it sees.
+      boolean settled = covered
+          || term.parts(part -> Nodes.around(part).isEmpty()).stream().noneMatch(part -> part.calls("any", "count"));
+      inside = body(term.callee().orElseThrow(), wanted, settled, depth + 1);
+    } else if (term.calls("all", "any") && probes(Nodes.body(term.arguments().getLast()))) {
+      inside = flaw(Nodes.body(term.arguments().getLast()), wanted, true, depth + 1);
+    } else {
+      inside = answers.flaw(term, wanted);
+    }
+    return Flaw.ofAny(Stream.of(elsewhere, inside));
+  }
+
+  private Optional<Flaw> body(Term function, boolean wanted, boolean covered, int depth) {
+    var checks = new ArrayList<Optional<Flaw>>();
+    var shortcuts = new ArrayList<Optional<Flaw>>();
+    BiConsumer<Expression, Boolean> check = (condition, passes) -> Optional.of(function.at(condition))
+        .filter(Conditions::probes)
+        .ifPresent(term -> checks.add(flaw(term, passes, covered, depth)));
+    Children.walk(function.node(), node -> {
+      switch (node) {
+        case Statement.Return back -> back.value().ifPresent(value -> check.accept(value, wanted));
+        case Statement.Require require -> check.accept(require.condition(), true);
+        case WaitUntil wait -> check.accept(wait.condition(), true);
+        case Statement.Evaluate step -> check.accept(step.expression(), true);
+        case Statement.If branch when returns(branch.then(), wanted)
+            && branch.condition().span().text().matches("\\w+(\\.code != 0| == none)") ->
+          shortcuts.add(Answers.missingPasses(function.at(branch.condition())));
+        case Statement.If branch -> check.accept(branch.condition(), returns(branch.then(), wanted));
+        case Statement.Try attempt ->
+          attempt.rescue().map(Statement.Rescue::body).filter(block -> returns(block, wanted))
+              .ifPresent(block -> shortcuts.add(Answers.missingPasses(function.at(block))));
+        default -> {
+        }
+      }
+    });
+    return Flaw.ofAny(Stream.concat(Stream.of(Flaw.ofAll(checks.stream())), shortcuts.stream()));
+  }
+
+  private static boolean returns(Block block, boolean value) {
+    return block.statements().stream().anyMatch(statement -> statement instanceof Statement.Return back
+        && back.value().filter(result -> result instanceof Expression.BoolLiteral literal && literal.value() == value)
+            .isPresent());
+  }
+
+  private static boolean probes(Term term) {
+    return term.parts(part -> !(part.declaration() instanceof Foreach) || part.node() instanceof Foreach).stream()
+        .anyMatch(Conditions::isRequest);
+  }
+}

@@ -1,0 +1,131 @@
+package dev.upg.lint.flow;
+
+import dev.upg.language.check.CheckedModule;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Expression.BinaryOperator;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Parameter;
+import dev.upg.language.tree.TemplatePart;
+import dev.upg.lint.command.CommandTable.Trait;
+import dev.upg.lint.command.Invocation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Whether a check asks about the node that a loop has changed. */
+final class Coverage {
+  private final FunctionFacts functions;
+  private final Foreach loop;
+  private final Optional<Declaration.Group> group;
+  private final boolean previous;
+
+  /** {@code previous} says whether the changed node is that of the round before, not the loop's current item. */
+  Coverage(FunctionFacts functions, Foreach loop, CheckedModule module, boolean previous) {
+    this.functions = functions;
+    this.loop = loop;
+    this.group = Nodes.of(loop, Term.of(loop, module)).map(Nodes::group);
+    this.previous = previous;
+  }
+
+  /** {@code wanted} is the value with which the check passes. */
+  Optional<Flaw> flaw(Term check, boolean wanted) {
+    if (!previous && check.isAbout(loop) && !skipsItem(check)) {
+      return Optional.empty();
+    }
+    if (check.calls(wanted ? "any" : "all") && Nodes.of(check.arguments().getFirst()).isPresent()) {
+      return unlessClusterWide(check, "any other node makes this pass", true);
+    }
+    var least = wanted ? leastCount(check) : Optional.<Long>empty();
+    if (least.isPresent()) {
+      return unlessClusterWide(check, "the other nodes are enough to make this pass", least.get() <= 1);
+    }
+    if (!previous && skipsItem(check)) {
+      return unlessClusterWide(check, "leaves out the node that was changed", true);
+    }
+    var parts = ownParts(check);
+    var lists = parts.stream().map(Term::declaration).filter(Declaration.Group.class::isInstance).toList();
+    if (lists.stream().anyMatch(list -> group.isEmpty() || group.get().equals(list))
+        || parts.stream().anyMatch(part -> part.node() instanceof Expression.NameUse
+            && part.declaration() instanceof Parameter && part.definition().isEmpty())) {
+      return Optional.empty();
+    }
+    if (parts.stream().anyMatch(part -> part.isItemOf(loop))) {
+      return unlessClusterWide(check, "checks the next node, not the one that was changed", true);
+    }
+    var picked = parts.stream().flatMap(part -> Nodes.around(part).stream()).map(Nodes::group).toList();
+    if (group.filter(picked::contains).isPresent()) {
+      return unlessClusterWide(check, "checks another node than the one that was changed", true);
+    }
+    return (!lists.isEmpty() || !picked.isEmpty()) && seesOneServer(check)
+        ? unlessClusterWide(check, "doesn't check the node that was changed", false)
+        : Optional.empty();
+  }
+
+  /** Without the lists that single nodes come from. */
+  private List<Term> ownParts(Term check) {
+    return check.parts(part -> !part.isItemOf(loop) && Nodes.around(part).isEmpty());
+  }
+
+  private boolean skipsItem(Term check) {
+    Predicate<Term> skips = part -> part.comparesNodes(BinaryOperator.NOT_EQUAL, loop)
+        || (part.node() instanceof Expression.Binary either
+            && either.operator() == BinaryOperator.OR
+            && part.at(either.left()).comparesNodes(BinaryOperator.EQUAL, loop));
+    return ownParts(check).stream().anyMatch(skips)
+        && check
+            .parts(part -> !part.comparesNodes(BinaryOperator.NOT_EQUAL, loop)
+                && !part.comparesNodes(BinaryOperator.EQUAL, loop))
+            .stream().noneMatch(part -> part.isItemOf(loop));
+  }
+
+  /** How many nodes {@code db.count(…) >= 2} asks for, if that is fewer than the group has. */
+  private static Optional<Long> leastCount(Term check) {
+    if (!(check.node() instanceof Expression.Binary test)
+        || (test.operator() != BinaryOperator.GREATER && test.operator() != BinaryOperator.GREATER_OR_EQUAL)) {
+      return Optional.empty();
+    }
+    var count = check.at(test.left()).byDefault();
+    return (count.calls("count", "size") ? Nodes.of(count.arguments().getFirst()) : Optional.<Nodes>empty())
+        .flatMap(nodes -> nodes.number(check.at(test.right()), nodes.group().min())
+            .map(limit -> test.operator() == BinaryOperator.GREATER ? limit + 1 : limit)
+            .filter(least -> least < nodes.group().min()));
+  }
+
+  private Optional<Flaw> unlessClusterWide(Term check, String reason, boolean certain) {
+    var parts = ownParts(check);
+    var words = new ArrayList<>(List.of(""));
+    parts.forEach(part -> words.add(part.node() instanceof TemplatePart.Text text ? text.text() : part.calledName()));
+    var commands = functions.commands();
+    boolean wide = isMarked(parts, "")
+        || (!isMarked(parts, "node") && (commands.table().is(Trait.CLUSTER_WIDE, new Invocation(words))
+            || parts.stream().anyMatch(part -> commands.has(Trait.CLUSTER_WIDE, part))));
+    return wide
+        ? Optional.empty()
+        : Flaw.of(check, reason, "After the change, check `" + loop.variable().text()
+            + "` or all nodes. If this probe sees the whole cluster, mark it `## @gate`.",
+            certain && seesOneServer(check));
+  }
+
+  private boolean seesOneServer(Term check) {
+    var parts = ownParts(check);
+    return isMarked(parts, "node") || parts.stream().anyMatch(part -> functions.commands().has(Trait.ONE_SERVER, part)
+        || functions.commands().has(Trait.SHALLOW, part)
+        || (Vocabulary.UP.names(part.calledName()) && isAskedOfEachNode(part)));
+  }
+
+  /** A probe that the playbook asks of every node in turn knows only about that node. */
+  private static boolean isAskedOfEachNode(Term call) {
+    return Children.any(call.module().unit(), node -> node instanceof Expression.Lambda lambda
+        && call.at(lambda.body()).called().equals(call.called()));
+  }
+
+  private boolean isMarked(List<Term> parts, String gate) {
+    return parts.stream().flatMap(part -> part.called().stream())
+        .anyMatch(
+            function -> functions.marks(function).get("gate").filter(mark -> mark.rest().equals(gate)).isPresent());
+  }
+}

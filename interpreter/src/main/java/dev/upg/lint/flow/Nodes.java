@@ -1,0 +1,102 @@
+package dev.upg.lint.flow;
+
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Expression.BinaryOperator;
+import dev.upg.language.tree.Foreach;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A list of nodes, traced back to its group.
+ *
+ * @param filters the conditions that its nodes meet
+ */
+public record Nodes(Declaration.Group group, List<Term> filters) {
+  private static final Pattern DOMAIN = Pattern.compile("(?i)(?<![a-z])(rack|zone|az|domain|host)s?(?![a-z])");
+
+  /** Empty if the list comes from several groups, or from something unknown. */
+  public static Optional<Nodes> of(Term list) {
+    var value = list.byDefault();
+    if (value.declaration() instanceof Declaration.Group group) {
+      return Optional.of(new Nodes(group, List.of()));
+    }
+    if (value.node() instanceof Expression.Binary sum && sum.operator() == BinaryOperator.ADD) {
+      var groups = value
+          .parts(part -> part.called().filter(function -> !function.module().name().equals("list")).isEmpty()
+              && !(part.node() instanceof Expression.Lambda))
+          .stream().map(Term::declaration)
+          .filter(Declaration.Group.class::isInstance).distinct().toList();
+      return groups.size() == 1
+          ? Optional.of(new Nodes((Declaration.Group) groups.getFirst(), List.of()))
+          : Optional.empty();
+    }
+    if (value.calls("where")) {
+      return of(value.arguments().getFirst()).map(nodes -> nodes.where(body(value.arguments().getLast())));
+    }
+    return value.calls("sort_by", "distinct") ? of(value.arguments().getFirst()) : Optional.empty();
+  }
+
+  /** {@code context} is any part of the function that has the loop. */
+  public static Optional<Nodes> of(Foreach loop, Term context) {
+    return of(context.at(loop.items())).map(nodes -> loop.where().map(context::at).map(nodes::where).orElse(nodes));
+  }
+
+  /** The list that one node is picked from, as in {@code db[0]}. */
+  public static Optional<Nodes> around(Term node) {
+    if (node.node() instanceof Expression.Index index) {
+      return of(node.at(index.target()));
+    }
+    return node.calls("first", "last") ? of(node.arguments().getFirst()) : Optional.empty();
+  }
+
+  /** The expression of a lambda. */
+  public static Term body(Term function) {
+    var value = function.value();
+    return value.node() instanceof Expression.Lambda lambda ? value.at(lambda.body()) : value;
+  }
+
+  private Nodes where(Term condition) {
+    return condition.node() instanceof Expression.Binary both && both.operator() == BinaryOperator.AND
+        ? where(condition.at(both.left())).where(condition.at(both.right()))
+        : new Nodes(group, Stream.concat(filters.stream(), Stream.of(condition)).toList());
+  }
+
+  /** Whether they are all in one rack or zone, which a cluster is built to lose at once. */
+  public boolean shareFailureDomain() {
+    return filters.stream()
+        .anyMatch(filter -> filter.node() instanceof Expression.Binary test && test.operator() == BinaryOperator.EQUAL
+            && DOMAIN.matcher(test.span().text()).find());
+  }
+
+  /** Whether they are picked for being down already. */
+  public boolean areDown() {
+    return filters.stream().anyMatch(filter -> filter.node() instanceof Expression.Unary not
+        ? Vocabulary.UP.names(filter.at(not.operand()).calledName())
+        : Vocabulary.DOWN.names(filter.calledName()));
+  }
+
+  /** The default value of a number or percentage of nodes, if the group has this size and the filters keep all of it. */
+  public Optional<Long> number(Term number, long size) {
+    var value = number.byDefault();
+    return switch (value.node()) {
+      case Expression.IntLiteral literal -> Optional.of(literal.value());
+      case Expression.PercentLiteral share ->
+        Optional.of(Math.max(1, (long) (share.value().doubleValue() * size / 100)));
+      case Expression.Call ignored when value.calls("size") ->
+        of(value.arguments().getFirst()).filter(list -> list.group.equals(group)).map(any -> size);
+      case Expression.Binary binary ->
+        number(value.at(binary.left()), size).flatMap(left -> number(value.at(binary.right()), size)
+            .flatMap(right -> switch (binary.operator()) {
+              case ADD -> Optional.of(left + right);
+              case SUBTRACT -> Optional.of(left - right);
+              case DIVIDE -> right == 0 ? Optional.empty() : Optional.of(left / right);
+              default -> Optional.empty();
+            }));
+      default -> Optional.empty();
+    };
+  }
+}

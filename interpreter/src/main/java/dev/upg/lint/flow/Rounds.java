@@ -1,0 +1,102 @@
+package dev.upg.lint.flow;
+
+import dev.upg.language.check.CheckedModule;
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Statement;
+import dev.upg.lint.command.Invocation;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Two rounds of a loop: what the first one leaves down, and what the second one takes down then. */
+public final class Rounds {
+  /** What counts against a loop. */
+  public enum Doubt {
+    /** Only commands that are known to disrupt, and checks that are known to be blind. */
+    NONE,
+    /** Also checks that are probably too weak. */
+    CHECKS,
+    /** Also commands that lint doesn't know. */
+    COMMANDS
+  }
+
+  private final FunctionFacts functions;
+  private final CheckedModule module;
+  private final Foreach loop;
+  private final Doubt doubt;
+  private final Map<Expression, Flaw> flaws = new HashMap<>();
+  private final Set<Span> read = new HashSet<>();
+  private final Set<Span> stale = new HashSet<>();
+  private boolean changed;
+
+  public Rounds(FunctionFacts functions, CheckedModule module, Foreach loop, Doubt doubt) {
+    this.functions = functions;
+    this.module = module;
+    this.loop = loop;
+    this.doubt = doubt;
+  }
+
+  /** {@code around} is what the loop is in: a {@code guard} is checked before each change, and a {@code let} was read before the first. */
+  public HealthPaths follow(List<Node> around, Predicate<Expression> counts) {
+    var paths = new HealthPaths(functions, module, counts, Optional.of(this));
+    around.forEach(outer -> Children.each(outer, this::passes));
+    var body = loop.body().statements();
+    new Paths<>(paths).follow(body, Health.WHOLE).normal().map(Health::nextRound).ifPresent(left -> {
+      changed = false;
+      var start = left;
+      for (var outer : around) {
+        start = outer instanceof Statement.Guard guard ? paths.checked(guard.condition(), true, start) : start;
+      }
+      new Paths<>(paths).follow(body, start);
+    });
+    return paths;
+  }
+
+  /** What is wrong with the check that follows a change, if one does. */
+  public Optional<Flaw> flawAfter(Expression change) {
+    return Optional.ofNullable(flaws.get(change));
+  }
+
+  boolean concerns(Term change) {
+    return functions.commands().concerns(change, loop);
+  }
+
+  boolean suspects(Invocation command) {
+    return doubt == Doubt.COMMANDS && functions.commands().isUnknown(command);
+  }
+
+  void passes(Node step) {
+    if (step instanceof Statement.Let) {
+      read.add(step.span());
+      stale.remove(step.span());
+    }
+  }
+
+  void disrupted() {
+    stale.addAll(read);
+    changed = true;
+  }
+
+  /** Whether a check shows that the server of a change is healthy again. */
+  boolean clears(Term check, boolean wanted, Expression change, boolean previous) {
+    if (module.isLibrary()) {
+      return true;
+    }
+    var flaw = new Conditions(new Coverage(functions, loop, module, previous), new Answers(functions.commands()),
+        let -> stale.contains(let.span()))
+        .flaw(check, wanted).filter(found -> found.certain() || doubt == Doubt.CHECKS);
+    // In the second round, a check that follows a change is meant for that one.
+    flaw.filter(any -> !previous || !changed)
+        .ifPresent(found -> flaws.merge(change, found, (first, later) -> previous ? first : later));
+    return flaw.isEmpty();
+  }
+}

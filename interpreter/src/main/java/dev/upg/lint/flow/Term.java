@@ -1,0 +1,267 @@
+package dev.upg.lint.flow;
+
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedModule;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Expression.BinaryOperator;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Name;
+import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Parameter;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.TemplatePart;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * A part of a program, with the arguments of the calls that led to it. It lets a rule look through names and into the user's own
+ * functions. The library's functions stay closed: their marks and summaries describe them.
+ */
+public final class Term {
+  /** Calls that are nested deeper stay closed, too. */
+  private static final int DEEPEST = 4;
+  private static final int LONGEST_TEXT = 4096;
+
+  private final Node node;
+  private final CheckedModule module;
+  private final Map<String, Term> arguments;
+  private final int depth;
+
+  private Term(Node node, CheckedModule module, Map<String, Term> arguments, int depth) {
+    this.node = node;
+    this.module = module;
+    this.arguments = arguments;
+    this.depth = depth;
+  }
+
+  public static Term of(Node node, CheckedModule module) {
+    return new Term(node, module, Map.of(), 0);
+  }
+
+  public Node node() {
+    return node;
+  }
+
+  public CheckedModule module() {
+    return module;
+  }
+
+  boolean hasArguments() {
+    return !arguments.isEmpty();
+  }
+
+  /** Another part of the same function. */
+  public Term at(Node other) {
+    return new Term(other, module, arguments, depth);
+  }
+
+  public Optional<CheckedFunction> called() {
+    return node instanceof Expression.Call call ? module.called(call) : Optional.empty();
+  }
+
+  /** The name of the function that this calls, or an empty text. */
+  public String calledName() {
+    return called().map(function -> function.signature().name()).orElse("");
+  }
+
+  /** Whether this calls one of these built-in functions. */
+  public boolean calls(String... names) {
+    return called()
+        .filter(function -> function.declaration() instanceof Declaration.Function declared && declared.isNative()
+            && List.of(names).contains(declared.name().text()))
+        .isPresent();
+  }
+
+  /** The arguments that a call gives, the receiver first. */
+  public List<Term> arguments() {
+    return node instanceof Expression.Call call
+        ? module.resolution(call).arguments().stream().flatMap(Optional::stream).map(this::at).toList()
+        : List.of();
+  }
+
+  /** The declaration of the user's function or scope that this calls. */
+  public Optional<Term> callee() {
+    return called().filter(function -> depth < DEEPEST && !function.module().isLibrary()
+        && !(function.declaration() instanceof Declaration.RecordDeclaration)).map(function -> {
+          var given = module.resolution((Expression.Call) node).arguments();
+          var bound = new HashMap<String, Term>();
+          for (int i = 0; i < given.size(); i++) {
+            var parameter = function.parameters().get(i);
+            given.get(i).map(this::at).or(() -> parameter.defaultValue().map(value -> of(value, function.module())))
+                .ifPresent(value -> bound.put(parameter.name().text(), value));
+          }
+          return new Term(function.declaration(), function.module(), bound, depth + 1);
+        });
+  }
+
+  /** What declares this name: a {@code let}, loop, lambda, parameter or group. Anything else stands for itself. */
+  public Node declaration() {
+    var found = new Node[]{node};
+    if (node instanceof Expression.NameUse use) {
+      find(use, module.unit(), found);
+    }
+    return found[0];
+  }
+
+  private static void find(Expression.NameUse use, Node parent, Node[] found) {
+    var around = new ArrayList<Node>();
+    Children.each(parent, child -> {
+      boolean inside = child.span().contains(use.span());
+      List<Name> names = switch (child) {
+        case Statement.Let let when let.span().end() <= use.span().start() -> List.of(let.name());
+        case Foreach loop when inside && !loop.items().span().contains(use.span()) -> List.of(loop.variable());
+        case Expression.Lambda lambda when inside -> lambda.parameters();
+        case Parameter parameter when !inside -> List.of(parameter.name());
+        case Declaration.Param param when !inside -> List.of(param.name());
+        case Declaration.Group group -> List.of(group.name());
+        default -> List.of();
+      };
+      for (var name : names) {
+        found[0] = name.text().equals(use.name()) ? child : found[0];
+      }
+      if (inside) {
+        around.add(child);
+      }
+    });
+    around.forEach(child -> find(use, child, found));
+  }
+
+  /** What a name stands for, by one {@code let} or argument. */
+  Optional<Term> definition() {
+    return !(node instanceof Expression.NameUse use) ? Optional.empty() : switch (declaration()) {
+      case Statement.Let let -> Optional.of(at(let.value()));
+      case Parameter ignored -> Optional.ofNullable(arguments.get(use.name()));
+      default -> Optional.empty();
+    };
+  }
+
+  /** What this stands for in every run. */
+  public Term value() {
+    var value = this;
+    for (var next = definition(); next.isPresent(); next = value.definition()) {
+      value = next.get();
+    }
+    var known = value;
+    return value.node instanceof Expression.Conditional choice
+        ? value.at(choice.condition()).truth()
+            .map(holds -> known.at(holds ? choice.then() : choice.otherwise()).value()).orElse(value)
+        : value;
+  }
+
+  /** What this stands for if no parameter is set. It also looks into a function that only returns an expression. */
+  public Term byDefault() {
+    var value = value();
+    if (value.declaration() instanceof Declaration.Param param) {
+      return param.defaultValue().map(value::at).orElse(value);
+    }
+    return value.callee().flatMap(callee -> {
+      var body = Bodies.statements(callee.node);
+      return body.size() == 1 && body.getFirst() instanceof Statement.Return back
+          ? back.value().map(callee::at)
+          : Optional.empty();
+    }).map(Term::byDefault).orElse(value);
+  }
+
+  Optional<Boolean> truth() {
+    return value().node instanceof Expression.BoolLiteral literal ? Optional.of(literal.value()) : Optional.empty();
+  }
+
+  /** The default value as text. What is unknown appears as {@code <source>}. */
+  public String text() {
+    var text = new StringBuilder();
+    write(text, 2 * DEEPEST);
+    return text.toString();
+  }
+
+  private void write(StringBuilder text, int levels) {
+    var value = byDefault();
+    boolean open = levels > 0 && text.length() < LONGEST_TEXT;
+    switch (value.node) {
+      case TemplatePart.Text piece -> text.append(piece.text());
+      case TemplatePart.Hole hole -> value.at(hole.expression()).write(text, levels);
+      case Expression.Template template when open ->
+        template.parts().forEach(part -> value.at(part).write(text, levels - 1));
+      case Expression.MapLiteral map when open -> map.entries().forEach(entry -> value.at(entry.value())
+          .write(text.append(' ').append(entry.key().span().text()).append(':'), levels - 1));
+      case Expression.Call ignored when open && value.calls("write", "quote") ->
+        value.arguments().getFirst().write(text, levels - 1);
+      case Expression.IntLiteral number -> text.append(number.value());
+      case Expression.BoolLiteral truth -> text.append(truth.value());
+      case Expression.NoneLiteral ignored -> text.append("null");
+      default -> text.append('<')
+          .append(
+              (value.node instanceof Expression.NameUse ? value : this).node.span().text().replaceAll("[^\\w.]", ""))
+          .append('>');
+    }
+  }
+
+  /**
+   * This and all that it is computed from, through names and the user's functions.
+   *
+   * @param opens whether to look into a part
+   */
+  public List<Term> parts(Predicate<Term> opens) {
+    var found = new ArrayList<>(List.of(this));
+    var seen = new IdentityHashMap<Node, Set<Map<String, Term>>>();
+    Consumer<Term> add = part -> {
+      if (seen.computeIfAbsent(part.node, any -> new HashSet<>()).add(part.arguments)) {
+        found.add(part);
+      }
+    };
+    for (int i = 0; i < found.size(); i++) {
+      var part = found.get(i);
+      if (opens.test(part)) {
+        part.definition().or(part::callee).ifPresentOrElse(add,
+            () -> Children.each(part.node, child -> add.accept(part.at(child))));
+        if (part.node instanceof Expression.NameUse && part.declaration() instanceof Foreach loop) {
+          add.accept(part.at(loop.items()));
+          loop.where().map(part::at).ifPresent(add);
+        }
+      }
+    }
+    return found;
+  }
+
+  public List<Term> parts() {
+    return parts(any -> true);
+  }
+
+  /** Whether this is the variable of a loop. */
+  public boolean isItemOf(Foreach loop) {
+    return node instanceof Expression.NameUse use && use.name().equals(loop.variable().text())
+        && declaration().span().equals(loop.span());
+  }
+
+  /** Whether this is computed from the item of a loop, other than by leaving it out. */
+  public boolean isAbout(Foreach loop) {
+    return parts(part -> !part.comparesNodes(BinaryOperator.NOT_EQUAL, loop)).stream()
+        .anyMatch(part -> part.isItemOf(loop));
+  }
+
+  /** Whether this compares the item of a loop with that of a lambda or another loop, as in {@code other.name != node.name}. */
+  boolean comparesNodes(BinaryOperator operator, Foreach loop) {
+    if (!(node instanceof Expression.Binary binary) || binary.operator() != operator) {
+      return false;
+    }
+    var sides = Stream.of(binary.left(), binary.right())
+        .map(side -> at(side instanceof Expression.Member member && member.name().text().matches("name|host")
+            ? member.target()
+            : side).value())
+        .toList();
+    return sides.stream().anyMatch(side -> side.isItemOf(loop))
+        && sides.stream().map(Term::declaration)
+            .allMatch(side -> side instanceof Foreach || side instanceof Expression.Lambda);
+  }
+}

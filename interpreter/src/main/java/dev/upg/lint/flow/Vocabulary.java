@@ -1,0 +1,30 @@
+package dev.upg.lint.flow;
+
+import java.util.regex.Pattern;
+
+/** What the names of probes, and the states that they look for, usually mean. */
+public enum Vocabulary {
+  /** The server works. */
+  UP("healthy|health|ready|up|alive|live|serving|serves|running|runs|active|ok|online|responds|answers|reachable|listening|open|synced|green|pong"),
+  /** The server is stopped. */
+  DOWN("down|stopped|dead|gone|exited|offline|drained|inactive|unhealthy"),
+  /** Something is wrong, or not finished. */
+  TROUBLE(
+      "un[a-z]+|dn|down|dead|offline|degraded|lag[a-z]*|behind|fail[a-z]*|err[a-z]*|problems?|missing|stale|red|broken|busy"
+          + "|(recover|load|sync|resync|start|join|relocat|initializ|rebalanc|backfill|catch|pend|stream|heal|bootstrapp|replay)ing|recovery"),
+  /** The server leads. */
+  LEADER("leads|leaders?|primary|primaries|masters?"),
+  /** The server follows. */
+  FOLLOWER("follows|followers?|replicas?|secondary|secondaries|standbys?|slaves?");
+
+  private final Pattern words;
+
+  Vocabulary(String words) {
+    this.words = Pattern.compile("(?i)(?<![a-z])(" + words + ")(?![a-z])");
+  }
+
+  /** Whether a name or text has one of these words, and no negation. */
+  public boolean names(String text) {
+    return words.matcher(text).find() && !text.matches("(?is)(.*_)?(no|not|none|nothing|nobody)_.*");
+  }
+}

@@ -1,0 +1,46 @@
+package dev.upg.tests.lint;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.upg.lint.Profile;
+import dev.upg.Golden;
+import dev.upg.tests.check.Programs;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** The mistakes in {@code lint/outages.txt} are found, and their correct neighbors pass. That file describes its format. */
+final class OutagesTest {
+  @TestFactory
+  List<DynamicTest> cases() {
+    var file = Programs.RESOURCES.resolve("lint/outages.txt");
+    var sections = List.of(Golden.read(file).split("\n== "));
+    var tests = new ArrayList<DynamicTest>();
+    for (var section : sections.subList(1, sections.size())) {
+      var groups = List.of(section.split("\n-- "));
+      for (var group : groups.subList(1, groups.size())) {
+        var lines = group.lines().toList();
+        lines.stream().skip(1).filter(line -> !line.isBlank())
+            .forEach(line -> tests.add(DynamicTest.dynamicTest(line, () -> {
+              var text = groups.getFirst();
+              for (var part : line.split(" ~ ", -1)) {
+                text = text.substring(0, text.indexOf('…')) + part + text.substring(text.indexOf('…') + 1);
+              }
+              var found = Linted.all(Programs.compile(sections.getFirst() + text + "\n", file), Profile.STANDARD)
+                  .stream()
+                  .filter(one -> !one.code().id().matches("UPG7[57].*")).toList();
+              assertEquals(lines.getFirst(),
+                  found.isEmpty()
+                      ? "nothing"
+                      : found.stream().map(one -> one.severity().word() + " " + one.code().word())
+                          .collect(Collectors.joining(", ")),
+                  () -> line + "\n" + Programs.rendered(found));
+            })));
+      }
+    }
+    return tests;
+  }
+}
