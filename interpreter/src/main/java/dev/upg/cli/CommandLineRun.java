@@ -70,8 +70,10 @@ final class CommandLineRun {
           boolean isReadOnly = continuation.isEmpty() && rollout.isEmpty() && bound.program().isReadOnly();
           var keeper = isReadOnly ? new FolderStore(environment.directory()) : store;
           var facts = keeper.isShared()
-              ? StoredOptions.portableFacts(options, bound, environment)
-              : StoredOptions.facts(options, bound);
+              ? StoredOptions.portableFacts(options, bound, target, environment)
+              : StoredOptions.facts(options, bound, target);
+          continuation.map(run -> run.contents().opened().facts()).or(() -> planned.map(PlanFile::facts))
+              .flatMap(before -> StoredOptions.changedConfig(before, facts)).ifPresent(display::hint);
           ReadyMade.of(options.playbook(), environment).ifPresent(found -> facts.put(StoredPlaybook.READY_MADE, "yes"));
           if (isReadOnly) {
             facts.put(RunRequest.READ_ONLY, "yes");

@@ -64,6 +64,9 @@ abstract class ContinueCommand implements Callable<Integer> {
   private SudoOption sudo;
 
   @Mixin
+  private AnsibleOption ansible;
+
+  @Mixin
   private TransportOption transport;
 
   @Mixin
@@ -113,7 +116,7 @@ abstract class ContinueCommand implements Callable<Integer> {
     }
     var like = new RunOptions(Path.of(""), inventories, groups.groups(), Map.of(), settingsFile, List.of(), Map.of(),
         Optional.empty(),
-        sshConfig, transport.given(), vault.ids(), sudo.asks(), policy.policy(environment));
+        sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(), policy.policy(environment));
     var facts = continuation.contents().opened().facts();
     var options = StoredOptions.options(store.isShared() ? StoredOptions.localFacts(facts, like, environment) : facts,
         given, like);

@@ -10,6 +10,7 @@ import dev.upg.lint.Finding;
 import dev.upg.lsp.Server;
 import dev.upg.lsp.Tools;
 import dev.upg.machines.inventory.Inventory;
+import dev.upg.machines.inventory.InventoryUse;
 import dev.upg.run.worstcase.WorstCase;
 
 import java.io.OutputStream;
@@ -50,7 +51,8 @@ final class EditorTools implements Tools {
     var ofInventory = new Diagnostics();
     Map<Path, Inventory> read = inventories.isEmpty()
         ? Map.of()
-        : Inventories.ofPlaybooks(Set.of(file), inventories, environment, parts, ofInventory);
+        : Inventories.ofPlaybooks(Set.of(file), inventories, InventoryUse.Purpose.EDIT, environment, parts,
+            ofInventory);
     // Where `upg lint` would refuse to start, the editor shows why and checks the file without the broken input.
     var problems = Stream.of(ofConfig, ofInventory).filter(Diagnostics::hasErrors)
         .flatMap(found -> found.sorted().stream()).map(Finding::new).toList();

@@ -7,7 +7,6 @@ import dev.upg.machines.inventory.Inventory;
 import dev.upg.machines.inventory.InventoryUse;
 import dev.upg.machines.vault.VaultKeys;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -19,21 +18,23 @@ import java.util.Set;
 final class Inventories {
   private Inventories() {}
 
+  /** Ansible's {@code playbook_dir}. A ready-made playbook counts as one of the current directory. */
   static Path folder(Path playbook, Environment environment) {
-    return ReadyMade.locate(playbook, environment).resolveSibling("");
+    return ReadyMade.of(playbook, environment).isPresent()
+        ? environment.directory()
+        : environment.resolve(playbook).resolveSibling("");
   }
 
-  /** By folder, the inventory for the playbooks there, without what is encrypted. It is read again only where variables lie beside them. */
-  static Map<Path, Inventory> ofPlaybooks(Set<Path> playbooks, List<Path> files, Environment environment, Parts parts,
+  /** By folder, the inventory for the playbooks there, without what is encrypted. */
+  static Map<Path, Inventory> ofPlaybooks(Set<Path> playbooks, List<Path> files, InventoryUse.Purpose purpose,
+      Environment environment, Parts parts,
       Diagnostics diagnostics) {
-    var read = new HashMap<InventoryUse, Optional<Inventory>>();
+    var config = AnsibleOption.config(true, environment);
     var byFolder = new HashMap<Path, Inventory>();
-    for (var playbook : playbooks) {
-      var folder = folder(playbook, environment);
-      boolean hasVariables = Files.exists(folder.resolve("group_vars")) || Files.exists(folder.resolve("host_vars"));
-      read.computeIfAbsent(new InventoryUse(Optional.of(folder).filter(any -> hasVariables), VaultKeys.NONE),
-          use -> read(files, use, environment, parts, diagnostics)).ifPresent(found -> byFolder.put(folder, found));
-    }
+    playbooks.stream().map(playbook -> folder(playbook, environment)).distinct()
+        .forEach(folder -> read(files, new InventoryUse(Optional.of(folder), VaultKeys.NONE, config, purpose),
+            environment, parts, diagnostics)
+            .ifPresent(found -> byFolder.put(folder, found)));
     return byFolder;
   }
 
@@ -44,6 +45,9 @@ final class Inventories {
       diagnostics.add(Diagnostic.error(Code.UNREADABLE_FILE, "`-i` has an empty file name")
           .help("Check for an unset shell variable. To read every file in this directory, use `-i .`."));
       return Optional.empty();
+    }
+    if (files.isEmpty()) {
+      use.config().problems().forEach(diagnostics::add);
     }
     return files.isEmpty()
         ? Optional.empty()

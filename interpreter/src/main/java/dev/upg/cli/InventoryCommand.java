@@ -2,6 +2,7 @@ package dev.upg.cli;
 
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.compile.Compiler;
+import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
@@ -28,7 +29,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** {@code upg inventory}. */
-@Command(name = "inventory", customSynopsis = "upg inventory -i FILE [PLAYBOOK] [options]", description = {
+@Command(name = "inventory", customSynopsis = "upg inventory [-i FILE] [PLAYBOOK] [options]", description = {
     "Show each node's address, groups and variables.",
     ""}, parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n", sortOptions = false, footer = {"",
         "Examples:", "  upg inventory -i hosts.yml",
@@ -48,7 +49,7 @@ final class InventoryCommand implements Callable<Integer> {
   private Optional<Path> playbook = Optional.empty();
 
   @Option(names = {"-i",
-      "--inventory"}, required = true, paramLabel = "FILE", description = "Ansible inventory (INI or YAML); may be "
+      "--inventory"}, paramLabel = "FILE", description = "Ansible inventory (default: that of ansible.cfg); may be "
           + "repeated.")
   private List<Path> inventories = List.of();
 
@@ -57,6 +58,9 @@ final class InventoryCommand implements Callable<Integer> {
 
   @Mixin
   private VaultOptions vault = new VaultOptions();
+
+  @Mixin
+  private AnsibleOption ansible = new AnsibleOption();
 
   @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json.")
   private Format format = Format.text;
@@ -85,8 +89,15 @@ final class InventoryCommand implements Callable<Integer> {
     // Without a playbook those of this folder count, as for `ansible-inventory`.
     var folder = playbook.map(file -> Inventories.folder(file, environment)).orElse(environment.directory());
     var use = new InventoryUse(Optional.of(folder), VaultOptions.keys(vault.ids(), environment,
-        new PassphrasePrompt(Environment.hiddenLines(), this::ask, () -> {})));
+        new PassphrasePrompt(Environment.hiddenLines(), this::ask, () -> {})),
+        AnsibleOption.config(ansible.isOn(), environment), InventoryUse.Purpose.RUN);
+    inventories = ansible.inventories(inventories, environment);
     var inventory = Inventories.read(inventories, use, environment, parts, diagnostics);
+    if (inventories.isEmpty()) {
+      diagnostics.add(Diagnostic.error(Code.NO_INVENTORY, "No inventory")
+          .help("Pass one with `-i FILE`, or set `inventory` in ansible.cfg."));
+    }
+    AnsibleOption.notice(inventory).map(Cells::visible).ifPresent(environment.err()::println);
     var program = playbook.flatMap(file -> compile(file, diagnostics));
     // What a playbook that doesn't check takes for secret isn't known: nothing is shown then.
     if (inventory.isPresent() && program.isPresent() == playbook.isPresent()) {

@@ -2,6 +2,7 @@ package dev.upg.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.machines.ansible.AnsibleConfig;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.inventory.Inventory;
 import dev.upg.machines.inventory.InventoryNode;
@@ -14,8 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** An inventory as resolved, node by node. Not shown is what a playbook declares as secret, or has a name like one. */
+/** An inventory as resolved, node by node. Not shown is what a playbook declares as secret, has a name like one, or is made from one. */
 final class InventoryPages {
   private static final Pattern SECRET = Pattern.compile("(?i).*(passw(or)?d|passphrase|_pass|secret|token|api_?key).*");
   private static final String HIDDEN = "<hidden>";
@@ -109,15 +111,17 @@ final class InventoryPages {
   private String shown(Variable variable) {
     return isSecret(variable)
         ? HIDDEN
-        : variable.value().map(value -> Cells.oneLine(value.toString())).orElse("none");
+        : variable.spelled().map(value -> Cells.oneLine(value.toString())).orElse("none");
   }
 
   private boolean isSecret(Variable variable) {
-    return secrets.contains(variable.name()) || SECRET.matcher(variable.name()).matches();
+    return Stream.concat(Stream.of(variable.name()), variable.sources().stream())
+        .anyMatch(name -> secrets.contains(name) || SECRET.matcher(name).matches());
   }
 
   private static String origin(Variable variable) {
-    return variable.origin().file().name() + ":" + variable.origin().line();
+    var at = variable.origin();
+    return at.file().name().equals(AnsibleConfig.ENVIRONMENT) ? "$" + at.text() : at.file().name() + ":" + at.line();
   }
 
   private List<String> groups(InventoryNode node) {

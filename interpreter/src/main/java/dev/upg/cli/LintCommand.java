@@ -9,6 +9,7 @@ import dev.upg.lint.Finding;
 import dev.upg.lint.Profile;
 import dev.upg.lint.rule.Rules;
 import dev.upg.machines.inventory.Inventory;
+import dev.upg.machines.inventory.InventoryUse;
 import dev.upg.run.session.ThisProcess;
 import dev.upg.show.report.CheckstyleFormat;
 import dev.upg.show.report.Format;
@@ -116,7 +117,8 @@ final class LintCommand implements Callable<Integer> {
     }
     Map<Path, Inventory> inventories = options.inventories().isEmpty()
         ? Map.of()
-        : Inventories.ofPlaybooks(files, options.inventories(), environment, parts.get(), diagnostics);
+        : Inventories.ofPlaybooks(files, options.inventories(), InventoryUse.Purpose.LINT, environment, parts.get(),
+            diagnostics);
     if (diagnostics.hasErrors()) {
       return refuse(diagnostics);
     }

@@ -12,16 +12,16 @@ import dev.upg.lint.Rule;
 import dev.upg.lint.command.CommandTable;
 import dev.upg.lint.command.CommandTable.Trait;
 import dev.upg.lint.rule.Rules;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
+import dev.upg.machines.inventory.Values;
+import dev.upg.machines.inventory.YamlDocument;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-import java.io.StringReader;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -57,7 +57,7 @@ final class LintConfigFile {
 
   private LintConfig config(Path folder) {
     try {
-      var root = new Yaml(new LoaderOptions()).compose(new StringReader(file.text()));
+      var root = YamlDocument.compose(file.text()).orElse(null);
       if (root == null) {
         return LintConfig.NONE;
       }
@@ -71,6 +71,9 @@ final class LintConfigFile {
           Optional.ofNullable(all.get("commands")).map(this::commands).orElse(CommandTable.BUILT_IN));
     } catch (MarkedYAMLException e) {
       report("Invalid YAML", e.getProblemMark(), e.getProblem(), "");
+      return LintConfig.NONE;
+    } catch (YAMLException e) {
+      diagnostics.add(Diagnostic.error(Code.LINT_SETTINGS, "Invalid YAML", new Span(file, 0, 0), e.getMessage()));
       return LintConfig.NONE;
     }
   }
@@ -165,10 +168,10 @@ final class LintConfigFile {
   /** An invalid value counts as true, which is the safe reading. */
   private boolean isTrue(Map<String, Node> all, String key) {
     var node = all.get(key);
-    if (node != null && !text(node).equals("true") && !text(node).equals("false")) {
+    if (node != null && Values.truth(text(node)).isEmpty()) {
       report("`" + key + "` must be true or false", node, "found `" + text(node) + "`", "");
     }
-    return node != null && !text(node).equals("false");
+    return node != null && Values.truth(text(node)).orElse(true);
   }
 
   private Optional<Integer> number(Node node) {

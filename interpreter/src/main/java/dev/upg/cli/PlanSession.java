@@ -85,7 +85,8 @@ final class PlanSession {
       var foreseen = run.execute();
       line.erase();
       if (out.isPresent() && foreseen.failure().isEmpty()) {
-        PlanFile.of(StoredOptions.facts(options, bound), bound, foreseen.plan()).write(environment.resolve(out.get()));
+        PlanFile.of(StoredOptions.facts(options, bound, target), bound, foreseen.plan())
+            .write(environment.resolve(out.get()));
       }
       if (options.policy().format() == Format.json) {
         printJson(bound, foreseen);

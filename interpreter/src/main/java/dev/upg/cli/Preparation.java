@@ -10,12 +10,15 @@ import dev.upg.language.library.Library;
 import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.host.Connector;
+import dev.upg.machines.inventory.Inventory;
 import dev.upg.machines.inventory.InventoryUse;
+import dev.upg.machines.inventory.ProjectSettings;
 import dev.upg.machines.vault.VaultKeys;
 import dev.upg.practice.FastConnector;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.bind.SecretVariables;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -75,8 +78,14 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
             signals,
             target -> bound(program, target, keys, new Diagnostics(), signals, checked));
       }
-      var use = new InventoryUse(Optional.of(Inventories.folder(options.playbook(), environment)), keys);
-      var inventory = Inventories.read(options.inventories(), use, environment, parts, diagnostics);
+      var config = AnsibleOption.config(options.readsAnsibleConfig(), environment);
+      var use = new InventoryUse(Optional.of(Inventories.folder(options.playbook(), environment)), keys, config,
+          InventoryUse.Purpose.RUN);
+      // A playbook without nodes doesn't depend on the project's inventory.
+      var inventory = program.groups().isEmpty() && options.inventories().equals(ProjectSettings.inventories(config))
+          ? Optional.<Inventory>empty()
+          : Inventories.read(options.inventories(), use, environment, parts, diagnostics);
+      AnsibleOption.notice(inventory).ifPresent(display::hint);
       if (diagnostics.hasErrors()) {
         return refuse(diagnostics.sorted());
       }

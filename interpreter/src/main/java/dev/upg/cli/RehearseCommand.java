@@ -162,7 +162,8 @@ final class RehearseCommand implements Callable<Integer> {
     var program = compilation.program().orElseThrow(() -> diagnostics.hasErrors()
         ? new Refusal(diagnostics)
         : new Refusal("`" + file + "` is a module; rehearse a playbook that uses it"));
-    return new Playbook(program, file, parameters, RunArguments.limit(limit), groups.groups());
+    return new Playbook(program, file, parameters, RunArguments.limit(limit, environment, this::wrong),
+        groups.groups());
   }
 
   private String commandToRepeat(CheckedProgram program) {

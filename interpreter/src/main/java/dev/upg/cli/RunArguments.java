@@ -1,7 +1,14 @@
 package dev.upg.cli;
 
 import dev.upg.cli.RunOptions.Practice;
+import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.run.session.PlanFile;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -11,12 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** What says which playbook is run, where and with what: the same for {@code upg run} and {@code upg plan}. */
 final class RunArguments {
@@ -27,7 +28,7 @@ final class RunArguments {
   private Path playbook;
 
   @Option(names = {"-i",
-      "--inventory"}, paramLabel = "FILE", description = "Ansible inventory (INI or YAML); may be repeated.")
+      "--inventory"}, paramLabel = "FILE", description = "Ansible inventory (default: that of ansible.cfg); may be repeated.")
   private List<Path> inventories = List.of();
 
   @Mixin
@@ -42,7 +43,7 @@ final class RunArguments {
   private Optional<Path> settingsFile = Optional.empty();
 
   @Option(names = "--limit", paramLabel = "NODES[,NODES...]", description = "Limit foreach loops to these nodes or "
-      + "groups. Commands outside loops still run.")
+      + "groups, or an Ansible pattern: 'db*', '!db-1', 'db:&east', @FILE. Commands outside loops still run.")
   private List<String> limit = List.of();
 
   @Mixin
@@ -64,21 +65,43 @@ final class RunArguments {
   private SudoOption sudo;
 
   @Mixin
+  private AnsibleOption ansible;
+
+  @Mixin
   private TransportOption transport;
 
   RunOptions options(Environment environment, RunPolicy policy) {
     playbook = ReadyMade.preferOwn(playbook, environment);
-    return new RunOptions(playbook, inventories, groups.groups(), settings(settings, this::wrong), settingsFile,
-        limit(limit), giveUp.reasons(this::wrong),
-        practice(environment),
-        sshConfig, transport.given(), vault.ids(), sudo.asks(), policy);
+    var cluster = practice(environment);
+    boolean hasInventory = cluster.isPresent() || playbook.toString().endsWith(PlanFile.SUFFIX);
+    return new RunOptions(playbook, hasInventory ? inventories : ansible.inventories(inventories, environment),
+        groups.groups(), settings(settings, this::wrong), settingsFile,
+        limit(limit, environment, this::wrong), giveUp.reasons(this::wrong), cluster,
+        sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(), policy);
   }
 
-  /** The names between commas; one at the end is no further name, and alone it names nobody. */
-  static List<String> limit(List<String> limit) {
-    return limit.stream().map(text -> text.split(",")).flatMap(names -> names.length == 0
+  /** The names between commas; one at the end is no further name, and alone it names nobody. {@code @FILE} is read now, so a resume doesn't need it. */
+  static List<String> limit(List<String> limit, Environment environment, Function<String, ParameterException> wrong) {
+    return split(limit.stream()).flatMap(pattern -> {
+      if (!pattern.startsWith("@")) {
+        return Stream.of(pattern);
+      }
+      var problems = new Diagnostics();
+      var text = SourceFiles.read(Path.of(pattern.substring(1)), environment.directory(), problems)
+          .orElseThrow(() -> wrong.apply("`--limit`: " + problems.sorted().getFirst().title())).text();
+      var lines = text.replace("\uFEFF", "").lines().map(String::strip)
+          .filter(line -> !line.isEmpty() && !line.startsWith("#")).toList();
+      if (lines.isEmpty()) {
+        throw wrong.apply("`--limit " + pattern + "`: the file names no node");
+      }
+      return split(lines.stream());
+    }).toList();
+  }
+
+  private static Stream<String> split(Stream<String> texts) {
+    return texts.map(text -> text.split(",")).flatMap(names -> names.length == 0
         ? Stream.of("")
-        : Arrays.stream(names).map(String::strip)).toList();
+        : Arrays.stream(names).map(String::strip));
   }
 
   /** The options that a plan was made with, and what a plan doesn't keep: secrets. */

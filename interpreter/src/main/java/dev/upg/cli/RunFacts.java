@@ -30,6 +30,9 @@ final class RunFacts {
     options.groups().forEach((name, groups) -> lines.add("--group " + name + "=" + String.join(",", groups)));
     options.sshConfig().ifPresent(file -> lines.add("--ssh-config " + file));
     options.transport().ifPresent(transport -> lines.add("--transport " + transport));
+    if (!options.readsAnsibleConfig()) {
+      lines.add(AnsibleOption.NAME);
+    }
     options.vaultIds().forEach(id -> lines.add("--vault-id " + id));
     options.settingsFile().ifPresent(file -> lines.add("--set-file " + file));
     options.practice().ifPresent(practice -> {

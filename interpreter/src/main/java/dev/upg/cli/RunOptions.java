@@ -21,7 +21,7 @@ record RunOptions(Path playbook, List<Path> inventories, Map<String, List<String
     Optional<Path> settingsFile,
     List<String> limit, Map<String, String> givenUp, Optional<Practice> practice, Optional<Path> sshConfig,
     Optional<Transport> transport,
-    List<String> vaultIds, boolean asksSudoPassword, RunPolicy policy) {
+    List<String> vaultIds, boolean asksSudoPassword, boolean readsAnsibleConfig, RunPolicy policy) {
   enum Format { text, json }
 
   /**

@@ -6,13 +6,13 @@ import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.machines.inventory.Vaulted;
+import dev.upg.machines.inventory.YamlDocument;
 import dev.upg.machines.vault.VaultFailure;
 import dev.upg.machines.vault.VaultKeys;
 import dev.upg.machines.vault.VaultText;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
@@ -20,9 +20,11 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.reader.ReaderException;
 
-import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -75,13 +77,13 @@ final class SettingsFile {
   private Map<String, Object> values() {
     var result = new LinkedHashMap<String, Object>();
     try {
-      var root = new Yaml(new LoaderOptions()).compose(new StringReader(file.text()));
+      var root = YamlDocument.compose(file.text()).orElse(null);
       if (root instanceof MappingNode mapping) {
+        result.putAll(mapping(mapping));
+        var names = new HashSet<String>();
         for (var entry : mapping.getValue()) {
           var name = name(entry.getKeyNode());
-          boolean again = result.containsKey(name);
-          result.put(name, value(entry.getValueNode()));
-          if (again) {
+          if (!names.add(name)) {
             report("`" + name + "` is set twice", entry.getKeyNode().getStartMark(), "set again here");
           }
         }
@@ -92,6 +94,8 @@ final class SettingsFile {
       report("Invalid YAML or JSON", e.getProblemMark(), e.getProblem());
     } catch (ReaderException e) {
       report("Invalid YAML or JSON", Math.min(e.getPosition(), file.text().length()), "a control character");
+    } catch (YAMLException e) {
+      report("Invalid YAML or JSON", 0, e.getMessage());
     }
     return result;
   }
@@ -121,7 +125,17 @@ final class SettingsFile {
 
   private Map<String, Object> mapping(MappingNode mapping) {
     var result = new LinkedHashMap<String, Object>();
-    mapping.getValue().forEach(entry -> result.put(name(entry.getKeyNode()), value(entry.getValueNode())));
+    for (var entry : mapping.getValue()) {
+      var value = value(entry.getValueNode());
+      var merged = value instanceof List<?> list ? list : Collections.singletonList(value);
+      if (entry.getKeyNode().getTag().equals(Tag.MERGE) && merged.stream().allMatch(Map.class::isInstance)) {
+        merged.stream().flatMap(map -> ((Map<?, ?>) map).entrySet().stream())
+            .filter(one -> !result.containsKey(one.getKey()))
+            .forEach(one -> result.put(one.getKey().toString(), one.getValue()));
+      } else {
+        result.put(name(entry.getKeyNode()), value);
+      }
+    }
     return result;
   }
 

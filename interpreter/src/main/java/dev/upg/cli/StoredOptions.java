@@ -1,9 +1,11 @@
 package dev.upg.cli;
 
 import dev.upg.language.value.Value;
+import dev.upg.machines.inventory.Inventory;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.session.RunRequest;
+
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,10 +24,13 @@ final class StoredOptions {
   /** The fact `playbook` must stay as it was typed, because it is the name of a stored source. */
   private static final String PLAYBOOK_PATH = "playbook-path";
 
+  /** What was taken from Ansible's settings. Without it, a run or plan continues without them, as those of earlier releases must. */
+  private static final String ANSIBLE_CONFIG = "ansible-config";
+
   private StoredOptions() {}
 
   /** The command line, with files as they were named from this folder, for the process that goes on. Secrets aren't written: they have to be given again. */
-  static Map<String, String> facts(RunOptions options, Bound bound) {
+  static Map<String, String> facts(RunOptions options, Bound bound, RunTarget target) {
     var facts = new LinkedHashMap<String, String>();
     facts.put("title", bound.program().title());
     facts.put("playbook", options.playbook().toString());
@@ -44,6 +49,9 @@ final class StoredOptions {
     for (int i = 0; i < options.vaultIds().size(); i++) {
       facts.put("vault-id " + i, options.vaultIds().get(i));
     }
+    if (options.readsAnsibleConfig() && options.practice().isEmpty()) {
+      facts.put(ANSIBLE_CONFIG, target.inventory().flatMap(Inventory::configured).orElse("none"));
+    }
     options.sshConfig().ifPresent(file -> facts.put("ssh-config", file.toString()));
     options.transport().ifPresent(transport -> facts.put("transport", transport.name()));
     if (!options.limit().isEmpty()) {
@@ -55,9 +63,9 @@ final class StoredOptions {
   }
 
   /** The facts of a run that may be resumed from another checkout: inputs in the current directory get relative paths. */
-  static Map<String, String> portableFacts(RunOptions options, Bound bound, Environment environment) {
+  static Map<String, String> portableFacts(RunOptions options, Bound bound, RunTarget target, Environment environment) {
     var here = environment.directory().toAbsolutePath().normalize();
-    var facts = facts(options, bound);
+    var facts = facts(options, bound, target);
     facts.put(PLAYBOOK_PATH, options.playbook().toString());
     facts.replaceAll(
         (name,
@@ -89,6 +97,13 @@ final class StoredOptions {
             + "`) was on the machine that started the run, but isn't on this one. The store doesn't keep it; "
             + "copy it here if the run still has to upload it.")
         .toList();
+  }
+
+  /** Only a warning, because another operator may continue with another login. A new address or sudo user must be accepted. */
+  static Optional<String> changedConfig(Map<String, String> before, Map<String, String> now) {
+    var current = now.getOrDefault(ANSIBLE_CONFIG, "none");
+    return Optional.ofNullable(before.get(ANSIBLE_CONFIG)).filter(taken -> !taken.equals(current))
+        .map(taken -> "warning: Ansible's settings have changed. Before: " + taken + ". Now: " + current + ".");
   }
 
   private static boolean isSecret(Value value) {
@@ -123,6 +138,6 @@ final class StoredOptions {
         RunRequest.givenUp(facts), Optional.empty(),
         like.sshConfig().or(() -> Optional.ofNullable(facts.get("ssh-config")).map(Path::of)),
         like.transport().or(() -> Optional.ofNullable(facts.get("transport")).map(Transport::valueOf)), vaultIds,
-        like.asksSudoPassword(), like.policy());
+        like.asksSudoPassword(), like.readsAnsibleConfig() && facts.containsKey(ANSIBLE_CONFIG), like.policy());
   }
 }

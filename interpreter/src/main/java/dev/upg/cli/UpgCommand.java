@@ -1,7 +1,6 @@
 package dev.upg.cli;
 
 import dev.upg.run.session.ThisProcess;
-
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** {@code upg} itself: it only knows its subcommands. */
 @Command(name = "upg", customSynopsis = "upg COMMAND …", description = {"Rolling upgrades of distributed databases.",
@@ -37,7 +37,15 @@ final class UpgCommand implements Callable<Integer> {
   static int execute(Environment environment, Supplier<Parts> parts, String... arguments) {
     boolean asksForHelp = arguments.length > 0 && arguments[0].equals("help");
     var meant = asksForHelp ? help(commands(environment, parts).keySet(), arguments) : arguments;
-    return commandLine(environment, parts, meant).execute(meant);
+    return commandLine(environment, parts, meant).execute(withLimitFiles(meant));
+  }
+
+  /** picocli would replace the {@code @FILE} of {@code --limit} with the file's words. */
+  private static String[] withLimitFiles(String... arguments) {
+    return IntStream.range(0, arguments.length)
+        .mapToObj(i -> (i > 0 && arguments[i - 1].equals("--limit") && arguments[i].matches("@[^@].*") ? "@" : "")
+            + arguments[i])
+        .toArray(String[]::new);
   }
 
   /** {@code help run} as {@code run --help}; a command that doesn't exist is left to be told. */

@@ -118,12 +118,12 @@ class InventoryCommandTest {
         """);
     var unused = run("inventory", "-i", "b.yml", "b.upg");
     assertEquals(Exit.FINE, unused.code(), unused.err());
-    assertTrue(unused.out().contains("home                     not evaluated by upg"), unused.out());
+    assertTrue(unused.out().contains("home                     not evaluated: its template needs `base`"), unused.out());
     Files.writeString(folder.resolve("b.upg"),
         Files.readString(folder.resolve("b.upg")).replace("port: int", "port: int; home: path?"));
     var wanted = run("inventory", "-i", "b.yml", "b.upg");
     assertEquals(Exit.REFUSED, wanted.code());
-    assertTrue(wanted.err().contains("UPG6005") && wanted.err().contains("`home` is a Jinja template")
+    assertTrue(wanted.err().contains("UPG6005") && wanted.err().contains("its template needs `base`")
         && wanted.err().contains("b.yml:4:13"), wanted.err());
   }
 

@@ -49,8 +49,8 @@ class VaultTest {
   @Test
   void whoeverNeedsNoSecretNeedsNoPassword() {
     assertTrue(run("run", "plain.upg", "-i", "hosts.yml").out().contains("/srv"));
-    assertEquals("The inventory meets the requirements of `plain.upg`.\n",
-        run("inventory", "-i", "hosts.yml", "plain.upg").err());
+    var checked = run("inventory", "-i", "hosts.yml", "plain.upg").err();
+    assertTrue(checked.startsWith("warning[UPG6005]: Can't decrypt") && checked.endsWith("The inventory meets the requirements of `plain.upg`.\n"), checked);
   }
 
   /** As Ansible recommends it: "Keep vaulted variables safely visible". */

@@ -11,19 +11,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What the {@code ansible_…} variables say about how to reach a node and who to be there. */
 record Connection(HostAddress address, Optional<String> become) {
   /** What counts here; a value that can't be used is an error at once. */
   static final Set<String> USED = Set.of("ansible_host", "ansible_ssh_host", "ansible_port", "ansible_ssh_port",
       "ansible_user", "ansible_ssh_user", "ansible_connection", "ansible_become", "ansible_become_user",
-      "ansible_become_method", "ansible_private_key_file", "ansible_ssh_private_key_file");
+      "ansible_sudo_user", "ansible_become_method", "ansible_private_key_file", "ansible_ssh_private_key_file");
   private static final Set<String> SSH = Set.of("ssh", "smart", "paramiko", "paramiko_ssh", "openssh",
       "ansible.builtin.ssh", "ansible.builtin.paramiko_ssh");
   private static final Set<String> LOCAL = Set.of("local", "ansible.builtin.local");
 
   static Connection of(String node, Map<String, Variable> variables, Diagnostics diagnostics) {
     return new Reader(node, variables, diagnostics).read();
+  }
+
+  /** @param value of a variable, by name */
+  static boolean isLocal(String node, Function<String, Optional<Object>> value) {
+    return value.apply("ansible_connection").map(LOCAL::contains).orElseGet(() -> node.equals("localhost")
+        && Stream
+            .of("ansible_ssh_host", "ansible_host", "ansible_ssh_port", "ansible_port", "ansible_ssh_user",
+                "ansible_user")
+            .map(value).allMatch(Optional::isEmpty));
   }
 
   private record Reader(String node, Map<String, Variable> variables, Diagnostics diagnostics) {
@@ -44,17 +54,10 @@ record Connection(HostAddress address, Optional<String> become) {
     }
 
     private boolean local() {
-      var said = said("ansible_connection");
-      if (said.isEmpty()) {
-        return node.equals("localhost") && said("ansible_ssh_host", "ansible_host", "ansible_ssh_port", "ansible_port",
-            "ansible_ssh_user", "ansible_user").isEmpty();
-      }
-      var kind = value(said.get());
-      if (!LOCAL.contains(kind) && !SSH.contains(kind)) {
-        wrong(said.get(), "expected `ssh` or `local`",
-            "Enable SSH on the node, or remove the node from this inventory.");
-      }
-      return LOCAL.contains(kind);
+      said("ansible_connection").filter(said -> !LOCAL.contains(value(said)) && !SSH.contains(value(said)))
+          .ifPresent(said -> wrong(said, "expected `ssh` or `local`",
+              "Enable SSH on the node, or remove the node from this inventory."));
+      return isLocal(node, name -> said(name).flatMap(Variable::value));
     }
 
     private void method() {
@@ -65,7 +68,7 @@ record Connection(HostAddress address, Optional<String> become) {
 
     private Optional<String> become() {
       return first(Values::truth, "expected `true` or `false`", "ansible_become").filter(yes -> yes)
-          .map(yes -> text("ansible_become_user").orElse("root"));
+          .map(yes -> text("ansible_sudo_user", "ansible_become_user").orElse("root"));
     }
 
     private Optional<Path> identity() {

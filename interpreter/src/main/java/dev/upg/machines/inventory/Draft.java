@@ -6,6 +6,7 @@ import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.Span;
 import dev.upg.machines.vault.VaultKeys;
 
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,11 @@ final class Draft {
     return nodes.computeIfAbsent(name, n -> new DraftNode(n, at));
   }
 
+  /** Records the file that has just been read as that of its new nodes. */
+  void listedIn(Path file) {
+    nodes.values().forEach(node -> node.file = node.file.or(() -> Optional.of(file)));
+  }
+
   /** Puts hosts into a group. Of a host that was there before the port doesn't count, as in Ansible; its variables do. */
   void hosts(DraftGroup group, HostPattern hosts, Map<String, Setting> settings, Span at) {
     for (var name : hosts.names()) {
@@ -47,9 +53,10 @@ final class Draft {
       hosts.port().ifPresent(port -> {
         var setting = Setting.of("ansible_port", Optional.of(port), at);
         if (isNew) {
-          node.settings.put(setting.name(), setting);
+          node.settings.add(setting);
         } else if (!settings.containsKey(setting.name())
-            && !Optional.ofNullable(node.settings.get(setting.name())).flatMap(Setting::value)
+            && !node.settings.reversed().stream().filter(other -> other.name().equals(setting.name())).findFirst()
+                .flatMap(Setting::value)
                 .equals(setting.value())) {
           diagnostics.add(Diagnostic.warning(Code.INVENTORY_SYNTAX, "This port for `" + name + "` is ignored", at,
               "as in Ansible, `:PORT` only applies where a host is first listed")
@@ -57,17 +64,17 @@ final class Draft {
         }
       });
       group.add(node);
-      node.settings.putAll(settings);
+      node.settings.addAll(settings.values());
     }
   }
 
   /** Sets a group's variable; {@code ansible_group_priority} changes the group instead, as in Ansible. */
   void set(DraftGroup group, Setting setting) {
     if (!setting.name().equals("ansible_group_priority")) {
-      group.settings.put(setting.name(), setting);
+      group.settings.add(setting);
       return;
     }
-    var number = Values.wholeNumber(setting.value().orElse(""));
+    var number = Values.wholeNumber(setting.value().map(Numeral::unspelled).orElse(""));
     if (number.isPresent()) {
       group.priority = number.get();
     } else {

@@ -1,10 +1,9 @@
 package dev.upg.machines.inventory;
 
 import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** A group while its files are being read. Identity, not equality, tells groups apart. */
@@ -13,7 +12,8 @@ final class DraftGroup {
   final Set<DraftNode> nodes = new LinkedHashSet<>();
   final Set<DraftGroup> parents = new LinkedHashSet<>();
   final Set<DraftGroup> children = new LinkedHashSet<>();
-  final Map<String, Setting> settings = new LinkedHashMap<>();
+  /** The strongest last. */
+  final List<Setting> settings = new ArrayList<>();
   /** Among groups of one depth the larger one is stronger. */
   long priority = 1;
 

@@ -2,9 +2,11 @@ package dev.upg.machines.inventory;
 
 import dev.upg.language.source.Span;
 
-import java.util.LinkedHashMap;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
-import java.util.Map;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** A node while its files are being read. */
@@ -12,7 +14,10 @@ final class DraftNode {
   final String name;
   final Span origin;
   final Set<DraftGroup> groups = new LinkedHashSet<>();
-  final Map<String, Setting> settings = new LinkedHashMap<>();
+  /** The strongest last. */
+  final List<Setting> settings = new ArrayList<>();
+  /** The file that lists it first, if that is known. */
+  Optional<Path> file = Optional.empty();
 
   DraftNode(String name, Span origin) {
     this.name = name;

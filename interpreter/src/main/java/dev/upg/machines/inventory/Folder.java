@@ -12,6 +12,14 @@ import java.util.List;
 final class Folder {
   private Folder() {}
 
+  static boolean isSame(Path one, Path other) {
+    try {
+      return Files.isSameFile(one, other);
+    } catch (IOException missing) {
+      return false;
+    }
+  }
+
   static List<Path> entries(Path folder, Diagnostics diagnostics) {
     try (var entries = Files.list(folder)) {
       return entries.sorted(Comparator.comparing(path -> path.getFileName().toString())).toList();

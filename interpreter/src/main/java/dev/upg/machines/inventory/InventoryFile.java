@@ -1,12 +1,12 @@
 package dev.upg.machines.inventory;
 
-import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.machines.vault.VaultText;
+import org.yaml.snakeyaml.nodes.MappingNode;
 
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -21,19 +21,14 @@ final class InventoryFile {
   static void read(SourceFile file, Draft draft, Diagnostics diagnostics) {
     var first = firstLine(file);
     var name = file.name().toLowerCase(Locale.ROOT);
-    if (file.text().startsWith("#!")) {
-      refuse(file, 2, "`" + file.name() + "` is an inventory script", "upg doesn't run inventory scripts", diagnostics);
-    } else if (file.text().startsWith(VaultText.HEADER)) {
+    if (file.text().startsWith(VaultText.HEADER)) {
       diagnostics.add(Unusable.secretHosts(new Span(file, 0, VaultText.HEADER.length())));
-    } else if (name.endsWith(".toml")) {
-      refuse(file, 0, "`" + file.name() + "` is TOML, which upg doesn't support",
-          "expected an Ansible INI or YAML inventory",
-          diagnostics);
     } else if (YAML_NAME.matcher(name).matches() || YAML_LINE.matcher(first).matches()) {
       new YamlReader(file, draft, diagnostics).read();
     } else {
       new IniReader(file, draft, diagnostics).read();
     }
+    draft.listedIn(Path.of(file.name()));
   }
 
   /** The first line that isn't blank or a comment, or an empty text. */
@@ -47,8 +42,21 @@ final class InventoryFile {
     return "";
   }
 
-  private static void refuse(SourceFile file, int length, String title, String label, Diagnostics diagnostics) {
-    diagnostics.add(Diagnostic.error(Code.INVENTORY_SYNTAX, title, new Span(file, 0, length), label)
-        .help(YamlReader.SAVE_AS_LIST.formatted(file.name())));
+  /** A script, a plugin's configuration, or TOML: only Ansible reads these. */
+  static boolean needsAnsible(SourceFile file) {
+    if (file.text().startsWith("#!") || file.name().toLowerCase(Locale.ROOT).endsWith(".toml")) {
+      return true;
+    }
+    var yaml = new YamlText(file, new Diagnostics());
+    return file.text().contains("plugin") && yaml.root().orElse(null) instanceof MappingNode root
+        && yaml.entries(root, true).get("plugin") instanceof YamlText.Entry plugin
+        && YamlText.scalar(plugin.value()).filter(name -> !name.isEmpty()).isPresent();
+  }
+
+  /** An {@code .ini} file with nothing but {@code key = value} in plain sections, such as an inventory script's own settings. */
+  static boolean isSettings(SourceFile file) {
+    var lines = file.text().lines().map(String::strip).filter(line -> !line.matches("|[#;].*|\\[[^:]*]")).toList();
+    return file.name().endsWith(".ini") && !lines.isEmpty()
+        && lines.stream().allMatch(line -> line.matches("[\\w.-]+\\s*(=|: ).*"));
   }
 }

@@ -9,26 +9,26 @@ import dev.upg.language.source.Span;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads an inventory, files or folders of files, with the {@code group_vars} and {@code host_vars} beside it. */
 public final class InventoryReader {
-  /** What Ansible passes over in an inventory folder; {@code .ini} and {@code .cfg} are settings of programs there. */
-  private static final List<String> PASSED_OVER = List.of(".pyc", ".pyo", ".swp", ".bak", "~", ".rpm", ".md", ".txt",
-      ".rst", ".orig", ".ini", ".cfg", ".retry");
   private static final Set<String> VARIABLE_FOLDERS = Set.of("group_vars", "host_vars", "vars_plugins");
 
   private final Diagnostics found = new Diagnostics();
   private final InventoryUse use;
   private final Draft draft;
+  private final ProjectSettings project;
+  private final List<SourceFile> sources = new ArrayList<>();
 
   private InventoryReader(InventoryUse use) {
     this.use = use;
+    this.project = new ProjectSettings(use.config());
     this.draft = new Draft(use.keys(), found);
   }
 
@@ -54,6 +54,15 @@ public final class InventoryReader {
     for (var path : paths) {
       source(path).ifPresent(files::add);
     }
+    if (sources.stream().anyMatch(InventoryFile::needsAnsible)) {
+      new AnsibleExport(use, found).read(paths, sources, draft);
+    } else {
+      sources.forEach(file -> InventoryFile.read(file, draft, found));
+    }
+    if (use.purpose() == InventoryUse.Purpose.RUN) {
+      project.check(paths, draft, found);
+      warnOfUnreadVariables(folders(paths));
+    }
     if (files.size() < paths.size()) {
       return Optional.empty();
     }
@@ -75,17 +84,33 @@ public final class InventoryReader {
     sameNames();
     // After errors too: the files of variables are looked through in the same go.
     var variables = folders(paths).stream().map(folder -> new VariableFiles(folder, use.keys(), found)).toList();
-    return Optional.of(new Resolver(draft, variables).resolve(at));
+    return Optional.of(new Resolver(draft, variables, use, project).resolve(at));
   }
 
   /** Where the files of variables lie: each folder once, at its last place, as that is the strongest. */
   private List<Path> folders(List<Path> paths) {
-    var folders = new LinkedHashSet<Path>();
-    use.playbookFolder().ifPresent(folders::add);
-    for (var path : paths.reversed()) {
-      folders.add(Files.isDirectory(path) ? path : path.resolveSibling(""));
+    var known = new HashSet<Path>();
+    return Stream
+        .concat(use.playbookFolder().stream(),
+            paths.reversed().stream().map(path -> Files.isDirectory(path) ? path : path.resolveSibling("")))
+        .filter(folder -> known.add(folder.toAbsolutePath().normalize())).toList().reversed();
+  }
+
+  private void warnOfUnreadVariables(List<Path> folders) {
+    for (var name : List.of("group_vars", "host_vars")) {
+      var here = use.config().directory().resolve(name);
+      if (Files.isDirectory(here) && folders.stream().noneMatch(folder -> Folder.isSame(folder.resolve(name), here))) {
+        found.add(TextFile
+            .unreadable("`" + name
+                + "` in the current directory isn't read: it is next to neither the playbook nor the inventory")
+            .asWarning()
+            .help("Link it there, or copy the playbook here. A ready-made playbook that is run by its name reads it."));
+      }
     }
-    return List.copyOf(folders).reversed();
+    folders.stream().map(folder -> folder.resolve("vars_plugins")).filter(Files::isDirectory)
+        .forEach(plugins -> found.add(TextFile
+            .unreadable("upg doesn't run the plugins in `" + plugins + "`").asWarning()
+            .help("If the playbook needs their variables, use an export: `ansible-inventory --list > hosts.json`.")));
   }
 
   /** Reads one file, or all files of a folder; empty when there is nothing to read. */
@@ -98,8 +123,8 @@ public final class InventoryReader {
       return Optional.empty();
     }
     if (!Files.isDirectory(path)) {
-      var text = TextFile.read(path, found);
-      text.ifPresent(file -> InventoryFile.read(file, draft, found));
+      var text = text(path);
+      text.ifPresent(sources::add);
       return text;
     }
     if (readFolder(path) == 0) {
@@ -118,21 +143,38 @@ public final class InventoryReader {
       if (name.startsWith(".") || VARIABLE_FOLDERS.contains(name)) {
         continue;
       }
-      if (PASSED_OVER.stream().anyMatch(name.toLowerCase(Locale.ROOT)::endsWith)) {
-        if (name.endsWith(".ini") || name.endsWith(".cfg")) {
-          found.add(Diagnostic.warning(Code.INVENTORY_SYNTAX, "`" + entry + "` is ignored",
-              new Span(TextFile.named(entry), 0, 0),
-              "as in Ansible, `.ini` and `.cfg` files in an inventory directory are skipped")
-              .help("If it lists hosts, remove the file extension."));
+      if (project.skips(name, found)) {
+        if (name.endsWith(".cfg") && !name.equals("ansible.cfg")) {
+          ignored(entry, "as in Ansible, `.cfg` files in an inventory directory are skipped",
+              "If it lists hosts, remove the file extension.");
         }
       } else if (Files.isDirectory(entry)) {
         count += readFolder(entry);
       } else {
         count++;
-        TextFile.read(entry, found).ifPresent(text -> InventoryFile.read(text, draft, found));
+        var text = text(entry);
+        if (text.filter(InventoryFile::isSettings).isPresent()) {
+          ignored(entry, "it has settings, but no hosts",
+              "Move it, or list it in `inventory_ignore_patterns` in ansible.cfg.");
+        } else {
+          text.ifPresent(sources::add);
+        }
       }
     }
     return count;
+  }
+
+  private void ignored(Path file, String why, String help) {
+    found.add(Diagnostic
+        .warning(Code.INVENTORY_SYNTAX, "`" + file + "` is ignored", new Span(TextFile.named(file), 0, 0), why)
+        .help(help));
+  }
+
+  /** A compiled inventory program counts as a script. */
+  private Optional<SourceFile> text(Path file) {
+    return TextFile.isBinaryProgram(file)
+        ? Optional.of(new SourceFile(file.toString(), "#!"))
+        : TextFile.read(file, found);
   }
 
   private void sameNames() {

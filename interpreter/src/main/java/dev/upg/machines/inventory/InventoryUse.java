@@ -1,5 +1,6 @@
 package dev.upg.machines.inventory;
 
+import dev.upg.machines.ansible.AnsibleConfig;
 import dev.upg.machines.vault.VaultKeys;
 
 import java.nio.file.Path;
@@ -11,7 +12,13 @@ import java.util.Optional;
  * @param playbookFolder whose {@code group_vars} and {@code host_vars} count, too, as for {@code ansible-playbook}
  * @param keys for what Ansible Vault has encrypted
  */
-public record InventoryUse(Optional<Path> playbookFolder, VaultKeys keys) {
+public record InventoryUse(Optional<Path> playbookFolder, VaultKeys keys, AnsibleConfig config, Purpose purpose) {
+  /** Only {@code RUN} refuses Ansible's settings. {@code EDIT} runs no inventory plugin: opening a file must not run the project's programs. */
+  public enum Purpose {
+    RUN, LINT, EDIT
+  }
+
   /** The inventory by itself. */
-  public static final InventoryUse ALONE = new InventoryUse(Optional.empty(), VaultKeys.NONE);
+  public static final InventoryUse ALONE = new InventoryUse(Optional.empty(), VaultKeys.NONE, AnsibleConfig.NONE,
+      Purpose.RUN);
 }

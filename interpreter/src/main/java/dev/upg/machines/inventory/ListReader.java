@@ -57,7 +57,7 @@ final class ListReader {
       }
     }
     if (sections.get("vars") instanceof Entry vars && vars.value() instanceof MappingNode mapping) {
-      values.settings(mapping).values().forEach(setting -> draft.set(group, setting));
+      settings(mapping).forEach(setting -> draft.set(group, setting));
     }
   }
 
@@ -69,16 +69,23 @@ final class ListReader {
 
   private void variables(Entry host) {
     if (host.value() instanceof MappingNode mapping) {
-      draft.node(host.name(), text.span(host.key())).settings.putAll(values.settings(mapping));
+      draft.node(host.name(), text.span(host.key())).settings.addAll(settings(mapping));
     } else {
       wrong(host.value(), "Invalid variables for `" + host.name() + "`", "a mapping");
     }
   }
 
+  /** An export has lost the spelling of its numbers: {@code 3.1} may have been {@code 3.10}. */
+  private List<Setting> settings(MappingNode mapping) {
+    return values.settings(mapping).values().stream()
+        .map(one -> new Setting(one.name(), one.value().map(Numeral::unspelled), one.origin(), one.problem())).toList();
+  }
+
   private List<Node> names(Node node) {
     if (node instanceof SequenceNode list
-        && list.getValue().stream().allMatch(item -> YamlText.scalar(item).isPresent())) {
-      return list.getValue();
+        && list.getValue().stream().map(YamlValues::withoutUnsafe)
+            .allMatch(item -> YamlText.scalar(item).isPresent())) {
+      return list.getValue().stream().map(YamlValues::withoutUnsafe).toList();
     }
     wrong(node, "Invalid `hosts` or `children` in an exported inventory", "a list of names");
     return List.of();

@@ -81,7 +81,7 @@ final class PythonLiteral {
       case '+', '-' -> {
         at++;
         space();
-        yield number(next == '-' ? "-" : "");
+        yield number(String.valueOf(next));
       }
       case '\'', '"' -> strings();
       default -> next == '.' || Character.isDigit(next) ? number("") : word();
@@ -119,11 +119,11 @@ final class PythonLiteral {
     var digits = number.group().replace("_", "");
     try {
       if (number.group("float") != null) {
-        return Double.valueOf(sign + digits);
+        return Numeral.of(Double.valueOf(sign + digits), sign + number.group());
       }
-      return digits.length() > 1 && Character.isLetter(digits.charAt(1))
+      return Numeral.of(digits.length() > 1 && Character.isLetter(digits.charAt(1))
           ? Long.valueOf(sign + digits.substring(2), radix(digits.charAt(1)))
-          : Long.valueOf(sign + digits);
+          : Long.valueOf(sign + digits), sign + number.group());
     } catch (NumberFormatException e) {
       throw new NoLiteral();
     }

@@ -1,9 +1,9 @@
 package dev.upg.machines.inventory;
 
-import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.Span;
 
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,11 +18,16 @@ import java.util.Optional;
 final class Resolver {
   private final Draft draft;
   private final List<VariableFiles> files;
+  private final InventoryUse use;
+  private final ProjectSettings project;
+  private final Map<String, List<String>> members = new LinkedHashMap<>();
   private final Map<DraftGroup, Integer> depths = new HashMap<>();
   private final Map<String, List<FileVariables>> groupFiles = new HashMap<>();
 
   /** @param files those of each folder, the strongest last */
-  Resolver(Draft draft, List<VariableFiles> files) {
+  Resolver(Draft draft, List<VariableFiles> files, InventoryUse use, ProjectSettings project) {
+    this.use = use;
+    this.project = project;
     this.draft = draft;
     this.files = List.copyOf(files);
   }
@@ -38,11 +43,23 @@ final class Resolver {
     placeUngrouped(all);
     draft.groups.keySet().forEach(name -> groupFiles.put(name,
         files.stream().map(folder -> folder.ofGroup(name)).toList()));
-    var nodes = new LinkedHashMap<DraftNode, InventoryNode>();
-    draft.nodes.values().forEach(node -> nodes.put(node, node(node)));
+    draft.groups.forEach((name, group) -> members.put(name,
+        group.withDescendants().stream().flatMap(part -> part.nodes.stream()).map(node -> node.name).distinct()
+            .toList()));
+    var settings = new LinkedHashMap<String, Map<String, Setting>>();
+    var closed = new HashMap<String, List<VaultFile>>();
+    draft.nodes.forEach((name, node) -> {
+      var written = written(node);
+      settings.put(name, effective(name, written.settings()));
+      closed.put(name, written.closed());
+    });
+    var templates = new Templates(settings, this::special, use.config()::environment);
+    var nodes = new LinkedHashMap<String, InventoryNode>();
+    draft.nodes.forEach((name, node) -> nodes.put(name, node(node, settings.get(name), closed.get(name), templates)));
     var groups = new LinkedHashMap<String, List<InventoryNode>>();
-    draft.groups.values().forEach(group -> groups.put(group.name, members(group, nodes)));
-    return new Inventory(List.copyOf(nodes.values()), groups, file);
+    members.forEach((group, names) -> groups.put(group, names.stream().map(nodes::get).toList()));
+    return new Inventory(List.copyOf(nodes.values()), groups, file, project.summary(),
+        () -> new Resolver(draft, files, use, project).resolve(file));
   }
 
   /** {@code ungrouped} has exactly the nodes that no other group has, wherever their lines stood. */
@@ -59,40 +76,63 @@ final class Resolver {
     }
   }
 
-  private static List<InventoryNode> members(DraftGroup group, Map<DraftNode, InventoryNode> nodes) {
-    var members = new LinkedHashSet<InventoryNode>();
-    group.withDescendants().forEach(part -> part.nodes.forEach(node -> members.add(nodes.get(node))));
-    return List.copyOf(members);
+  /** Ansible's "special variables" that need no play. */
+  private Optional<Object> special(String name, String variable) {
+    var node = draft.nodes.get(name);
+    return switch (variable) {
+      case "inventory_hostname" -> Optional.of(name);
+      case "inventory_hostname_short" -> Optional.of(name.matches("\\d+(\\.\\d+){3}") ? name : name.split("\\.", 2)[0]);
+      case "groups" -> Optional.of(members);
+      case "group_names" -> Optional.of(groupsOf(node).stream().skip(1).map(group -> group.name).sorted().toList());
+      case "inventory_file" -> node.file.map(Resolver::absolute);
+      case "inventory_dir" -> node.file.map(file -> absolute(file.resolveSibling("")));
+      case "playbook_dir" -> use.playbookFolder().map(Resolver::absolute);
+      default -> Optional.empty();
+    };
   }
 
-  private InventoryNode node(DraftNode node) {
+  static String absolute(Path path) {
+    return path.toAbsolutePath().normalize().toString();
+  }
+
+  private FileVariables written(DraftNode node) {
     var effective = new FileVariables();
     var groups = groupsOf(node);
-    groups.forEach(group -> effective.settings().putAll(group.settings));
+    groups.forEach(group -> effective.settings().addAll(group.settings));
     groupFiles.get(Draft.ALL).forEach(effective::add);
     for (int folder = 0; folder < files.size(); folder++) {
       for (var group : groups.subList(1, groups.size())) {
         effective.add(groupFiles.get(group.name).get(folder));
       }
     }
-    effective.settings().putAll(node.settings);
+    effective.settings().addAll(node.settings);
     files.forEach(folder -> effective.add(folder.ofHost(node.name)));
+    return effective;
+  }
+
+  private Map<String, Setting> effective(String node, List<Setting> written) {
+    var settings = new LinkedHashMap<String, Setting>();
+    boolean merges = project.mergesMaps();
+    written.forEach(setting -> settings.merge(setting.name(), setting,
+        (weaker, stronger) -> merges ? stronger.over(weaker) : stronger));
+    project.complete(settings,
+        Connection.isLocal(node, name -> Optional.ofNullable(settings.get(name)).flatMap(Setting::value)));
+    return settings;
+  }
+
+  private static InventoryNode node(DraftNode node, Map<String, Setting> settings, List<VaultFile> closed,
+      Templates templates) {
     var variables = new LinkedHashMap<String, Variable>();
     var problems = new Diagnostics();
-    var references = new References(effective.settings(), node);
-    effective.settings().values().stream().map(references::follow).forEach(setting -> {
-      var problem = Connection.USED.contains(setting.name())
-          ? setting.problemOfAddress()
-          : Optional.<Diagnostic>empty();
-      if (problem.isPresent()) {
-        problems.add(problem.get());
-      } else {
-        variables.put(setting.name(), setting.variable());
-      }
+    settings.forEach((name, setting) -> {
+      var variable = new Variable(setting, () -> templates.result(node.name, setting));
+      Optional.of(variable).filter(any -> Connection.USED.contains(name))
+          .flatMap(any -> setting.problem().or(() -> Unusable.forAddress(variable)))
+          .ifPresentOrElse(problems::add, () -> variables.put(name, variable));
     });
     var connection = Connection.of(node.name, variables, problems);
     return new InventoryNode(node.name, variables, connection.address(), connection.become(), node.origin,
-        problems.sorted(), effective.closed());
+        problems.sorted(), closed);
   }
 
   /** All groups above a node, the weakest first; {@code all} has depth 0 and so comes first. */

@@ -7,6 +7,7 @@ import dev.upg.language.source.OtherEncoding;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -15,23 +16,24 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the inventory's files and says in words why one can't be read. */
 final class TextFile {
   /** An inventory of a thousand nodes has some hundred KiB. */
-  private static final long MAX_BYTES = 16 << 20;
+  private static final int MAX_BYTES = 16 << 20;
 
   private TextFile() {}
 
   static Optional<SourceFile> read(Path path, Diagnostics diagnostics) {
     byte[] bytes;
-    try {
-      if (Files.size(path) > MAX_BYTES) {
+    try (var in = Files.newInputStream(path)) {
+      bytes = in.readNBytes(MAX_BYTES + 1);
+      if (bytes.length > MAX_BYTES) {
         diagnostics.add(unreadable("`" + path + "` is larger than 16 MiB")
             .help("That is too large for an inventory. Check the path."));
         return Optional.empty();
       }
-      bytes = Files.readAllBytes(path);
     } catch (AccessDeniedException e) {
       diagnostics.add(
           unreadable("Can't read `" + path + "`: permission denied")
@@ -43,6 +45,18 @@ final class TextFile {
       return Optional.empty();
     }
     return decode(path.toString(), bytes, diagnostics);
+  }
+
+  /** ELF or Mach-O. */
+  static boolean isBinaryProgram(Path path) {
+    if (!Files.isRegularFile(path) || !Files.isExecutable(path)) {
+      return false;
+    }
+    try (var in = new DataInputStream(Files.newInputStream(path))) {
+      return Set.of(0x7f454c46, 0xcffaedfe, 0xcafebabe).contains(in.readInt());
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** Stands for a file that isn't read, so that messages can point at it. */

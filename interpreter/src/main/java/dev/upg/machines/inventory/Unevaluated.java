@@ -9,8 +9,10 @@ import java.util.Optional;
  * @param reference the variable that it is, which no file in clear has
  */
 public record Unevaluated(String why, Optional<String> reference) {
+  public static final String REMEDY = "Define what it needs, or override the variable in `host_vars` or in a second `-i` inventory.";
+
   @Override
   public String toString() {
-    return "not evaluated by upg";
+    return "not evaluated: " + why;
   }
 }

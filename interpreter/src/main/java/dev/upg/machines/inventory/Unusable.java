@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Values that can't be used, or not for all purposes: templates, and what is encrypted. */
+/** Values that can't be used, or not for all purposes: unknown tags, and what is encrypted. */
 final class Unusable {
   private Unusable() {}
 
@@ -22,18 +22,20 @@ final class Unusable {
     return switch (value) {
       case null -> Optional.empty();
       case String text when text.startsWith(VaultText.HEADER) -> Optional.of(vault(name, at));
-      case String text when text.contains("{{") || text.contains("{%") -> Optional.of(jinja(name, at));
       case List<?> list -> list.stream().flatMap(item -> inside(name, item, at).stream()).findFirst();
       case Map<?, ?> map -> map.values().stream().flatMap(item -> inside(name, item, at).stream()).findFirst();
       case Object other -> Optional.empty();
     };
   }
 
-  static Diagnostic jinja(String name, Span at) {
-    return Diagnostic
-        .error(Code.BAD_NODE_VARIABLE, "`" + name + "` is a Jinja template, which upg doesn't evaluate", at,
-            "only Ansible can evaluate this")
-        .help("Use a literal value. If Ansible needs the template, keep a separate inventory for upg.");
+  /** Why a variable can't say how a node is reached. */
+  static Optional<Diagnostic> forAddress(Variable variable) {
+    return variable.value().map(value -> switch (value) {
+      case Vaulted secret -> secretAddress(variable.name(), variable.origin());
+      case Unevaluated template -> Diagnostic.error(Code.BAD_NODE_VARIABLE, "Can't evaluate `" + variable.name() + "`",
+          variable.origin(), template.why()).help(Unevaluated.REMEDY);
+      default -> null;
+    });
   }
 
   private static Diagnostic vault(String name, Span at) {

@@ -13,9 +13,8 @@ final class UnusedVariables {
 
   static void report(Map<String, Variable> variables, Diagnostics diagnostics) {
     for (var variable : variables.values()) {
-      if (variable.value().isPresent()) {
-        remedy(variable).ifPresent(help -> diagnostics.add(warning(variable).help(help)));
-      }
+      remedy(variable).filter(any -> variable.value().isPresent())
+          .ifPresent(help -> diagnostics.add(warning(variable).help(help)));
     }
   }
 

@@ -102,7 +102,7 @@ final class VariableFiles {
     if (file.text().startsWith(VaultText.HEADER)) {
       var encrypted = new VaultFile(file, keys);
       try {
-        variables.settings().putAll(encrypted.openUnattended());
+        variables.settings().addAll(encrypted.openUnattended().values());
       } catch (VaultFailure e) {
         // It is told to those who look for something in it.
         variables.closed().add(encrypted);
@@ -112,7 +112,7 @@ final class VariableFiles {
     var text = new YamlText(file, diagnostics);
     text.root().ifPresent(root -> {
       if (root instanceof MappingNode mapping) {
-        variables.settings().putAll(new YamlValues(text, keys).settings(mapping));
+        variables.settings().addAll(new YamlValues(text, keys).settings(mapping).values());
       } else if (!YamlText.isNull(root)) {
         text.report(text.firstLine(text.span(root)), "A variables file must be a mapping",
             "found " + YamlReader.kind(root),

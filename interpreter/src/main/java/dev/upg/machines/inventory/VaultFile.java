@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A file of variables that Ansible Vault has encrypted as a whole. */
 public final class VaultFile {
@@ -46,7 +47,21 @@ public final class VaultFile {
         throw e;
       }
     }
-    return Optional.ofNullable(settings.get().get(name)).map(Setting::variable);
+    return Optional.ofNullable(settings.get().get(name))
+        .map(setting -> new Variable(setting, () -> new Templates.Result(
+            setting.usable().map(value -> Values.mapLeaves(value, leaf -> leaf instanceof Template
+                ? new Unevaluated("a template in an encrypted file needs `--vault-password-file`", Optional.empty())
+                : leaf)),
+            Set.of())));
+  }
+
+  /** Whether a password that was typed after the inventory was read opens it. */
+  public boolean opensNow() {
+    try {
+      return keys.hasTyped() && openUnattended() != null;
+    } catch (VaultFailure e) {
+      return false;
+    }
   }
 
   /** All of it, if that can be had without asking a person. */

@@ -1,7 +1,6 @@
 package dev.upg.machines.inventory;
 
 import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
 
 /** What YAML's parser found wrong, in words for people who write inventories. */
 record YamlProblem(String label, String help) {
@@ -46,12 +45,5 @@ record YamlProblem(String label, String help) {
     }
     return new YamlProblem(said.contains("<") ? "unexpected here" : said,
         "Check the indentation and quotes near this line.");
-  }
-
-  /** Limits against files made to fill the memory. */
-  static String limit(YAMLException e, int nesting) {
-    return String.valueOf(e.getMessage()).contains("aliases")
-        ? "more than 1000 aliases (`*name`)"
-        : "nested deeper than " + nesting + " levels";
   }
 }

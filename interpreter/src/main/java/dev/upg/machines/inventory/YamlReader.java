@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
 
 /** Reads one file of Ansible's YAML form, or the JSON that {@code ansible-inventory --list} prints, into a draft. */
 final class YamlReader {
-  static final String SAVE_AS_LIST = "Export the inventory and use that file: `ansible-inventory -i %s --list > hosts.json`.";
   /** {@code [name]}: in YAML a list of one, which no inventory is. */
   private static final Pattern INI_SECTION = Pattern.compile("\\[[^:,\\[\\]{\"'\\s]+(:\\w+)?]\\s*(#.*)?");
   private static final List<String> SECTIONS = List.of("hosts", "children", "vars");
@@ -56,12 +55,7 @@ final class YamlReader {
         return;
       }
       var groups = text.entries(mapping, false);
-      var plugin = groups.get("plugin");
-      if (plugin != null && YamlText.scalar(plugin.value()).isPresent()) {
-        text.report(text.span(plugin), "`" + file.name() + "` configures an inventory plugin",
-            "upg doesn't run inventory plugins",
-            SAVE_AS_LIST.formatted(file.name()));
-      } else if (groups.get("_meta") != null) {
+      if (groups.get("_meta") != null) {
         new ListReader(text, values, draft).read(groups);
       } else {
         groups.values().forEach(entry -> group(entry, Optional.empty()));

@@ -5,8 +5,6 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -17,7 +15,6 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.reader.ReaderException;
 
-import java.io.StringReader;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -33,8 +30,6 @@ final class YamlText {
   /** A key of a mapping with its value. */
   record Entry(String name, Node key, Node value) {}
 
-  private static final int MAX_NESTING = 60;
-
   private final SourceFile file;
   private final Diagnostics diagnostics;
   private final boolean wide;
@@ -47,12 +42,8 @@ final class YamlText {
 
   /** The file's only document; empty for an empty file or after a report. */
   Optional<Node> root() {
-    var options = new LoaderOptions();
-    options.setCodePointLimit(Integer.MAX_VALUE);
-    options.setMaxAliasesForCollections(1000);
-    options.setNestingDepthLimit(MAX_NESTING);
     try {
-      return Optional.ofNullable(new Yaml(options).compose(new StringReader(file.text())));
+      return YamlDocument.compose(file.text());
     } catch (MarkedYAMLException e) {
       var mark = e.getProblemMark() == null ? e.getContextMark() : e.getProblemMark();
       var words = YamlProblem.of(e);
@@ -62,7 +53,7 @@ final class YamlText {
       report(new Span(file, place, place), "Invalid YAML", "a control character",
           "Remove the character, or write it as `\\u%04x` in a double-quoted string.".formatted(e.getCodePoint()));
     } catch (YAMLException e) {
-      report(new Span(file, 0, 0), "Invalid YAML", YamlProblem.limit(e, MAX_NESTING),
+      report(new Span(file, 0, 0), "Invalid YAML", e.getMessage(),
           "Use fewer aliases and less nesting.");
     }
     return Optional.empty();
@@ -142,8 +133,8 @@ final class YamlText {
   private void notAName(Node key) {
     var at = span(key);
     if (at.text().startsWith("{")) {
-      report(firstLine(at), "upg doesn't evaluate Jinja templates", "only Ansible can evaluate this",
-          "Use a literal value.");
+      report(firstLine(at), "A template needs quotes", "YAML reads this as a mapping",
+          "Write `\"{{ name }}\"`.");
     } else {
       report(firstLine(at), "Expected a name before `:`", "found a list or mapping", "Write a plain name.");
     }

@@ -18,9 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Turns YAML nodes into variables. One per file: it also holds the limit on what aliases can blow up to. */
+/** Turns YAML nodes into variables. */
 final class YamlValues {
-  private static final int MAX_VALUES = 200_000;
   private static final Set<String> PLAIN_TAGS = Set.of("!unsafe", "!");
   /** What {@code ansible-inventory --list} writes for the tag. */
   private static final String VAULT_KEY = "__ansible_vault";
@@ -28,8 +27,6 @@ final class YamlValues {
   private final YamlText text;
   private final VaultKeys keys;
   private final Set<Node> open = Collections.newSetFromMap(new IdentityHashMap<>());
-  private int values;
-  private boolean tooManyReported;
 
   /** @param keys for what is encrypted */
   YamlValues(YamlText text, VaultKeys keys) {
@@ -53,7 +50,15 @@ final class YamlValues {
   }
 
   private static boolean isUnsafe(Node node) {
-    return node.getTag().getValue().equals("!unsafe");
+    return node.getTag().getValue().equals("!unsafe") || withoutUnsafe(node) != node;
+  }
+
+  /** {@code ansible-inventory --list} writes a string that is no template as a mapping. */
+  static Node withoutUnsafe(Node node) {
+    return node instanceof MappingNode mapping && mapping.getValue().size() == 1
+        && YamlText.scalar(mapping.getValue().getFirst().getKeyNode()).equals(Optional.of("__ansible_unsafe"))
+            ? mapping.getValue().getFirst().getValueNode()
+            : node;
   }
 
   /** The first thing in a value that can't be used. */
@@ -80,15 +85,6 @@ final class YamlValues {
 
   /** Null for YAML's null. */
   private Object value(Node node, Problem problem) {
-    if (++values > MAX_VALUES) {
-      if (!tooManyReported) {
-        tooManyReported = true;
-        text.report(problem.at, "The file has more than " + MAX_VALUES + " values",
-            "each use of an alias counts separately",
-            "Use fewer aliases (`*name`).");
-      }
-      return null;
-    }
     if (!open.add(node)) {
       text.report(problem.at, "`" + problem.name + "` contains itself", "an alias inside its own anchor",
           "Replace the alias with its content.");
@@ -102,14 +98,21 @@ final class YamlValues {
     if (tag.getValue().startsWith("!") && !PLAIN_TAGS.contains(tag.getValue())) {
       problem.tag(tag);
     }
-    var value = switch (node) {
-      case ScalarNode scalar -> YamlScalar.value(scalar.getTag(), scalar.getValue());
+    var value = switch (withoutUnsafe(node)) {
+      case ScalarNode scalar -> scalar(scalar);
       case SequenceNode list -> list(list, problem);
       case MappingNode mapping -> map(mapping, problem);
       default -> null;
     };
     open.remove(node);
     return value;
+  }
+
+  private Object scalar(ScalarNode scalar) {
+    var value = YamlScalar.value(scalar.getTag(), scalar.getValue());
+    return value instanceof String string && open.stream().noneMatch(YamlValues::isUnsafe)
+        ? Template.orText(string)
+        : Numeral.of(value, scalar.getValue());
   }
 
   private Object list(SequenceNode list, Problem problem) {

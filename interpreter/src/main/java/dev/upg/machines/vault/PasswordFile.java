@@ -13,6 +13,9 @@ final class PasswordFile {
   /** Such a program, whatever its ending, is told which password is wanted (Ansible, "Storing passwords in third-party tools"). */
   private static final String CLIENT = ".*-client(\\.[^./]*)?";
 
+  /** A device may never end. */
+  private static final int MAX_BYTES = 1 << 20;
+
   private final String id;
   private final Path file;
   private Optional<byte[]> password = Optional.empty();
@@ -49,8 +52,8 @@ final class PasswordFile {
   }
 
   private byte[] written() throws VaultFailure {
-    try {
-      return notEmpty(stripped(Files.readAllBytes(file), " \t\n\r\f\u000b"));
+    try (var in = Files.newInputStream(file)) {
+      return notEmpty(stripped(in.readNBytes(MAX_BYTES), " \t\n\r\f\u000b"));
     } catch (IOException e) {
       throw new VaultFailure("the password file `" + file + "` "
           + (Files.exists(file) ? "can't be read" : "doesn't exist"));

@@ -37,6 +37,15 @@ public final class VaultKeys {
     this.person = person;
   }
 
+  public synchronized boolean hasTyped() {
+    return !typed.isEmpty();
+  }
+
+  /** The password files as options of an Ansible command. */
+  public List<String> options() {
+    return files.stream().map(file -> "--vault-id=" + file.id() + "@" + file).toList();
+  }
+
   /** With what is known without asking a person. */
   public synchronized String openUnattended(VaultText text) throws VaultFailure {
     var reasons = new ArrayList<String>();

@@ -11,13 +11,11 @@ import dev.upg.language.type.Types;
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.SudoPasswords;
 import dev.upg.machines.inventory.Inventory;
+
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Checks an inventory and parameter values against what a playbook declares, and reports all that is wrong at once. */
 public final class Binder {
@@ -26,7 +24,7 @@ public final class Binder {
   /**
    * @param inventory empty when none was given
    * @param settings parameter values by name: text from the command line, or what a file holds (String, Boolean, Long, Double, List, Map, null)
-   * @param limit names of nodes or groups that loops are limited to; empty: all
+   * @param limit patterns of the nodes that loops are limited to; empty: all
    */
   public static Optional<Bound> bind(CheckedProgram program, Optional<Inventory> inventory,
       Map<String, Object> settings, List<String> limit, Diagnostics diagnostics) {
@@ -51,7 +49,8 @@ public final class Binder {
     var nodes = inventory.map(given -> GroupBinder.bind(program, given, mapped, true, missing, diagnostics));
     var groups = nodes.map(Bound::groups).orElse(Map.of());
     var addresses = nodes.map(Bound::addresses).orElse(Map.of());
-    var limited = limit(inventory, groups, limit, missing > 0, diagnostics);
+    var limited = Optional.of(limit).filter(patterns -> !patterns.isEmpty())
+        .map(patterns -> new Limit(inventory, groups, missing > 0, diagnostics).select(patterns));
     return diagnostics.hasErrors()
         ? Optional.empty()
         : Optional.of(new Bound(program, parameters, groups, addresses, limited,
@@ -119,37 +118,5 @@ public final class Binder {
 
   static boolean holdsSecret(Type type) {
     return Types.holds(type, part -> part == Type.Simple.SECRET);
-  }
-
-  private static Optional<Set<String>> limit(Optional<Inventory> inventory,
-      Map<String, List<Value.NodeRef>> groups, List<String> limit, boolean mayBeGone, Diagnostics diagnostics) {
-    if (limit.isEmpty()) {
-      return Optional.empty();
-    }
-    var names = new HashSet<String>();
-    for (var wanted : limit) {
-      var group = inventory.map(given -> given.groups().get(wanted));
-      if (group.isPresent()) {
-        group.get().forEach(node -> names.add(node.name()));
-      } else if (inventory.flatMap(given -> given.node(wanted)).isPresent()
-          || mayBeGone && !groups.containsKey(wanted)) {
-        names.add(wanted);
-      } else if (!groups.getOrDefault(wanted, List.of()).isEmpty()) {
-        groups.get(wanted).forEach(node -> names.add(node.name()));
-      } else if (wanted.isEmpty()) {
-        diagnostics.add(Diagnostic.error(Code.UNKNOWN_LIMIT, "`--limit` has an empty name")
-            .help("Check for an unset shell variable. Separate nodes and groups with commas: `--limit kv-1,kv-2`."));
-      } else {
-        var known = new TreeSet<String>();
-        inventory.ifPresent(given -> {
-          known.addAll(given.groups().keySet());
-          given.nodes().forEach(node -> known.add(node.name()));
-        });
-        diagnostics.add(Diagnostic.error(Code.UNKNOWN_LIMIT, "Unknown node or group `" + wanted + "` in `--limit`"
-            + Spelling.nearest(wanted, known).map(found -> "; did you mean `" + found + "`?").orElse(""))
-            .help("`upg inventory -i FILE` lists them."));
-      }
-    }
-    return Optional.of(names);
   }
 }

@@ -5,8 +5,6 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Spelling;
-import dev.upg.language.source.Span;
-import dev.upg.language.type.Type;
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.SudoPasswords;
@@ -17,6 +15,7 @@ import dev.upg.machines.inventory.Unevaluated;
 import dev.upg.machines.inventory.Variable;
 import dev.upg.machines.inventory.VaultFile;
 import dev.upg.machines.vault.VaultFailure;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,6 +29,7 @@ import java.util.Set;
 final class GroupBinder {
   private final boolean opensVaults;
   private final Diagnostics diagnostics;
+  private boolean reportedVault;
   /** A node in two groups that both want the same variable is told once. */
   private final Set<String> told = new HashSet<>();
   private final Map<String, InventoryNode> used = new LinkedHashMap<>();
@@ -43,11 +43,23 @@ final class GroupBinder {
   static Bound bind(CheckedProgram program, Inventory inventory, Map<String, List<String>> mapped, boolean opensVaults,
       int missing,
       Diagnostics diagnostics) {
-    var binder = new GroupBinder(opensVaults, diagnostics);
-    var finder = new GroupFinder(program, inventory, mapped, diagnostics);
+    var problems = new Diagnostics();
+    var binder = new GroupBinder(opensVaults, problems);
+    var finder = new GroupFinder(program, inventory, mapped, problems);
     var groups = new LinkedHashMap<String, List<Value.NodeRef>>();
     program.groups().values().forEach(group -> groups.put(group.name(),
         finder.find(group).map(found -> binder.group(group, found, inventory, missing)).orElse(List.of())));
+    var closed = binder.used.values().stream().flatMap(node -> node.closed().stream()).distinct().toList();
+    if (closed.stream().anyMatch(VaultFile::opensNow)) {
+      // The password was typed for one secret, but the file's other variables count as well.
+      return bind(program, inventory.reread().get(), mapped, opensVaults, missing, diagnostics);
+    }
+    problems.sorted().forEach(diagnostics::add);
+    if (opensVaults && !binder.reportedVault) {
+      closed.forEach(file -> diagnostics.add(Diagnostic.warning(Code.BAD_NODE_VARIABLE,
+          "Can't decrypt `" + file.origin().file().name() + "`, so its variables aren't used", file.origin(),
+          "it may override other values and the playbook's defaults").note(file.reason())));
+    }
     NodeProblems.of(binder.used.values()).forEach(diagnostics::add);
     var addresses = new HashMap<String, HostAddress>();
     binder.used.forEach((name, node) -> addresses.put(name, node.address()));
@@ -93,7 +105,7 @@ final class GroupBinder {
           given = secret(source, given, node.closed(), opensVaults);
         }
         if (given.isPresent()) {
-          values.put(name, TypedValue.of(given.get().value(), type));
+          values.put(name, TypedValue.of(given.get().spelled(), type));
         } else if (group.declaration().discovery().isEmpty() && group.defaultOf(name).isEmpty()) {
           if (group.requires(name)) {
             missing.add(name);
@@ -103,7 +115,8 @@ final class GroupBinder {
         }
       } catch (TypedValue.Closed e) {
         if (opensVaults) {
-          var value = given.filter(found -> reference(found).isEmpty());
+          reportedVault = true;
+          var value = given.filter(found -> unevaluated(found).isEmpty());
           diagnostics.add(Diagnostic.error(Code.BAD_NODE_VARIABLE, "Can't decrypt the secret `" + source + "`",
               value.map(Variable::origin).orElseGet(() -> node.closed().getLast().origin()), value.isPresent()
                   ? "encrypted with Ansible Vault"
@@ -114,11 +127,11 @@ final class GroupBinder {
         if (told.add(node.name() + "/" + source)) {
           var found = given.orElseThrow();
           var error = Diagnostic.error(Code.BAD_NODE_VARIABLE,
-              "`" + source + "` of `" + node.name() + "` is not a valid `" + type + "`", found.origin(), e.getMessage())
+              "`" + source + "` of `" + node.name()
+                  + (unevaluated(found).isPresent() ? "` can't be evaluated" : "` is not a valid `" + type + "`"),
+              found.origin(), e.getMessage())
               .related(group.spanOf(name), "declared here");
-          diagnostics.add(found.value().filter(Double.class::isInstance).isPresent() && isVersion(type)
-              ? error.help("Write `" + quoted(source, found.origin()) + "`.")
-              : error);
+          diagnostics.add(unevaluated(found).isPresent() ? error.help(Unevaluated.REMEDY) : error);
         }
       }
     }
@@ -140,18 +153,17 @@ final class GroupBinder {
     return new Value.NodeRef(node.name(), node.address().host(), node.become(), values);
   }
 
-  /** One that stands nowhere else, or as a reference to nothing that does, may be in an encrypted file. */
+  /** One that stands nowhere else, or whose template lacks something, may be in an encrypted file. */
   static Optional<Variable> secret(String name, Optional<Variable> given, List<VaultFile> files, boolean opensVaults)
       throws TypedValue.Closed {
-    var reference = given.flatMap(GroupBinder::reference);
-    return given.isEmpty() || reference.isPresent()
-        ? encrypted(reference.orElse(name), files, opensVaults).or(() -> given)
+    var template = given.flatMap(GroupBinder::unevaluated);
+    return given.isEmpty() || template.isPresent()
+        ? encrypted(template.flatMap(Unevaluated::reference).orElse(name), files, opensVaults).or(() -> given)
         : given;
   }
 
-  private static Optional<String> reference(Variable variable) {
-    return variable.value().filter(Unevaluated.class::isInstance).map(Unevaluated.class::cast)
-        .flatMap(Unevaluated::reference);
+  private static Optional<Unevaluated> unevaluated(Variable variable) {
+    return variable.value().filter(Unevaluated.class::isInstance).map(Unevaluated.class::cast);
   }
 
   private static Optional<Variable> encrypted(String name, List<VaultFile> files, boolean opensVaults)
@@ -170,23 +182,5 @@ final class GroupBinder {
       }
     }
     return Optional.empty();
-  }
-
-  private static boolean isVersion(Type type) {
-    return type == Type.Simple.VERSION || type instanceof Type.OptionalOf(var item) && isVersion(item);
-  }
-
-  /**
-   * A value as a text, in the form of the place where it stands. Behind a host of an INI file the outer quotes are taken off as a shell
-   * does it, before Ansible looks what kind of value it is (its documentation of the inventory plugin `ini`).
-   */
-  private static String quoted(String name, Span value) {
-    var text = '"' + value.text().replaceAll("^['\"]|['\"]$", "") + '"';
-    var before = value.file().text().substring(value.file().lineStart(value.line()), value.start()).replaceAll("\\s",
-        "");
-    if (!before.endsWith("=")) {
-      return name + ": " + text;
-    }
-    return name + "=" + (before.equals(name + "=") ? text : "'" + text + "'");
   }
 }

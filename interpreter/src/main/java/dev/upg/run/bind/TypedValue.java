@@ -4,7 +4,9 @@ import dev.upg.language.type.Type;
 import dev.upg.language.value.Quantities;
 import dev.upg.language.value.Value;
 import dev.upg.language.value.Version;
+import dev.upg.machines.inventory.Numeral;
 import dev.upg.machines.inventory.Unevaluated;
+import dev.upg.machines.inventory.Values;
 import dev.upg.machines.inventory.Vaulted;
 import dev.upg.machines.vault.VaultFailure;
 
@@ -49,6 +51,10 @@ final class TypedValue {
   static Value of(Object given, Type type) throws NotOfType {
     if (given instanceof Unevaluated unevaluated) {
       throw new NotOfType(unevaluated.why());
+    }
+    if (given instanceof Numeral numeral && (type == Type.Simple.INT || type == Type.Simple.FLOAT
+        || type instanceof Type.Literals(var words) && !words.contains(numeral.text()))) {
+      return of(numeral.value(), type);
     }
     if (given instanceof Vaulted vaulted) {
       return secret(vaulted, type);
@@ -105,9 +111,10 @@ final class TypedValue {
       case PERCENT -> new Value.Percent(percent(text));
       case VERSION -> {
         try {
-          // YAML reads 2.5 as a number; 2.10 would have become 2.1, so a version must be quoted there.
+          // A template or an export has lost the spelling.
           if (given instanceof Double) {
-            throw new NotOfType("this is read as a number, so 2.10 would become 2.1");
+            throw new NotOfType(
+                "this has become a number, in which 2.10 and 2.1 are the same: quote it where it is defined");
           }
           yield new Value.VersionNumber(Version.parse(text));
         } catch (IllegalArgumentException e) {
@@ -135,11 +142,7 @@ final class TypedValue {
   }
 
   private static boolean bool(Object given) throws NotOfType {
-    return switch (given.toString()) {
-      case "true", "True", "yes" -> true;
-      case "false", "False", "no" -> false;
-      default -> throw new NotOfType("expected `true` or `false`");
-    };
+    return Values.truth(given).orElseThrow(() -> new NotOfType("expected `true` or `false`"));
   }
 
   private static long integer(String text) throws NotOfType {

@@ -48,8 +48,8 @@ public record PlanFile(Map<String, String> facts, Map<String, String> identity, 
   /** @throws IOException when it can't be read, or isn't a plan; the message is for the user */
   public static PlanFile read(Path file) throws IOException {
     JsonNode json;
-    try {
-      json = MAPPER.readTree(Files.readString(file));
+    try (var in = Files.newBufferedReader(file)) {
+      json = MAPPER.readTree(in);
     } catch (JsonProcessingException e) {
       throw new IOException("not a saved plan (invalid JSON)", e);
     }

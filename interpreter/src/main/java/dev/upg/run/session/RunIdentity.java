@@ -28,6 +28,8 @@ public final class RunIdentity {
   /** Before the name of a file. */
   static final String FILE = "file ";
   private static final String NODE = "node ";
+  /** Earlier releases didn't record it. */
+  private static final String SUDO = "the sudo user";
 
   private RunIdentity() {}
 
@@ -40,6 +42,8 @@ public final class RunIdentity {
       identity.put("group " + group, String.join(" ", nodes.stream().map(Value.NodeRef::name).toList()));
       nodes.forEach(node -> identity.put(NODE + node.name(), shown(node, bound.address(node))));
     });
+    identity.put(SUDO, String.join(", ", bound.groups().values().stream().flatMap(List::stream)
+        .map(node -> node.become().orElse("none")).distinct().sorted().toList()));
     identity.put("limit", bound.limit().map(limit -> String.join(" ", new TreeSet<>(limit))).orElse("none"));
     return identity;
   }
@@ -64,6 +68,7 @@ public final class RunIdentity {
     var files = files(bound);
     var names = new LinkedHashSet<>(before.keySet());
     names.addAll(now.keySet());
+    names.removeIf(name -> name.equals(SUDO) && !before.containsKey(SUDO));
     return names.stream().filter(name -> !name.startsWith(NODE) && !Objects.equals(before.get(name), now.get(name)))
         .map(name -> {
           if (!before.containsKey(name)) {

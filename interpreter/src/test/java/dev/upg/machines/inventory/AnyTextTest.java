@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
+import dev.upg.machines.ansible.AnsibleConfig;
 import dev.upg.machines.vault.VaultKeys;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -55,7 +56,8 @@ class AnyTextTest {
     var diagnostics = new Diagnostics();
     var draft = new Draft(VaultKeys.NONE, diagnostics);
     InventoryFile.read(file, draft, diagnostics);
-    new Resolver(draft, List.of(new VariableFiles(Path.of("no/such/folder"), VaultKeys.NONE, diagnostics)))
+    new Resolver(draft, List.of(new VariableFiles(Path.of("no/such/folder"), VaultKeys.NONE, diagnostics)),
+        InventoryUse.ALONE, new ProjectSettings(AnsibleConfig.NONE))
         .resolve(new Span(file, 0, 0));
     InventoryText.of(diagnostics);
   }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Golden;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.machines.ansible.AnsibleConfig;
 import dev.upg.machines.vault.VaultKeys;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,8 @@ class InventoryReaderTest {
   void readsVariablesBesideThePlaybookAsAnsibleDoes() throws IOException {
     var playbooks = CASES.resolve("playbook");
     var inventory = InventoryReader.read(List.of(playbooks.resolve("inventories/prod/hosts")),
-        new InventoryUse(Optional.of(playbooks), VaultKeys.NONE), new Diagnostics()).orElseThrow();
+        new InventoryUse(Optional.of(playbooks), VaultKeys.NONE, AnsibleConfig.NONE, InventoryUse.Purpose.RUN),
+        new Diagnostics()).orElseThrow();
     assertEquals(JSON.readTree(playbooks.resolve("ansible.json").toFile()).path("_meta").path("hostvars"),
         JSON.readTree(JSON.writeValueAsString(variables(inventory))));
   }
@@ -128,7 +130,8 @@ class InventoryReaderTest {
     assertEquals(List.of(7000L, 7001L), values.get("ports"));
     assertEquals("kv-1", values.get("name"));
     assertEquals("{{ private_ip }}", values.get("kept"));
-    for (var name : List.of("circle", "round", "nothing", "more")) {
+    assertEquals("10.0.0.1:7000", values.get("more"));
+    for (var name : List.of("circle", "round", "nothing")) {
       assertTrue(values.get(name) instanceof Unevaluated, name);
     }
   }

@@ -61,8 +61,10 @@ final class PackagesTest {
           http: host tls
           dolphindb: host
           postgres: tls
-          vault:
-          inventory: diagnostic host source vault
+          ansible: diagnostic source
+          vault: ansible
+          jinja:
+          inventory: ansible diagnostic host jinja source vault
           bind: check diagnostic host inventory source tree type value vault
           json: diagnostic source
           event: clock diagnostic host json source value
@@ -122,6 +124,7 @@ final class PackagesTest {
     only("org.apache.sshd..", "dev.upg.practice.host..");
     only("com.xxdb..", "dev.upg.machines.dolphindb..");
     only("org.postgresql..", "dev.upg.machines.postgres..");
+    only("com.hubspot..", "dev.upg.machines.jinja..");
     only("picocli..", "dev.upg.cli..");
     only("org.yaml..", "dev.upg.practice.folder..", "dev.upg.machines.inventory..", "dev.upg.cli..");
     only("com.github.difflib..", "dev.upg.show.view..");

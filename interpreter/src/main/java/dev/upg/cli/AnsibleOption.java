@@ -1,0 +1,38 @@
+package dev.upg.cli;
+
+import dev.upg.machines.ansible.AnsibleConfig;
+import dev.upg.machines.inventory.Inventory;
+import dev.upg.machines.inventory.ProjectSettings;
+import picocli.CommandLine.Option;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code --no-ansible-config}. */
+final class AnsibleOption {
+  static final String NAME = "--no-ansible-config";
+
+  @Option(names = NAME, description = "Ignore ansible.cfg and ANSIBLE_* variables, except for Vault passwords.")
+  private boolean off;
+
+  boolean isOn() {
+    return !off;
+  }
+
+  /** Those of {@code -i}, or else those of Ansible's settings. */
+  List<Path> inventories(List<Path> given, Environment environment) {
+    return given.isEmpty() ? ProjectSettings.inventories(config(isOn(), environment)) : given;
+  }
+
+  static AnsibleConfig config(boolean isOn, Environment environment) {
+    return isOn
+        ? AnsibleConfig.find(environment.variable(), environment.directory())
+        : AnsibleConfig.off(environment.variable(), environment.directory());
+  }
+
+  /** Printed before anything connects. */
+  static Optional<String> notice(Optional<Inventory> inventory) {
+    return inventory.flatMap(Inventory::configured).map(taken -> "Using " + taken + ". " + AnsibleConfig.TURN_OFF);
+  }
+}

@@ -1,0 +1,102 @@
+package dev.upg.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
+
+class AnsibleConfigTest extends InProject {
+  private static final String CONFIG = """
+      [defaults]
+      inventory = remote.ini
+      remote_user = deploy
+      remote_port = 2222
+      private_key_file = keys/id
+      [privilege_escalation]
+      become = True
+      """;
+
+  @BeforeEach
+  void remoteNodes() throws IOException {
+    write("remote.ini", "[db]\na\nb ansible_ssh_user=own ansible_become=no\nlocalhost\n");
+  }
+
+  @Test
+  void theInventoryWinsOverTheEnvironmentAndThatOverTheFile() throws IOException {
+    write("ansible.cfg", CONFIG);
+    expect(Exit.FINE, "inventory", "deploy@a:2222\n key keys/id\n become root", "own@b:2222\n key keys/id\n variables",
+        "this machine",
+        "ansible_user deploy ansible.cfg:3", "Using inventory=remote.ini, remote_user=deploy");
+    session.with("ANSIBLE_REMOTE_USER", "ci").with("ANSIBLE_BECOME_PASS", "hunter22");
+    assertFalse(expect(Exit.FINE, "inventory", "ci@a", "own@b", "ci $ANSIBLE_REMOTE_USER").contains("hunter22"));
+    assertFalse(expect(Exit.FINE, "inventory -i remote.ini --no-ansible-config", "address a\n").contains("root"));
+  }
+
+  @Test
+  void readsOtherSpellingsAndPathsRelativeToTheFile() throws IOException {
+    write("conf/ansible.cfg",
+        "\uFEFF[DEFAULT]\r\nremote_port=23\r\n[defaults] # ours\r\n  Inventory: ../hosts.ini,\r\n    ../remote.ini\r\n"
+            + "  REMOTE_USER = \"deploy\" ; for now\r\n  #remote_user = root\r\n  private_key_file=id\r\n");
+    session.with("ANSIBLE_CONFIG", "conf");
+    expect(Exit.FINE, "inventory", "db-1", "deploy@a:23\n key conf/id");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"privilege_escalation,become_method=su,`become_method`", "sudo_become_plugin,flags=-i,`flags`",
+      "defaults,vars_plugins_enabled=community.sops.sops,`vars_plugins_enabled`",
+      "defaults,hash_behaviour=deep,`hash_behaviour`",
+      "privilege_escalation,become=maybe,`ansible_become`", "defaults,remote_user,expected `key = value`"})
+  void refusesWhatItCannotHonor(String section, String line, String message) throws IOException {
+    write("ansible.cfg", "[" + section + "]\n" + line + "\n");
+    expect(Exit.REFUSED, "run show.upg -i hosts.ini", message, "ansible.cfg:2");
+    assertEquals("db-1 db-2 db-3", shown("-i hosts.ini --no-ansible-config"));
+  }
+
+  @Test
+  void warnsOfAFileThatIsNotRead() throws IOException {
+    write("ansible.cfg", CONFIG);
+    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
+    session.with("ANSIBLE_CONFIG", "gone.cfg");
+    expect(Exit.FINE, "inventory -i remote.ini", "address a\n", "world-writable", "`gone.cfg`, which doesn't exist");
+    expect(Exit.REFUSED, "run show.upg", "world-writable");
+  }
+
+  @Test
+  void mergesMapsIfAsked() throws IOException {
+    write("group_vars/all.yml",
+        "server: {ports: {client: 1, peer: 2}}\nport: '{{ server.ports.client | default(0) }}{{ server.ports.peer }}'");
+    write("host_vars/db-2.yml", "server: {ports: {peer: 3}}");
+    playbook("port: string", "${node.port}");
+    assertEquals("12 03 12", shown("-i hosts.ini"));
+    session.with("ANSIBLE_HASH_BEHAVIOUR", "merge");
+    assertEquals("12 13 12", shown("-i hosts.ini"));
+  }
+
+  @Test
+  void aResumeDoesNotBecomeAnotherUserUnasked() throws IOException {
+    stoppedRun("");
+    expect(Exit.REFUSED, "resume", "the sudo user was `none`, is now `root`", "Ansible's settings have changed");
+    expect(Exit.FINE, "resume --no-ansible-config");
+  }
+
+  @Test
+  void aRunThatStartedWithoutTheSettingsContinuesWithoutThem() throws IOException {
+    stoppedRun(" --no-ansible-config");
+    assertFalse(expect(Exit.FINE, "resume").contains("ANSIBLE_BECOME"));
+  }
+
+  private void stoppedRun(String options) throws IOException {
+    write("a.upg",
+        "playbook \"A\"\ninventory { group db { nodes 1.. } }\nremote db[0] \"test -e " + folder + "/there\"\n");
+    expect(Exit.STOPPED, "run a.upg -i hosts.ini" + options);
+    write("there", "");
+    session.with("ANSIBLE_BECOME", "1");
+  }
+}
