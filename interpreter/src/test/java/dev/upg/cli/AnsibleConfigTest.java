@@ -41,9 +41,16 @@ class AnsibleConfigTest extends InProject {
 
   @Test
   void readsOtherSpellingsAndPathsRelativeToTheFile() throws IOException {
-    write("conf/ansible.cfg",
-        "\uFEFF[DEFAULT]\r\nremote_port=23\r\n[defaults] # ours\r\n  Inventory: ../hosts.ini,\r\n    ../remote.ini\r\n"
-            + "  REMOTE_USER = \"deploy\" ; for now\r\n  #remote_user = root\r\n  private_key_file=id\r\n");
+    write("conf/ansible.cfg", """
+        \uFEFF[DEFAULT]
+        remote_port=23
+        [defaults] # ours
+          Inventory: ../hosts.ini,
+            ../remote.ini
+          REMOTE_USER = "deploy" ; for now
+          #remote_user = root
+          private_key_file=id
+        """.replace("\n", "\r\n"));
     session.with("ANSIBLE_CONFIG", "conf");
     expect(Exit.FINE, "inventory", "db-1", "deploy@a:23\n key conf/id");
   }

@@ -118,7 +118,8 @@ class InventoryCommandTest {
         """);
     var unused = run("inventory", "-i", "b.yml", "b.upg");
     assertEquals(Exit.FINE, unused.code(), unused.err());
-    assertTrue(unused.out().contains("home                     not evaluated: its template needs `base`"), unused.out());
+    assertTrue(unused.out().contains("home                     not evaluated: its template needs `base`"),
+        unused.out());
     Files.writeString(folder.resolve("b.upg"),
         Files.readString(folder.resolve("b.upg")).replace("port: int", "port: int; home: path?"));
     var wanted = run("inventory", "-i", "b.yml", "b.upg");

@@ -50,7 +50,8 @@ class VaultTest {
   void whoeverNeedsNoSecretNeedsNoPassword() {
     assertTrue(run("run", "plain.upg", "-i", "hosts.yml").out().contains("/srv"));
     var checked = run("inventory", "-i", "hosts.yml", "plain.upg").err();
-    assertTrue(checked.startsWith("warning[UPG6005]: Can't decrypt") && checked.endsWith("The inventory meets the requirements of `plain.upg`.\n"), checked);
+    assertTrue(checked.startsWith("warning[UPG6005]: Can't decrypt")
+        && checked.endsWith("The inventory meets the requirements of `plain.upg`.\n"), checked);
   }
 
   /** As Ansible recommends it: "Keep vaulted variables safely visible". */

@@ -1,11 +1,13 @@
 package dev.upg.machines.inventory;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** Reads variables' values the way Ansible reads its own: a number or a truth may also come as text. */
 public final class Values {
@@ -28,7 +30,7 @@ public final class Values {
   }
 
   /** A copy in which everything but lists, maps and null is replaced. */
-  static Object mapLeaves(Object value, UnaryOperator<Object> change) {
+  static Object mapLeaves(Object value, Function<Object, @Nullable Object> change) {
     return switch (value) {
       case null -> null;
       case List<?> list -> list.stream().map(item -> mapLeaves(item, change)).toList();

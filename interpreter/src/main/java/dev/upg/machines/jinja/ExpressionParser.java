@@ -156,13 +156,13 @@ final class ExpressionParser extends ExtendedParser {
   @Override
   protected Scanner createScanner(String expression) {
     return new ExtendedScanner(expression) {
-      /** These are ordinary names in Jinja. */
+      // These are ordinary names in Jinja.
       @Override
       protected @Nullable Token keyword(String word) {
         return word.matches("null|empty|div|mod|[lg][et]|eq|ne|instanceof") ? null : super.keyword(word);
       }
 
-      /** For {@code port+1} and {@code hosts.0}. */
+      // For `port+1` and `hosts.0`.
       @Override
       protected Token nextEval() throws ScanException {
         var rest = getInput().substring(getPosition());

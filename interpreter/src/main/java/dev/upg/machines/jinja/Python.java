@@ -186,7 +186,7 @@ public final class Python {
         case "//" -> Math.floorDiv(a.longValue(), b.longValue());
         case "%" -> Math.floorMod(a.longValue(), b.longValue());
         case "**" -> BigInteger.valueOf(a).pow(b < 0 ? -1 : limit(b)).longValueExact();
- default -> throw TemplateFailure.unsupported("`" + operator + "`");
+        default -> throw TemplateFailure.unsupported("`" + operator + "`");
       };
     }
     double result = switch (operator) {
