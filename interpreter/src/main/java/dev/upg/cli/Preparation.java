@@ -118,7 +118,8 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
       return environment.refuse(unknown.get());
     }
     Transports.notices(options.transport().orElse(Transport.auto), target.sshConfig(), bound.get().addresses())
-        .forEach(display::hint);
+        .forEach(environment.err()::println);
+    environment.err().flush();
     return SudoOption.offer(bound.get().sudo(), options.asksSudoPassword(), display.passphrases())
         ? work.with(bound.get(), target, signals)
         : environment

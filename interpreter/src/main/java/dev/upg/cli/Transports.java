@@ -4,9 +4,11 @@ import dev.upg.machines.host.Connector;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.openssh.OpenSshConnector;
 import dev.upg.machines.openssh.OpenSshOptions;
+import dev.upg.language.diagnostic.Cells;
 import dev.upg.machines.ssh.MachineConnector;
 import dev.upg.machines.ssh.SshConnector;
 import dev.upg.machines.ssh.SshOptions;
+import dev.upg.language.diagnostic.Cells;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,7 +51,7 @@ final class Transports {
     });
     return nodes.entrySet().stream().map(entry -> "Using OpenSSH for " + shown(entry.getValue())
         + ": the built-in client doesn't support " + entry.getKey() + " (" + places.get(entry.getKey()) + ").")
-        .toList();
+        .map(Cells::visible).toList();
   }
 
   private static String shown(List<String> nodes) {

@@ -101,6 +101,14 @@ final class FirstContactTest {
   }
 
   @Test
+  void theChoiceOfOpenSshStaysOutOfAJsonPlan() throws IOException {
+    configure("user", "  AddressFamily inet\n");
+    var plan = upg("plan", "hosts.ini", "--format", "json");
+    assertEquals(Exit.FINE, plan.code(), plan.toString());
+    assertTrue(plan.err().contains("Using OpenSSH for kv-1") && !plan.out().contains("OpenSSH"), plan.toString());
+  }
+
+  @Test
   void oneNodeThatIsDownStopsNoRun() throws IOException {
     write("three.ini", "[kv]\nkv-1 ansible_host=127.0.0.1\nkv-2 ansible_host=127.0.0.1 ansible_port=1\n"
         + "kv-3 ansible_host=localhost\n");

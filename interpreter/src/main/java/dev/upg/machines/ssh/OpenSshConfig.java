@@ -241,7 +241,8 @@ final class OpenSshConfig {
     try {
       return FILES.read(file);
     } catch (IOException e) {
-      throw new Refused("Can't read the OpenSSH configuration " + file + ": " + e.getMessage());
+      throw new Refused("Can't read the OpenSSH configuration " + file + ": "
+          + (!Files.exists(file) ? "no such file" : Files.isReadable(file) ? e.getMessage() : "permission denied"));
     }
   }
 
