@@ -1,5 +1,6 @@
 package dev.upg.cli;
 
+import dev.upg.language.diagnostic.Cells;
 import dev.upg.machines.ansible.AnsibleConfig;
 import dev.upg.machines.inventory.Inventory;
 import dev.upg.machines.inventory.ProjectSettings;
@@ -31,8 +32,10 @@ final class AnsibleOption {
         : AnsibleConfig.off(environment.variable(), environment.directory());
   }
 
-  /** Printed before anything connects. */
-  static Optional<String> notice(Optional<Inventory> inventory) {
-    return inventory.flatMap(Inventory::configured).map(taken -> "Using " + taken + ". " + AnsibleConfig.TURN_OFF);
+  /** On stderr, because stdout may be one JSON document. */
+  static void announce(Optional<Inventory> inventory, Environment environment) {
+    inventory.flatMap(Inventory::configured)
+        .ifPresent(taken -> environment.err().println("Using " + Cells.oneLine(taken) + ". " + AnsibleConfig.TURN_OFF));
+    environment.err().flush();
   }
 }

@@ -2,7 +2,6 @@ package dev.upg.cli;
 
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.compile.Compiler;
-import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
@@ -97,7 +96,7 @@ final class InventoryCommand implements Callable<Integer> {
       diagnostics.add(Diagnostic.error(Code.NO_INVENTORY, "No inventory")
           .help("Pass one with `-i FILE`, or set `inventory` in ansible.cfg."));
     }
-    AnsibleOption.notice(inventory).map(Cells::visible).ifPresent(environment.err()::println);
+    AnsibleOption.announce(inventory, environment);
     var program = playbook.flatMap(file -> compile(file, diagnostics));
     // What a playbook that doesn't check takes for secret isn't known: nothing is shown then.
     if (inventory.isPresent() && program.isPresent() == playbook.isPresent()) {

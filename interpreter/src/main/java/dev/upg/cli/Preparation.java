@@ -85,7 +85,7 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
       var inventory = program.groups().isEmpty() && options.inventories().equals(ProjectSettings.inventories(config))
           ? Optional.<Inventory>empty()
           : Inventories.read(options.inventories(), use, environment, parts, diagnostics);
-      AnsibleOption.notice(inventory).ifPresent(display::hint);
+      AnsibleOption.announce(inventory, environment);
       if (diagnostics.hasErrors()) {
         return refuse(diagnostics.sorted());
       }

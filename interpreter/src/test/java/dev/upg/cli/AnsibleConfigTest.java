@@ -2,6 +2,7 @@ package dev.upg.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,14 @@ class AnsibleConfigTest extends InProject {
     session.with("ANSIBLE_CONFIG", "gone.cfg");
     expect(Exit.FINE, "inventory -i remote.ini", "address a\n", "world-writable", "`gone.cfg`, which doesn't exist");
     expect(Exit.REFUSED, "run show.upg", "world-writable");
+  }
+
+  @Test
+  void theNoticeIsNoPartOfAPlanAsJson() throws IOException {
+    write("ansible.cfg", "[defaults]\ninventory = hosts.ini");
+    var plan = session.run("plan", "show.upg", "--format", "json");
+    assertTrue(plan.err().startsWith("Using inventory=hosts.ini"), plan.seen());
+    assertFalse(plan.out().contains("Using"), plan.out());
   }
 
   @Test

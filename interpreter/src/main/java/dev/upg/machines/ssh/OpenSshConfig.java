@@ -247,7 +247,14 @@ final class OpenSshConfig {
   }
 
   private static List<ConfigLine> parse(Path file) throws IOException {
-    var texts = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "")
+    byte[] bytes;
+    try (var in = Files.newInputStream(file)) {
+      bytes = in.readNBytes(16 << 20);
+      if (in.read() >= 0) {
+        throw new IOException("it is larger than 16 MiB");
+      }
+    }
+    var texts = new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "")
         .split("\r?\n");
     var lines = new ArrayList<ConfigLine>();
     for (int i = 0; i < texts.length; i++) {
