@@ -2,7 +2,7 @@ all:
   children:
     db:
       hosts:
-        db-1.example.org: {ansible_host: 10.0.0.1, id: 1, rack: a}
+        db-1.example.org: {ansible_host: 10.0.0.1, id: 1, rack: a, ansible_ssh_user: old}
         db-2.example.org: {ansible_host: 10.0.0.2, id: 2, rack: b}
         db-3.example.org: {ansible_host: "10.0.0.{{ id }}", id: 3}
     east:

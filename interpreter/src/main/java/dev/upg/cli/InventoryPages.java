@@ -6,6 +6,7 @@ import dev.upg.machines.ansible.AnsibleConfig;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.inventory.Inventory;
 import dev.upg.machines.inventory.InventoryNode;
+import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.machines.inventory.Variable;
 import dev.upg.run.json.JsonOutput;
 
@@ -121,7 +122,11 @@ final class InventoryPages {
 
   private static String origin(Variable variable) {
     var at = variable.origin();
-    return at.file().name().equals(AnsibleConfig.ENVIRONMENT) ? "$" + at.text() : at.file().name() + ":" + at.line();
+    return switch (at.file().name()) {
+      case AnsibleConfig.ENVIRONMENT -> "$" + at.text();
+      case InventoryReader.EXPORTER -> InventoryReader.EXPORTER;
+      default -> at.file().name() + ":" + at.line();
+    };
   }
 
   private List<String> groups(InventoryNode node) {

@@ -1,6 +1,7 @@
 package dev.upg.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -39,6 +40,18 @@ class InventoryPluginsTest extends InProject {
         Files.readString(Path.of("src/test/resources/cli/vault/group_vars/all/vault.yml")));
     playbook("series: version; home: path", "${node.name}=${node.series}@${node.home}");
     assertEquals("one=3.10@inventory two=4.0@inventory", shown("-i inventory"));
+  }
+
+  @Test
+  void aPluginRevealsNothingEncrypted() throws IOException {
+    script("echo {}");
+    var vault = Files.readString(Path.of("src/test/resources/cli/vault/group_vars/all/vault.yml"));
+    var command = "inventory -i inventory --vault-password-file " + Path.of("src/test/resources/vault/password").toAbsolutePath();
+    write("inventory/group_vars/all.yml", vault);
+    write("inventory/30-groups.yml", "plugin: constructed\nuse_vars_plugins: true\ncompose: {url: role ~ port, copy: url, kind: role}");
+    assertFalse(expect(Exit.FINE, command, "url <hidden>", "kind db ansible-inventory\n").contains("db7100"));
+    write("inventory/15-hosts.yml", vault);
+    expect(Exit.REFUSED, command, "can't be encrypted");
   }
 
   @Test

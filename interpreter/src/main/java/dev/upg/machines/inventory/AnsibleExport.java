@@ -4,6 +4,9 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.SourceFile;
+import dev.upg.language.source.Span;
+import dev.upg.machines.vault.VaultText;
+import org.yaml.snakeyaml.nodes.MappingNode;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,6 +15,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Asks {@code ansible-inventory} for an inventory that has plugins or scripts. */
 record AnsibleExport(InventoryUse use, Diagnostics diagnostics) {
-  private static final String PROGRAM = "ansible-inventory";
+  private static final String PROGRAM = InventoryReader.EXPORTER;
   private static final int TIMEOUT_MINUTES = 5;
 
   /**
@@ -34,6 +38,11 @@ record AnsibleExport(InventoryUse use, Diagnostics diagnostics) {
    * @param files that they hold
    */
   void read(List<Path> paths, List<SourceFile> files, Draft draft) {
+    var encrypted = files.stream().filter(file -> file.text().startsWith(VaultText.HEADER)).toList();
+    if (!encrypted.isEmpty()) {
+      encrypted.forEach(file -> diagnostics.add(Unusable.secretHosts(new Span(file, 0, VaultText.HEADER.length()))));
+      return;
+    }
     var dynamic = files.stream().filter(InventoryFile::needsAnsible).toList();
     var command = PROGRAM + paths.stream().map(path -> " -i " + path).collect(Collectors.joining()) + " --list";
     var program = program();
@@ -53,10 +62,21 @@ record AnsibleExport(InventoryUse use, Diagnostics diagnostics) {
               .help("Fix the cause, and check it with `" + command + "`."));
     }
     restore(files.stream().filter(file -> !dynamic.contains(file)).toList(), draft);
-    var folders = dynamic.stream().map(file -> Path.of(file.name()).resolveSibling("")).distinct().toList();
+    dynamic.forEach(file -> draft.composed.putAll(composed(file)));
+ var folders = dynamic.stream().map(file -> Path.of(file.name()).resolveSibling("")).distinct().toList();
     draft.nodes.values().stream().filter(node -> node.file.isEmpty() && folders.size() == 1)
         .forEach(node -> node.settings
             .add(Setting.of("inventory_dir", Optional.of(Resolver.absolute(folders.getFirst())), node.origin)));
+  }
+
+  private static Map<String, List<String>> composed(SourceFile file) {
+    var words = new LinkedHashMap<String, List<String>>();
+    var yaml = new YamlText(file, new Diagnostics());
+    if (yaml.root().orElse(null) instanceof MappingNode root && yaml.entries(root, true).get("compose") instanceof YamlText.Entry compose
+        && compose.value() instanceof MappingNode variables) {
+      yaml.entries(variables, true).forEach((name, entry) -> words.put(name, List.of(yaml.span(entry.value()).text().split("\\W+"))));
+    }
+    return words;
   }
 
   private Optional<Path> program() {

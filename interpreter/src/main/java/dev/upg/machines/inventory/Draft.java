@@ -8,6 +8,7 @@ import dev.upg.machines.vault.VaultKeys;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -22,6 +23,8 @@ final class Draft {
 
   final Map<String, DraftGroup> groups = new LinkedHashMap<>();
   final Map<String, DraftNode> nodes = new LinkedHashMap<>();
+  /** The variables that a plugin's {@code compose} makes, each with the words of its expression. */
+  final Map<String, List<String>> composed = new LinkedHashMap<>();
   final VaultKeys keys;
   private final Diagnostics diagnostics;
 

@@ -19,16 +19,18 @@ final class InventoryFile {
   private InventoryFile() {}
 
   static void read(SourceFile file, Draft draft, Diagnostics diagnostics) {
-    var first = firstLine(file);
-    var name = file.name().toLowerCase(Locale.ROOT);
     if (file.text().startsWith(VaultText.HEADER)) {
       diagnostics.add(Unusable.secretHosts(new Span(file, 0, VaultText.HEADER.length())));
-    } else if (YAML_NAME.matcher(name).matches() || YAML_LINE.matcher(first).matches()) {
+    } else if (isYaml(file)) {
       new YamlReader(file, draft, diagnostics).read();
     } else {
       new IniReader(file, draft, diagnostics).read();
     }
     draft.listedIn(Path.of(file.name()));
+  }
+
+  static boolean isYaml(SourceFile file) {
+    return YAML_NAME.matcher(file.name().toLowerCase(Locale.ROOT)).matches() || YAML_LINE.matcher(firstLine(file)).matches();
   }
 
   /** The first line that isn't blank or a comment, or an empty text. */

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 
 /** Reads an inventory, files or folders of files, with the {@code group_vars} and {@code host_vars} beside it. */
 public final class InventoryReader {
+  /** The program that runs plugins, and the origin of what they set. */
+  public static final String EXPORTER = "ansible-inventory";
   private static final Set<String> VARIABLE_FOLDERS = Set.of("group_vars", "host_vars", "vars_plugins");
 
   private final Diagnostics found = new Diagnostics();
@@ -60,7 +62,7 @@ public final class InventoryReader {
       sources.forEach(file -> InventoryFile.read(file, draft, found));
     }
     if (use.purpose() == InventoryUse.Purpose.RUN) {
-      project.check(paths, draft, found);
+      project.check(paths, sources, draft, found);
       warnOfUnreadVariables(folders(paths));
     }
     if (files.size() < paths.size()) {

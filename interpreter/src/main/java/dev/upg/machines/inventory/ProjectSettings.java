@@ -3,6 +3,7 @@ package dev.upg.machines.inventory;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.source.SourceFile;
 import dev.upg.machines.ansible.AnsibleConfig;
 import dev.upg.machines.vault.AnsibleSettings;
 
@@ -96,19 +97,23 @@ public final class ProjectSettings {
   }
 
   /** Reports the settings that can't be honored for this inventory. */
-  void check(List<Path> paths, Draft draft, Diagnostics diagnostics) {
+  void check(List<Path> paths, List<SourceFile> files, Draft draft, Diagnostics diagnostics) {
     config.get(INVENTORY).filter(any -> inventories(config).equals(paths)).ifPresent(taken::add);
     config.problems().forEach(diagnostics::add);
     var renaming = draft.groups.keySet().stream().filter(group -> !group.matches("(?U)(?!\\d)\\w+")).limit(1)
         .map(group -> new Fixed(
             "defaults.force_valid_group_names ANSIBLE_TRANSFORM_INVALID_GROUP_CHARS", "never|ignore",
             "upg doesn't rename the group `" + group + "`"));
-    Stream.concat(FIXED.stream(), renaming).forEach(fixed -> config.get(fixed.names)
+    var formats = files.stream().filter(file -> !InventoryFile.needsAnsible(file)).map(file -> new Fixed("inventory.enable_plugins ANSIBLE_INVENTORY_ENABLED",
+        ".*\\b" + (InventoryFile.isYaml(file) ? "yaml" : "ini") + "\\b.*", "it lacks the plugin for `" + file.name() + "`"));
+    var comments = Stream.concat(OF_SSH.stream(), OF_EVERY_NODE.stream()).filter(one -> !one.variables.matches(".*(args|command|password).*"))
+        .map(one -> new Fixed(one.names, "(?s)(?!.*\\s#).*", "a comment after a value starts with `;`, not `#`"));
+    Stream.of(FIXED.stream(), renaming, formats, comments).flatMap(some -> some).forEach(fixed -> config.get(fixed.names)
         .filter(entry -> !entry.text().isEmpty() && !String.join(",", entry.items()).matches(fixed.accepted))
         .ifPresent(entry -> diagnostics.add(Diagnostic
             .error(Code.BAD_NODE_VARIABLE, "upg doesn't support this value of `" + entry.name() + "`",
                 entry.origin(), fixed.instead)
-            .help("Remove it, or name another file in `ANSIBLE_CONFIG`. " + AnsibleConfig.TURN_OFF))));
+            .help("Change it, or name another file in `ANSIBLE_CONFIG`. " + AnsibleConfig.TURN_OFF))));
   }
 
   boolean mergesMaps() {
@@ -142,6 +147,13 @@ public final class ProjectSettings {
           .ifPresent(entry -> variables.put(names.getFirst(),
               settings.computeIfAbsent(entry, any -> setting(names.getFirst(), entry))));
     });
+  }
+
+  /** The setting that stands in for a variable such as {@code ansible_user}. */
+  Optional<Object> login(String variable) {
+    return OF_SSH.stream().filter(one -> List.of(one.variables.split(" ")).contains(variable)).findFirst().flatMap(one -> config.get(one.names))
+        .flatMap(entry -> setting(variable, entry).value())
+        .map(value -> Values.wholeNumber(value).<Object>map(number -> number).orElse(value));
   }
 
   private Setting setting(String variable, AnsibleConfig.Entry entry) {

@@ -50,10 +50,11 @@ final class Resolver {
     var closed = new HashMap<String, List<VaultFile>>();
     draft.nodes.forEach((name, node) -> {
       var written = written(node);
-      settings.put(name, effective(name, written.settings()));
+      settings.put(name, effective(written.settings()));
       closed.put(name, written.closed());
     });
-    var templates = new Templates(settings, this::special, use.config()::environment);
+    hideComposedSecrets(settings);
+ var templates = templates(settings);
     var nodes = new LinkedHashMap<String, InventoryNode>();
     draft.nodes.forEach((name, node) -> nodes.put(name, node(node, settings.get(name), closed.get(name), templates)));
     var groups = new LinkedHashMap<String, List<InventoryNode>>();
@@ -110,18 +111,34 @@ final class Resolver {
     return effective;
   }
 
-  private Map<String, Setting> effective(String node, List<Setting> written) {
+  private Map<String, Setting> effective(List<Setting> written) {
     var settings = new LinkedHashMap<String, Setting>();
     boolean merges = project.mergesMaps();
     written.forEach(setting -> settings.merge(setting.name(), setting,
         (weaker, stronger) -> merges ? stronger.over(weaker) : stronger));
-    project.complete(settings,
-        Connection.isLocal(node, name -> Optional.ofNullable(settings.get(name)).flatMap(Setting::value)));
     return settings;
   }
 
-  private static InventoryNode node(DraftNode node, Map<String, Setting> settings, List<VaultFile> closed,
+  private Templates templates(Map<String, Map<String, Setting>> settings) {
+    return new Templates(settings, this::special, project::login, use.config()::environment);
+  }
+
+  /** Ansible exports in plain text what a plugin has made from an encrypted value. */
+  private void hideComposedSecrets(Map<String, Map<String, Setting>> settings) {
+    draft.composed.forEach((name, words) -> {
+      var templates = templates(settings);
+      settings.forEach((node, own) -> {
+        if (words.stream().filter(own::containsKey).anyMatch(word -> Vaulted.isIn(templates.result(node, own.get(word)).value().orElse("")))) {
+          own.computeIfPresent(name, (any, plain) -> new Setting(name, plain.value().map(Vaulted::all), plain.origin(), plain.problem()));
+        }
+      });
+    });
+  }
+
+  private InventoryNode node(DraftNode node, Map<String, Setting> own, List<VaultFile> closed,
       Templates templates) {
+    var settings = new LinkedHashMap<>(own);
+    project.complete(settings, Connection.isLocal(node.name, name -> Optional.ofNullable(own.get(name)).flatMap(Setting::value)));
     var variables = new LinkedHashMap<String, Variable>();
     var problems = new Diagnostics();
     settings.forEach((name, setting) -> {

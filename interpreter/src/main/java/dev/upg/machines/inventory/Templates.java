@@ -38,7 +38,8 @@ final class Templates {
 
   private final Map<String, Map<String, Setting>> nodes;
   private final BiFunction<String, String, Optional<Object>> special;
-  private final Function<String, Optional<String>> environment;
+  private final Function<String, Optional<Object>> configured;
+ private final Function<String, Optional<String>> environment;
   private final Map<List<String>, Result> results = new HashMap<>();
   private @Nullable Jinja jinja;
 
@@ -47,9 +48,10 @@ final class Templates {
    *
    * @param nodes the variables of each node
    * @param special by node and name, a variable that Ansible defines, such as {@code groups}
+   * @param configured what Ansible's settings have for a connection variable
    */
-  Templates(Map<String, Map<String, Setting>> nodes, BiFunction<String, String, Optional<Object>> special,
-      Function<String, Optional<String>> environment) {
+  Templates(Map<String, Map<String, Setting>> nodes, BiFunction<String, String, Optional<Object>> special, Function<String, Optional<Object>> configured, Function<String, Optional<String>> environment) {
+ this.configured = configured;
     this.nodes = nodes;
     this.special = special;
     this.environment = environment;
@@ -154,8 +156,7 @@ final class Templates {
           return name.equals("hostvars")
               ? new LazyMap(nodes.keySet(), other -> Optional.ofNullable(nodes.get(other))
                   .map(all -> new LazyMap(all.keySet(), key -> variable(other, key))))
-              : variable(node, name).orElse(
-                  name.equals("ansible_host") ? variable(node, "ansible_ssh_host").orElse(node) : new Undefined(name));
+              : variable(node, name).or(() -> ofConnection(node, name)).orElse(new Undefined(name));
         }
 
         @Override
@@ -166,13 +167,21 @@ final class Templates {
       };
     }
 
+    /** A task has its own connection's values under both their names, wherever they come from. {@code hostvars} doesn't. */
+    private Optional<Object> ofConnection(String node, String name) {
+      return Optional.of(name).filter(any -> name.matches("ansible_(ssh_)?(host|port|user|private_key_file)"))
+          .flatMap(any -> variable(node, name.contains("_ssh_") ? name.replace("_ssh_", "_") : name.replaceFirst("_", "_ssh_")))
+          .or(() -> configured.apply(name).map(value -> forJinja(node, value)))
+          .or(() -> Optional.ofNullable(Map.of("ansible_host", node, "ansible_ssh_host", node, "ansible_connection", "ssh").get(name)));
+    }
+
     /** A fact isn't undefined in Ansible, so no {@code default} may stand in for it. */
     private Optional<Object> variable(String node, String name) {
       sources.add(name);
       var found = special.apply(node, name).or(() -> Optional.ofNullable(settings(node).get(name))
           .map(setting -> forJinja(node, setting.usable().orElse(null))));
       if (found.isEmpty() && (FACT.matcher(name).matches() || OF_A_PLAY.contains(name))) {
-        throw new TemplateFailure("needs `" + name + "`, which only a running Ansible play has");
+        throw new TemplateFailure("needs `" + name + "`, a fact or a variable that only Ansible has");
       }
       return found;
     }

@@ -4,6 +4,8 @@ import dev.upg.machines.vault.VaultFailure;
 import dev.upg.machines.vault.VaultKeys;
 import dev.upg.machines.vault.VaultText;
 
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -34,6 +36,11 @@ public final class Vaulted {
       case Template template -> new Template(template.text(), true);
       default -> new Vaulted(() -> leaf);
     });
+  }
+
+  static boolean isIn(Object value) {
+    return value instanceof Vaulted || value instanceof Collection<?> items && items.stream().anyMatch(Vaulted::isIn)
+        || value instanceof Map<?, ?> map && isIn(map.values());
   }
 
   /** A text, or, from an encrypted file, a number or truth. It asks for the password if need be. */

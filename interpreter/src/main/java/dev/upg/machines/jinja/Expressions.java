@@ -58,7 +58,7 @@ record Expressions(Jinja.Variables variables, Map<String, Object> locals) {
         call(name(dot), method.getChild(1), (name, arguments) -> method(name, child(dot, 0), arguments));
       case AstFunction filter when filter.getName().startsWith("|") ->
         call(filter.getName().substring(1), filter.getChild(0),
-            (name, arguments) -> Undefined.ifMissing(() -> Filters.apply(name, arguments.next(""), arguments)));
+            (name, arguments) -> Undefined.ifMissing(() -> filter(name, arguments.next(""), arguments)));
       case AstFunction test when test.getName().startsWith("?") -> call(test.getName().substring(1), test.getChild(0),
           (name, arguments) -> Predicates.apply(name, arguments.next(""), arguments));
       case AstFunction function -> call(function.getName(), function.getChild(0), this::function);
@@ -100,6 +100,14 @@ record Expressions(Jinja.Variables variables, Map<String, Object> locals) {
       }
     }
     return Arguments.call(name, positional, named, callee);
+  }
+
+  private Object filter(String name, Object value, Arguments arguments) {
+    if (!name.equals("expanduser") || Python.string(value).matches("~[^/].*")) {
+      return Filters.apply(name, value, arguments);
+    }
+    var path = Python.string(value);
+    return path.startsWith("~") ? variables.environment("HOME").orElse(System.getProperty("user.home")) + path.substring(1) : path;
   }
 
   private Object function(String name, Arguments arguments) {

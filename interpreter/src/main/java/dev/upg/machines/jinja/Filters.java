@@ -50,6 +50,8 @@ final class Filters {
       case "lower", "upper", "capitalize", "replace", "split" -> Strings.method(name, text(value), arguments);
       case "trim" -> Strings.method("strip", text(value), arguments);
       case "format" -> Strings.format(text(value), arguments.rest());
+      case "quote" -> value.equals(Python.NONE) ? "''" : text(value).matches("[\\w@%+=:,./-]+") ? text(value) : "'" + text(value).replace("'", "'\"'\"'") + "'";
+      case "to_json" -> Strings.json(value);
       case "basename" -> Python.string(value).replaceFirst("(?s).*/", "");
       case "dirname" -> Python.string(value).replaceFirst("[^/]*\\z", "").replaceFirst("(?<=[^/])/+\\z", "");
       case "b64encode" -> Base64.getEncoder().encodeToString(text(value).getBytes(StandardCharsets.UTF_8));
@@ -83,7 +85,6 @@ final class Filters {
     };
   }
 
-  /** Not {@code union}, {@code difference} and {@code intersect}: Ansible returns their items in no fixed order. */
   private static Object ofList(String name, Object value, Arguments arguments) {
     Comparator<Object> order = Comparator.comparing(Filters::withoutCase, Python::compare);
     return switch (name) {
@@ -93,8 +94,8 @@ final class Filters {
       case "last" -> Python.item(items(value), -1L);
       case "min" -> items(value).stream().min(order).orElse(new Undefined(name));
       case "max" -> items(value).stream().max(order).orElse(new Undefined(name));
-      case "sum" -> items(value).stream().mapToLong(Python::integer).reduce(0, Math::addExact);
-      case "join" -> Python.join(items(value), text(arguments.optional("d").orElse("")));
+      case "sum" -> attributes(value, arguments).stream().mapToLong(Python::integer).reduce(0, Math::addExact);
+      case "join" -> Python.join(attributes(value, arguments), text(arguments.optional("d").orElse("")));
       case "reverse" -> value instanceof String ? Python.join(items(value).reversed(), "") : items(value).reversed();
       case "sort" -> {
         var attribute = arguments.named("attribute");
@@ -106,6 +107,12 @@ final class Filters {
       case "unique" -> {
         var seen = new HashSet<>();
         yield items(value).stream().filter(item -> seen.add(withoutCase(item))).toList();
+      }
+      // Ansible promises no order for these three.
+      case "union" -> Stream.of(value, arguments.next("")).flatMap(list -> items(list).stream()).distinct().toList();
+      case "difference", "intersect" -> {
+        var others = items(arguments.next(""));
+        yield items(value).stream().distinct().filter(item -> Python.contains(others, item) == name.equals("intersect")).toList();
       }
       case "flatten" -> flatten(items(value)).toList();
       case "path_join" -> flatten(value).map(Python::string).reduce("",
@@ -134,6 +141,10 @@ final class Filters {
       }
       default -> throw TemplateFailure.unsupported("the filter `" + name + "`");
     };
+  }
+
+  private static List<Object> attributes(Object list, Arguments arguments) {
+    return arguments.named("attribute").map(path -> items(list).stream().map(item -> Python.attribute(item, path)).toList()).orElse(items(list));
   }
 
   private static Object number(Object value, Object otherwise, Function<BigDecimal, Object> convert) {

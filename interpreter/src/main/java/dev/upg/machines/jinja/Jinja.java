@@ -56,7 +56,7 @@ public final class Jinja {
     } catch (ArithmeticException e) {
       throw new TemplateFailure("divides by zero, or has a number out of range");
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-      throw new TemplateFailure("has an invalid argument or regular expression");
+      throw new TemplateFailure("has an invalid or unsupported argument or regular expression");
     }
     if (parts.size() == 1 && !(parts.getFirst() instanceof String)) {
       return parts.getFirst();

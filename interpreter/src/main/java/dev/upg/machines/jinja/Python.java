@@ -3,6 +3,7 @@ package dev.upg.machines.jinja;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -173,7 +174,8 @@ public final class Python {
         Stream.concat(one.stream(), other.stream()).limit(limit((long) one.size() + other.size())).toList();
       case String percent when percent.equals("%") && left instanceof String format ->
         Strings.format(format, right instanceof List ? items(right) : List.of(right));
-      default -> arithmetic(operator, number(left), number(right));
+      case String times when times.equals("*") && left instanceof String text -> join(Collections.nCopies(limit(integer(right)), text), "");
+ default -> arithmetic(operator, number(left), number(right));
     };
   }
 

@@ -1,6 +1,7 @@
 package dev.upg.machines.jinja;
 
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.text.StringEscapeUtils;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Python's methods, formats and regular expressions for strings. */
 final class Strings {
@@ -52,6 +54,17 @@ final class Strings {
             String.format(Locale.ROOT, digits, Python.number(arguments.next("")).longValue());
           default -> throw TemplateFailure.unsupported("a format other than `%s` and `%d`");
         })));
+  }
+
+  /** As {@code json.dumps} writes it. */
+  static String json(Object value) {
+    return switch (value) {
+      case String text -> text.chars().mapToObj(c -> c == '/' ? "/" : StringEscapeUtils.escapeJson(Character.toString(c)))
+          .map(part -> part.length() > 2 ? part.toLowerCase(Locale.ROOT) : part).collect(Collectors.joining("", "\"", "\""));
+      case List<?> list -> list.stream().map(Strings::json).collect(Collectors.joining(", ", "[", "]"));
+      case Map<?, ?> map -> map.entrySet().stream().map(entry -> json(entry.getKey()) + ": " + json(entry.getValue())).collect(Collectors.joining(", ", "{", "}"));
+      default -> value.equals(Python.NONE) ? "null" : Python.text(value).toLowerCase(Locale.ROOT);
+    };
   }
 
   static Matcher matcher(String pattern, Object text, Arguments arguments) {
