@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** A pattern of {@link CommandTable}. The head of {@code lint/commands.txt} has the syntax. */
 final class CommandPattern {
   private static final Pattern SPACE = Pattern.compile("\\s+");
-  private static final Pattern FLAGS = Pattern.compile("-[A-Za-z]{2,}");
+  private static final Pattern FLAGS = Pattern.compile("-[A-Za-z]{2,}\\d*");
   private static final String REST = "...";
 
   private record Word(List<String> globs, boolean isRest) {
@@ -49,7 +49,7 @@ final class CommandPattern {
     int at = 1;
     for (var word : wanted.subList(1, wanted.size())) {
       if (word.isRest()) {
-        var operands = words.stream().skip(at).filter(one -> !one.startsWith("-")).toList();
+        var operands = words.stream().skip(at).filter(one -> !one.matches("-.*|\\d+")).toList();
         if (operands.isEmpty() || !operands.stream().allMatch(word::matches)) {
           return false;
         }

@@ -22,7 +22,7 @@ public final class CommandTable {
 
   /** The sections of the table, which describes them. */
   public enum Trait {
-    DISRUPTS, HARMLESS, CHECKS, SHALLOW, EXITS_ZERO, CLUSTER_WIDE, ONE_SERVER, STATELESS, TEMPORARY, PERMANENT;
+    DISRUPTS, HARMLESS, CHECKS, PRINTS, LISTS, SHALLOW, EXITS_ZERO, CLUSTER_WIDE, ONE_SERVER, INSTALLS, DELAYED, ALL_AT_ONCE, FINALIZES, STATELESS, TEMPORARY, PERMANENT;
 
     public String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -61,9 +61,11 @@ public final class CommandTable {
   }
 
   public boolean is(Trait trait, Invocation command) {
-    var rivals = trait == Trait.DISRUPTS || trait == Trait.HARMLESS
-        ? Set.of(Trait.DISRUPTS, Trait.HARMLESS)
-        : Set.of(trait);
+    var rivals = switch (trait) {
+      case DISRUPTS, HARMLESS -> Set.of(Trait.DISRUPTS, Trait.HARMLESS);
+      case CLUSTER_WIDE, ONE_SERVER -> Set.of(Trait.CLUSTER_WIDE, Trait.ONE_SERVER);
+      default -> Set.of(trait);
+    };
     return matching(command).filter(row -> rivals.contains(row.trait())).findFirst().filter(row -> row.trait() == trait)
         .isPresent();
   }

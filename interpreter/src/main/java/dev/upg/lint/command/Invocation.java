@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A program and its arguments as {@link CommandTable} sees them: without wrappers, and with the known values filled in.
@@ -13,6 +14,9 @@ import java.util.stream.Collectors;
  * @param isPolled whether a loop of the script repeats it until it succeeds
  */
 public record Invocation(List<String> words, boolean isPolled) {
+  /** Separates the items of a list in a filled word. */
+  public static final String ITEMS = "\0";
+
   private static final Pattern POLLING = Pattern.compile("(?s)\\bdo\\b.*\\bsleep\\b");
 
   public Invocation {
@@ -33,7 +37,8 @@ public record Invocation(List<String> words, boolean isPolled) {
     var all = new ArrayList<Invocation>();
     var echoed = "";
     for (var command : Wrappers.unwrap(new ShellReader(script).read())) {
-      var words = new ArrayList<>(command.words().stream().map(word -> fill.apply(word.text())).toList());
+      var words = new ArrayList<>(
+          command.words().stream().flatMap(word -> Stream.of(fill.apply(word.text()).split(ITEMS, -1))).toList());
       words.set(0, words.getFirst().substring(words.getFirst().lastIndexOf('/') + 1));
       var input = command.before() == ShellCommand.Joint.PIPE
           ? echoed

@@ -11,12 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Whether a check can tell a server's good answer from a bad one. */
 final class Answers {
   private static final Map<String, String> OPPOSITES = new TreeMap<>(
-      Map.of("healthy", "unhealthy", "Healthy", "Unhealthy", "HEALTHY", "UNHEALTHY",
+      Map.of("healthy", "unhealthy", "HEALTH", "HEALTH_ERR", "HEALTHY", "UNHEALTHY",
           "active", "inactive", "Ready", "NotReady", "ready", "not ready", "running", "not running", "connected",
           "disconnected",
           "available", "unavailable", "synced", "not synced"));
@@ -24,6 +25,11 @@ final class Answers {
   private static final Set<String> FILTERS = Set.of("head", "tail", "cut", "tr", "wc", "sed", "sleep", "set", "cat",
       "echo");
   private static final String WANTED_STATE = "Compare the answer with the state of a healthy server.";
+
+  private static final Pattern ENDS_WELL = Pattern
+      .compile("(?s)(?!.*(set -\\w*e|exit [^0])).*(\\|\\||;|\\n)\\s*(true|:|exit 0|echo[^|;&\\n]*)\\s*");
+  private static final Pattern FIXED_HOST = Pattern
+      .compile("[^<]*://((?!localhost)[a-z][\\w-]*\\.[\\w.-]+|<\\w+\\d\\.host>)[^<]*");
 
   private final Commands commands;
 
@@ -33,6 +39,10 @@ final class Answers {
 
   /** {@code wanted} is the value with which the check passes. */
   Optional<Flaw> flaw(Term check, boolean wanted) {
+    if (!wanted && check.calls("is_empty")
+        && check.arguments().getFirst().node().span().text().matches("(?s)[^|]*\\.stdout(\\.trim\\(\\))?")) {
+      return Flaw.of(check, "every answer passes, healthy or not", WANTED_STATE, false);
+    }
     var parts = check.parts(part -> commands.of(part).isEmpty());
     var requests = parts.stream().filter(Conditions::isRequest).toList();
     boolean readsOutput = parts.stream().anyMatch(part -> part.node() instanceof Expression.Member member
@@ -55,6 +65,12 @@ final class Answers {
       boolean inText = right.calls("trim", "lower", "text") || right.node() instanceof Expression.Binary
           || (right.node() instanceof Expression.Member member && !member.name().text().equals("lines"))
           || right.called().filter(function -> function.signature().result() == Type.Simple.STRING).isPresent();
+      if (left.node() instanceof Expression.Member member && member.name().text().equals("code")
+          && left.at(member.target()).value().node() instanceof Expression.RemoteCommand command
+          && right.text().contains(Invocation.ITEMS)
+          && command.accept().filter(codes -> left.at(codes).text().equals(right.text())).isPresent()) {
+        return Flaw.of(check, "every accepted exit code passes", "Compare the `code` with 0.", false);
+      }
       return inText ? substring(check, left.text(), requests) : degraded(check, right.node().span().text());
     }
     if (operator == (wanted ? BinaryOperator.NOT_EQUAL : BinaryOperator.EQUAL)) {
@@ -65,6 +81,10 @@ final class Answers {
           && (right.text().isEmpty() || Vocabulary.TROUBLE.names(right.text()))) {
         return Flaw.of(check, "every other answer passes, healthy or not", WANTED_STATE, false);
       }
+    }
+    if (wanted && left.node() instanceof Expression.Member member
+        && (member.name().text() + operator.symbol() + right.text()).matches("status>=?0|code(>=0|<=[1-9]|<[2-9])")) {
+      return Flaw.of(check, "an error passes too", "Compare it with the value for success.", false);
     }
     if (wanted && left.node() instanceof Expression.Binary fallback && fallback.operator() == BinaryOperator.OR_ELSE) {
       var missing = left.at(fallback.right()).text();
@@ -89,28 +109,46 @@ final class Answers {
   }
 
   private Optional<Flaw> substring(Term check, String pattern, List<Term> requests) {
+    if (pattern.matches("\\w+(\\|\\w+)+")) {
+      return Flaw.ofAny(Stream.of(pattern.split("\\|", -1)).map(one -> substring(check, one, requests)));
+    }
+    if (pattern.matches("(\\(\\?m\\))?\\^?\\w+ ?") && !Vocabulary.DOWN.names(pattern)
+        && !pattern.matches(".*(DN|Not).*") && requests.stream().map(commands::of)
+            .anyMatch(all -> all.stream().anyMatch(one -> is(Trait.LISTS, one))
+                && all.size() <= (Conditions.isRequest(check) ? 2 : 1)
+                && all.stream().noneMatch(one -> one.text().matches("(?s).*[<$].*|grep -\\w*c.*")))) {
+      return Flaw.of(check, "the line of any other server matches",
+          "Look for the line of this node, or count the lines.", false);
+    }
     var word = pattern.replace("(?i)", "").replace(".*", "").replace("$", "");
     var opposite = OPPOSITES.get(word);
-    if (opposite == null || !(opposite.contains(word) || pattern.startsWith("(?i)"))) {
+    if (opposite == null) {
       return Optional.empty();
     }
     // Without `accept`, the exit status of the program may still give the bad answer away.
     boolean certain = word.matches("(?i)healthy|active") && requests.stream()
         .allMatch(request -> commands.has(Trait.EXITS_ZERO, request)
-            || (request.node() instanceof Expression.RemoteCommand command && command.accept().isPresent()
+            || (commands.of(request).stream().noneMatch(one -> one.program().equals("curl"))
+                && request.node() instanceof Expression.RemoteCommand command && command.accept().isPresent()
                 && !request.node().equals(check.node())));
     return Flaw.of(check, "`" + word + "` also matches `" + opposite + "`",
         "Compare the whole answer, or anchor the pattern.", certain);
   }
 
   /** {@code readsOutput} is false if only the exit status counts. */
-  Optional<Flaw> request(Term request, boolean readsOutput) {
+  private Optional<Flaw> request(Term request, boolean readsOutput) {
     var all = commands.of(request);
     var programs = all.stream()
         .filter(one -> is(Trait.SHALLOW, one) || !(TESTS.contains(one.program()) || FILTERS.contains(one.program())))
         .filter(one -> !Commands.isChange(request) || !(is(Trait.DISRUPTS, one) && !is(Trait.CHECKS, one))).toList();
-    if (!readsOutput && all.size() > 1 && all.getLast().text().matches("true|:")) {
-      return Flaw.of(request, "always exits with 0", "Remove the final `true`, and use `accept`.", true);
+    if (!readsOutput && all.size() > 1 && request.node() instanceof Expression.RemoteCommand command
+        && ENDS_WELL.matcher(request.at(command.command()).text()).matches()) {
+      return Flaw.of(request, "always exits with 0", "End the script with the check itself, and use `accept`.", true);
+    }
+    if (all.stream().anyMatch(one -> is(Trait.ONE_SERVER, one))
+        && programs.stream().allMatch(one -> FIXED_HOST.matcher(one.text()).matches())) {
+      return Flaw.of(request, "asks the same address for every node", "Ask `localhost`, or the `host` of the node.",
+          false);
     }
     var loose = Flaw.ofAll(all.stream().filter(one -> one.program().equals("grep"))
         .map(grep -> grep.text().matches(".* -[a-zA-Z]*[wxv].*")

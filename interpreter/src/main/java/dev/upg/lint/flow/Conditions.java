@@ -2,6 +2,7 @@ package dev.upg.lint.flow;
 
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Foreach;
@@ -61,6 +62,9 @@ final class Conditions {
     }
     if (term.node() instanceof Expression.Binary binary) {
       if (binary.operator() == BinaryOperator.AND || binary.operator() == BinaryOperator.OR) {
+        if (binary.operator() == BinaryOperator.OR && wanted && term.at(binary.right()).truth().orElse(false)) {
+          return alwaysPasses(term);
+        }
         var sides = Stream.of(binary.left(), binary.right()).map(term::at).filter(Conditions::probes)
             .map(side -> flaw(side, wanted, covered, depth + 1));
         return (binary.operator() == BinaryOperator.AND) == wanted ? Flaw.ofAll(sides) : Flaw.ofAny(sides);
@@ -74,7 +78,8 @@ final class Conditions {
     if (term.callee().isPresent()) {
       // A probe of one node is judged at its call, where its name and its marks say what it sees.
       boolean settled = covered
-          || term.parts(part -> Nodes.around(part).isEmpty()).stream().noneMatch(part -> part.calls("any", "count"));
+          || term.parts(part -> Nodes.around(part).isEmpty()).stream()
+              .noneMatch(part -> part.calls("any", "count", "where"));
       inside = body(term.callee().orElseThrow(), wanted, settled, depth + 1);
     } else if (term.calls("all", "any") && probes(Nodes.body(term.arguments().getLast()))) {
       inside = flaw(Nodes.body(term.arguments().getLast()), wanted, true, depth + 1);
@@ -95,7 +100,9 @@ final class Conditions {
         case Statement.Return back -> back.value().ifPresent(value -> check.accept(value, wanted));
         case Statement.Require require -> check.accept(require.condition(), true);
         case WaitUntil wait -> check.accept(wait.condition(), true);
-        case Statement.Evaluate step -> check.accept(step.expression(), true);
+        case Statement.Evaluate step when !(step.expression() instanceof Expression.RemoteCommand command
+            && command.accept().isPresent()) ->
+          check.accept(step.expression(), true);
         case Statement.If branch when returns(branch.then(), wanted)
             && branch.condition().span().text().matches("\\w+(\\.code != 0| == none)") ->
           shortcuts.add(Answers.missingPasses(function.at(branch.condition())));
@@ -107,7 +114,15 @@ final class Conditions {
         }
       }
     });
+    if (checks.isEmpty() && function.parts().stream().noneMatch(part -> isRequest(part)
+        && !(part.node() instanceof Expression.RemoteCommand command && command.accept().isPresent()))) {
+      shortcuts.add(alwaysPasses(function.at(((Declaration) function.node()).name())));
+    }
     return Flaw.ofAny(Stream.concat(Stream.of(Flaw.ofAll(checks.stream())), shortcuts.stream()));
+  }
+
+  private static Optional<Flaw> alwaysPasses(Term at) {
+    return Flaw.of(at, "passes whatever the server says", "Return the result of a probe.", false);
   }
 
   private static boolean returns(Block block, boolean value) {

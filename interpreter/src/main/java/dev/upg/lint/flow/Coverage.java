@@ -11,10 +11,10 @@ import dev.upg.language.tree.TemplatePart;
 import dev.upg.lint.command.CommandTable.Trait;
 import dev.upg.lint.command.Invocation;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Whether a check asks about the node that a loop has changed. */
 final class Coverage {
@@ -38,6 +38,17 @@ final class Coverage {
     }
     if (check.calls(wanted ? "any" : "all") && Nodes.of(check.arguments().getFirst()).isPresent()) {
       return unlessClusterWide(check, "any other node makes this pass", true);
+    }
+    if (check.calls("all") && Nodes.of(check.arguments().getFirst()).filter(nodes -> nodes.filters().stream()
+        .anyMatch(filter -> Vocabulary.UP.names(filter.node().span().text())
+            && filter.parts().stream().anyMatch(Conditions::isRequest)))
+        .isPresent()) {
+      return unlessClusterWide(check, "leaves out the nodes that are down", false);
+    }
+    if (wanted && check.node() instanceof Expression.Binary test && check.at(test.left()).calls("count")
+        && Nodes.of(check.at(test.left()).arguments().getFirst()).isPresent()
+        && (test.operator().symbol() + check.at(test.right()).text()).matches("<=[1-9]|<[2-9]")) {
+      return unlessClusterWide(check, "allows a node to be down", false);
     }
     var least = wanted ? leastCount(check) : Optional.<Long>empty();
     if (least.isPresent()) {
@@ -97,12 +108,15 @@ final class Coverage {
 
   private Optional<Flaw> unlessClusterWide(Term check, String reason, boolean certain) {
     var parts = ownParts(check);
-    var words = new ArrayList<>(List.of(""));
-    parts.forEach(part -> words.add(part.node() instanceof TemplatePart.Text text ? text.text() : part.calledName()));
     var commands = functions.commands();
+    var seen = parts.stream().flatMap(part -> commands.of(part).stream()).toList();
+    // The rest of the probe may pick one server's field from an answer about the cluster, or the other way round.
+    var words = parts.stream()
+        .map(part -> part.node() instanceof TemplatePart.Text text ? text.text() : part.calledName()).toList();
     boolean wide = isMarked(parts, "")
-        || (!isMarked(parts, "node") && (commands.table().is(Trait.CLUSTER_WIDE, new Invocation(words))
-            || parts.stream().anyMatch(part -> commands.has(Trait.CLUSTER_WIDE, part))));
+        || (!isMarked(parts, "node") && (seen.isEmpty() ? Stream.of(List.of("")) : seen.stream().map(Invocation::words))
+            .anyMatch(start -> commands.table().is(Trait.CLUSTER_WIDE,
+                new Invocation(Stream.concat(start.stream(), words.stream()).toList()))));
     return wide
         ? Optional.empty()
         : Flaw.of(check, reason, "After the change, check `" + loop.variable().text()

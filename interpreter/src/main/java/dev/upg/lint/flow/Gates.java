@@ -34,6 +34,9 @@ public final class Gates {
     }
     return switch (term.node()) {
       case Expression.Unary unary -> of(term.at(unary.operand()), !wanted, ofAll, depth);
+      case Expression.Binary test when test.operator() == BinaryOperator.EQUAL
+          && test.right() instanceof Expression.BoolLiteral truth ->
+        of(term.at(test.left()), wanted == truth.value(), ofAll, depth);
       case Expression.Binary binary -> switch (binary.operator()) {
         // In a lambda, one side may only pick the items that the other side checks.
         case AND, OR -> (binary.operator() == BinaryOperator.AND) == wanted || (ofAll && !term.module().isLibrary())

@@ -35,6 +35,8 @@ public final class HealthPaths implements Paths.Meaning<Health> {
   private final Map<String, Expression> starts = new HashMap<>();
   private final Map<String, Set<Span>> blocksByCondition = new HashMap<>();
   private Term function;
+  /** In a `leave` block, an unknown command is taken to restore a setting. */
+  private boolean restoring;
   private Optional<Expression> outerCall = Optional.empty();
   private Health onFailure = Health.WHOLE;
 
@@ -76,6 +78,8 @@ public final class HealthPaths implements Paths.Meaning<Health> {
       case Statement.Ensure ensure -> checked(ensure.condition(), true, now);
       case Statement.Require require -> checked(require.condition(), true, now);
       case Statement.Evaluate probe when changes.isEmpty() && isUsers() -> effect(probe.expression(), now);
+      case Statement.Let let when changes.isEmpty() && commands.has(Trait.CHECKS, function.at(let.value())) ->
+        effect(let.value(), now);
       case Statement.Confirm ignored -> Health.WHOLE;
       default -> now;
     };
@@ -105,6 +109,21 @@ public final class HealthPaths implements Paths.Meaning<Health> {
     boolean isCheck = other.stream().anyMatch(Statement.Fail.class::isInstance)
         || gates.of(function.at(condition), !holds) == Gate.NONE;
     return Optional.of(isUsers() && isCheck ? checked(condition, holds, before) : before);
+  }
+
+  @Override
+  public Health left(Statement.With with, Health before) {
+    boolean wasRestoring = restoring;
+    restoring = true;
+    var now = before;
+    for (var call : with.scopes().reversed()) {
+      var scope = function.at(call).callee();
+      if (scope.isPresent() && scope.get().node() instanceof Declaration.Scope declared) {
+        now = inside(scope.get().at(declared.leave()), outerCall.orElse(call), now);
+      }
+    }
+    restoring = wasRestoring;
+    return now;
   }
 
   @Override
@@ -180,7 +199,7 @@ public final class HealthPaths implements Paths.Meaning<Health> {
       var stop = starts.get(program.text());
       if (changes
           && (table.is(Trait.DISRUPTS, program)
-              || (isUsers() && rounds.filter(loop -> loop.suspects(program)).isPresent()))
+              || (isUsers() && !restoring && rounds.filter(loop -> loop.suspects(program)).isPresent()))
           && counts(script, site)) {
         now = disrupted(site, now);
         starts.put(program.text().replace("stop", "start"), site);
@@ -190,7 +209,7 @@ public final class HealthPaths implements Paths.Meaning<Health> {
       onFailure = onFailure.join(now);
       // A probe whose result isn't used is there for its exit status, unless it only prints.
       if (canFail && (table.is(Trait.CHECKS, program) || program.isPolled()
-          || (!changes && (program.program().matches("e?grep|test|\\[") || commands.isUnknown(program))))) {
+          || (!changes && !table.is(Trait.PRINTS, program)))) {
         now = passed(table.is(Trait.CLUSTER_WIDE, program) ? Gate.CLUSTER : Gate.NODE, script, true, now);
       }
     }

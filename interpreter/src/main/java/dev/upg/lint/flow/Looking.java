@@ -59,6 +59,11 @@ public final class Looking implements Paths.Meaning<Boolean> {
   }
 
   private boolean looks(Expression condition) {
+    var term = Term.of(condition, module);
+    if (term.calls("any") && Nodes.of(term.arguments().getFirst()).isPresent()
+        && Vocabulary.UP.names(Nodes.body(term.arguments().getLast()).calledName())) {
+      return false;
+    }
     return functions.effect(condition, module) != Effect.PURE || Children.any(condition,
         part -> part instanceof Expression.NameUse use && lets.containsKey(use.name())
             && functions.effect(lets.get(use.name()), module) != Effect.PURE);

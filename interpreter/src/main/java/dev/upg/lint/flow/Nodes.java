@@ -72,6 +72,14 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
             && DOMAIN.matcher(test.span().text()).find());
   }
 
+  /** Whether there is at most one. */
+  public boolean isSingle() {
+    return group.max().filter(most -> most < 2).isPresent() || filters.stream()
+        .anyMatch(filter -> filter.node() instanceof Expression.Binary test
+            && test.operator() == BinaryOperator.EQUAL && test.left() instanceof Expression.Member member
+            && member.name().text().equals("name"));
+  }
+
   /** Whether they are picked for being down already. */
   public boolean areDown() {
     return filters.stream().anyMatch(filter -> filter.node() instanceof Expression.Unary not
@@ -84,6 +92,11 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
     var value = number.byDefault();
     return switch (value.node()) {
       case Expression.IntLiteral literal -> Optional.of(literal.value());
+      case Expression.ListLiteral sizes ->
+        sizes.items().stream().flatMap(item -> number(value.at(item), size).stream()).max(Long::compare);
+      case Expression.Conditional choice when value.at(choice.condition()).byDefault()
+          .node() instanceof Expression.BoolLiteral holds ->
+        number(value.at(holds.value() ? choice.then() : choice.otherwise()), size);
       case Expression.PercentLiteral share ->
         Optional.of(Math.max(1, (long) (share.value().doubleValue() * size / 100)));
       case Expression.Call ignored when value.calls("size") ->

@@ -17,7 +17,8 @@ public final class Shapes {
       .of("disable enable", "enable disable", "off on", "on off", "false true", "true false",
           "stop start", "pause resume", "suspend resume", "freeze thaw", "enter exit", "enter leave", "begin end",
           "out in", "set reset", "set rm",
-          "set clear", "add rm", "add remove", "add del", "add expire", "remove add", "drain ready", "maint ready",
+          "set clear", "add rm", "add remove", "add del", "add delete", "post delete", "put delete", "drain revive",
+          "drain resume", "add expire", "remove add", "drain ready", "maint ready",
           "offline online", "detach attach",
           "deregister register", "depool pool", "touch rm", "a d", "i d")
       .map(pair -> List.of(pair.split(" "))).toList();
@@ -38,12 +39,16 @@ public final class Shapes {
     var to = reset.get(same);
     var rest = set.subList(same + 1, set.size());
     var laterRest = reset.subList(same + 1, reset.size());
+    // The same change may be made to several settings at once.
+    if (rest.stream().map(word -> word.equals(from) ? to : word).toList().equals(laterRest) || from.equals("none")) {
+      rest = laterRest;
+    }
     if (areOpposite(from, to)) {
       // The way back often needs fewer words: no value, no reason, no time limit.
       return rest.containsAll(laterRest) || (!rest.isEmpty() && laterRest.containsAll(rest));
     }
     return rest.equals(laterRest) && (VALUE.matcher(from).matches() || !to.matches("-?\\d.*"))
-        && VALUE.matcher(to).matches()
+        && (VALUE.matcher(to).matches() || from.equals("none"))
         && set.subList(0, same).stream().anyMatch(word -> SETTER.matcher(word).matches()) && !set.contains("version");
   }
 
@@ -54,7 +59,7 @@ public final class Shapes {
   }
 
   private static List<String> tokens(Invocation command) {
-    return TOKEN.matcher(command.text().replace("rm -f ", "rm ")).results()
+    return TOKEN.matcher(command.text().replace("rm -f ", "rm ").replace("''", " none ")).results()
         .map(token -> token.group().toLowerCase(Locale.ROOT)).toList();
   }
 }

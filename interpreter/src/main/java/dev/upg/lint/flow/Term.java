@@ -12,6 +12,7 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TemplatePart;
+import dev.upg.lint.command.Invocation;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -178,7 +179,7 @@ public final class Term {
     return value().node instanceof Expression.BoolLiteral literal ? Optional.of(literal.value()) : Optional.empty();
   }
 
-  /** The default value as text. What is unknown appears as {@code <source>}. */
+  /** The default value as text. The item of a loop over a literal list stands for all of it. What is unknown appears as {@code <source>}. */
   public String text() {
     var text = new StringBuilder();
     write(text, 2 * DEEPEST);
@@ -197,6 +198,15 @@ public final class Term {
           .write(text.append(' ').append(entry.key().span().text()).append(':'), levels - 1));
       case Expression.Call ignored when open && value.calls("write", "quote") ->
         value.arguments().getFirst().write(text, levels - 1);
+      case Expression.ListLiteral list when open -> {
+        for (int i = 0; i < list.items().size(); i++) {
+          value.at(list.items().get(i)).write(text.append(i > 0 ? Invocation.ITEMS : ""), levels - 1);
+        }
+      }
+      case Expression.NameUse ignored when open && value.declaration() instanceof Foreach loop
+          && value.at(loop.items()).byDefault().node instanceof Expression.ListLiteral list
+          && !list.items().isEmpty() ->
+        value.at(loop.items()).write(text, levels - 1);
       case Expression.IntLiteral number -> text.append(number.value());
       case Expression.BoolLiteral truth -> text.append(truth.value());
       case Expression.NoneLiteral ignored -> text.append("null");

@@ -37,7 +37,7 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
     this.counts = counts;
   }
 
-  /** Also follows the settings that these statements make before a server goes down, and take back afterwards. */
+  /** Also follows the settings that these statements make and take back. A harmless one counts only if a server may go down meanwhile. */
   public Undoing withShapesOf(List<Statement> statements) {
     var earlier = new LinkedHashSet<Invocation>();
     var inForce = new LinkedHashSet<Invocation>();
@@ -46,13 +46,14 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
       var programs = commands.of(change);
       for (var program : programs) {
         var undone = earlier.stream().filter(
-            set -> (inForce.contains(set) || commands.table().undoOf(set).isPresent()) && Shapes.undoes(program, set))
+            set -> (inForce.contains(set) || !commands.table().is(Trait.HARMLESS, set)) && Shapes.undoes(program, set))
             .toList();
         undone.forEach(set -> undoByShape.putIfAbsent(set, program));
         if (commands.table().is(Trait.DISRUPTS, program) || (undone.isEmpty() && commands.isUnknown(program))) {
           inForce.addAll(earlier);
         }
-        if (undone.isEmpty() && !commands.table().is(Trait.DISRUPTS, program)) {
+        if (undone.isEmpty()
+            && (!commands.table().is(Trait.DISRUPTS, program) || program.words().getLast().startsWith("disable"))) {
           earlier.add(program);
         }
       }

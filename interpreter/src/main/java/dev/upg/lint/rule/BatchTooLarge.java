@@ -14,15 +14,21 @@ import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.command.CommandTable.Trait;
+import dev.upg.lint.command.Invocation;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Nodes;
 import dev.upg.lint.flow.Term;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** More nodes are down at once than their group can lose. */
 final class BatchTooLarge extends Rule {
+  /** Nodes that agree in one of these stand in for each other, unlike those of one rack. */
+  private static final Pattern SHARES_DATA = Pattern.compile(".*\\.(role|shard|replica_?set|cluster)");
+
   BatchTooLarge() {
     super(Code.BATCH_TOO_LARGE, Profile.STANDARD, Severity.ERROR);
   }
@@ -30,6 +36,13 @@ final class BatchTooLarge extends Rule {
   @Override
   public void listen(Listeners on) {
     on.each(Foreach.class, (loop, at) -> check(at.term(loop), Optional.empty(), at));
+    on.each(Expression.RemoteCommand.class, (command, at) -> {
+      if (at.functions().commands().has(Trait.ALL_AT_ONCE, at.term(command))) {
+        at.report(finding("This command can take all servers down at once", command.command().span(),
+            "doesn't name one server")
+            .help("Restart them one by one in a `foreach`, with a health check after each.").asWarning());
+      }
+    });
     // A function's list and batch size may be known only at its call.
     on.each(Statement.Evaluate.class, (step, at) -> at.term(step.expression()).callee()
         .filter(any -> at.counts(code(), new Hazard.TakesDown()).test(step.expression()))
@@ -41,10 +54,12 @@ final class BatchTooLarge extends Rule {
   /** {@code call} is where to report a loop of another file. */
   private void check(Term term, Optional<Span> call, Place at) {
     var loop = (Foreach) term.node();
-    if (loop.sizes().isEmpty() || loop.isRestricted()) {
+    if (loop.sizes().isEmpty()
+        || loop.apartBy().filter(list -> !list.span().text().matches("\\[\\w+\\.name]")).isPresent()
+        || loop.groupBy().filter(key -> !SHARES_DATA.matcher(key.span().text()).matches()).isPresent()) {
       return;
     }
-    var nodes = Nodes.of(loop, term).filter(some -> !some.shareFailureDomain() && !some.areDown());
+    var nodes = Nodes.of(loop, term).filter(some -> !some.shareFailureDomain() && !some.areDown() && !some.isSingle());
     var commands = at.functions().commands();
     var disruptions = Loops.disruptions(code(), term, at);
     // Whoever waits for health after an unknown command expects it to take the server down.
@@ -54,9 +69,9 @@ final class BatchTooLarge extends Rule {
     if (nodes.isEmpty() || (disruptions.isEmpty() && !suspected)) {
       return;
     }
-    boolean stateless = !disruptions.isEmpty()
-        && disruptions.stream().allMatch(change -> commands.has(Trait.STATELESS, change));
     var group = nodes.get().group();
+    boolean stateless = commands.table().is(Trait.STATELESS, new Invocation(List.of("", group.name().text())))
+        || (!disruptions.isEmpty() && disruptions.stream().allMatch(change -> commands.has(Trait.STATELESS, change)));
     var known = at.fleet().hostsOf(group.name().text()).map(hosts -> (long) hosts.size());
     long least = known.orElse(group.min());
     // A percentage is rounded down, so the next few sizes can be worse than the smallest.
@@ -65,7 +80,8 @@ final class BatchTooLarge extends Rule {
       for (var size : loop.sizes()) {
         long atOnce = Math.min(count, nodes.get().number(term.at(size), count).orElse(0L));
         if (atOnce > 1 && atOnce * (stateless ? 1 : 2) >= count) {
-          boolean certain = count == least && !disruptions.isEmpty()
+          boolean certain = count == least && !disruptions.isEmpty() && !loop.isRestricted()
+              && !Loops.onlyStages(term, at)
               && nodes.get().filters().stream().allMatch(BatchTooLarge::keepsMost);
           var found = finding("This batch " + (certain ? "takes" : "can take") + " down half of the nodes or more",
               call.orElse(size.span()),

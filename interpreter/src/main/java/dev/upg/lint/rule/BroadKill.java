@@ -20,7 +20,8 @@ final class BroadKill extends Rule {
 
   private void command(CommandText text, Place at) {
     for (var one : text.unwrapped()) {
-      if ((one.program().equals("pkill") || one.program().equals("killall")) && !one.hasArgument("-F", "--pidfile")) {
+      if ((one.program().equals("pkill") || one.program().equals("killall")) && !one.hasArgument("-F", "--pidfile")
+          && !one.hasArgument("-0", "-HUP", "-USR1", "-USR2")) {
         at.report(finding("This kills every matching process on the host", text.span(one),
             "may match other servers too")
             .help("Kill by PID: read the PID file, or find the process by its directory."));

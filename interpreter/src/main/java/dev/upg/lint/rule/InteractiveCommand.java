@@ -28,7 +28,8 @@ final class InteractiveCommand extends Rule {
   }
 
   private void command(CommandText text, Place at) {
-    for (var one : text.unwrapped()) {
+    boolean limited = text.commands().stream().anyMatch(one -> one.program().equals("timeout"));
+    for (var one : limited ? text.commands() : text.unwrapped()) {
       boolean fed = text.command().stdin().isPresent() || one.before() == ShellCommand.Joint.PIPE
           || one.redirects().stream().anyMatch(redirect -> redirect.operator().startsWith("<"));
       var why = why(one);

@@ -6,6 +6,8 @@ import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.lint.Place;
+import dev.upg.lint.command.CommandTable.Trait;
+import dev.upg.lint.flow.Bodies;
 import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.Flaw;
 import dev.upg.lint.flow.Hazard;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** What loops do to the nodes they go through. */
 final class Loops {
@@ -54,12 +57,11 @@ final class Loops {
 
   /** Empty if less doubt already finds a gap, because that is reported instead. */
   static List<Gap> gaps(Code rule, Foreach loop, Rounds.Doubt doubt, Place at) {
-    if ((at.module().isLibrary() && doubt != Rounds.Doubt.NONE) || Nodes
-        .of(loop, at.term(loop)).filter(nodes -> nodes.areDown()
-            || (doubt == Rounds.Doubt.COMMANDS
-                && nodes.filters().stream().anyMatch(filter -> Vocabulary.LEADER.names(filter.calledName())))
-            || (nodes.shareFailureDomain() && (!loop.sizes().isEmpty() || at.isInside(Foreach.class::isInstance))))
-        .isPresent()) {
+    if (doubt != Rounds.Doubt.NONE && at.module().isLibrary()) {
+      return List.of();
+    }
+    if (goDownTogether(loop, at) || (doubt == Rounds.Doubt.COMMANDS
+        && loop.where().filter(only -> Vocabulary.LEADER.names(at.term(only).calledName())).isPresent())) {
       return List.of();
     }
     var counts = at.counts(rule, new Hazard.LeavesDown()).and(at.counts(Code.NO_GATE, new Hazard.LeavesDown()));
@@ -73,5 +75,24 @@ final class Loops {
       }
     }
     return List.of();
+  }
+
+  /** Whether the nodes need no check between them. An outer loop still needs one between its rounds. */
+  private static boolean goDownTogether(Foreach loop, Place at) {
+    var outer = at.innermost(Foreach.class);
+    return Nodes.of(loop, at.term(loop))
+        .map(nodes -> nodes.isSingle() || nodes.areDown()
+            || (nodes.shareFailureDomain() && (outer.isPresent() || !loop.sizes().isEmpty())))
+        .orElseGet(() -> !loop.sizes().isEmpty() && outer.filter(at.term(loop.items())::isAbout).isPresent());
+  }
+
+  /** Whether a loop only installs packages, and the servers are restarted later. The author then expects the packages to restart nothing. */
+  static boolean onlyStages(Term loop, Place at) {
+    var commands = at.functions().commands();
+    Predicate<Term> restarts = change -> commands.of(change).isEmpty() || commands.of(change).stream()
+        .anyMatch(one -> commands.table().is(Trait.DISRUPTS, one) && !commands.table().is(Trait.INSTALLS, one));
+    return commands.disruptions(loop).stream().noneMatch(restarts) && Bodies.statements(at.body()).stream()
+        .filter(later -> later.span().end() > loop.node().span().end())
+        .flatMap(later -> commands.disruptions(at.term(later)).stream()).anyMatch(restarts);
   }
 }

@@ -42,7 +42,10 @@ final class NoGate extends Rule {
       var label = gap.flaw().isPresent()
           ? "the health check can pass while this node is down"
           : "not always followed by a health check";
-      at.report(gap.explain(finding(TITLE, gap.change().span(), label), loop, help(loop.variable().text())));
+      var found = gap.explain(finding(TITLE, gap.change().span(), label), loop, help(loop.variable().text()));
+      at.report(Loops.onlyStages(at.term(loop), at)
+          ? found.asWarning().note("This applies only if the package restarts its server, as many do.")
+          : found);
     }
   }
 

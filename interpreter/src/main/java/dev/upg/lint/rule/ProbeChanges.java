@@ -50,8 +50,9 @@ final class ProbeChanges extends Rule {
   private static boolean changes(ShellCommand one) {
     var program = one.program();
     if (CHANGES.contains(program)) {
-      return !one.hasArgument("-0", "-l") && !one.operands().stream().anyMatch(word -> word.text().contains("mktemp")
-          || word.text().matches("\"?\\$\\{?te?mp\\w*}?\"?"));
+      return !one.hasArgument("-0", "-l") && !(program.equals("kill") && one.hasArgument("0"))
+          && !one.operands().stream().anyMatch(word -> word.text().contains("mktemp")
+              || word.text().matches("\"?\\$\\{?te?mp\\w*}?\"?"));
     }
     if (program.equals("systemctl") || program.equals("service") || program.equals("supervisorctl")) {
       return one.hasArgument("start", "stop", "restart", "reload", "enable", "disable", "mask");

@@ -1,17 +1,24 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.TemplatePart;
+import dev.upg.language.tree.WaitUntil;
+import dev.upg.language.type.Signature;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
+import dev.upg.lint.command.CommandTable.Trait;
 import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.Nodes;
 import dev.upg.lint.flow.Rounds;
 import dev.upg.lint.flow.Term;
 
-import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A health check that probably passes before the changed node is healthy. */
@@ -23,6 +30,10 @@ final class WeakGate extends Rule {
   @Override
   public void listen(Listeners on) {
     on.each(Foreach.class, this::loop);
+    on.each(Foreach.class, this::sameNode);
+    on.each(Foreach.class, this::delayed);
+    on.each(Statement.Guard.class, (guard, at) -> otherNode(guard.condition(), at));
+    on.each(WaitUntil.class, (wait, at) -> otherNode(wait.condition(), at));
   }
 
   private void loop(Foreach loop, Place at) {
@@ -31,15 +42,65 @@ final class WeakGate extends Rule {
             finding("The health check may pass before this node is healthy", gap.change().span(),
                 "the next node may follow too early"),
             loop, "")));
+  }
+
+  private void sameNode(Foreach loop, Place at) {
     var commands = at.functions().commands();
-    var group = Nodes.of(loop, at.term(loop)).map(Nodes::group);
-    for (var change : group.isPresent() ? commands.disruptions(at.term(loop.body())) : List.<Term>of()) {
+    for (var change : commands.disruptions(at.term(loop.body()))) {
       Commands.node(change)
-          .filter(node -> Nodes.around(node).map(Nodes::group).equals(group) && !commands.concerns(change, loop))
+          .filter(node -> isPickedFrom(loop, node, at) && !commands.concerns(change, loop))
           .ifPresent(node -> at.report(
               finding("Every round takes the same node down", loop.variable().span(), "isn't the node that goes down")
                   .related(node.node().span(), "goes down instead")
                   .help("Change and check `" + loop.variable().text() + "`.")));
     }
+  }
+
+  /** A probe of the library that takes a cluster and a node is about that node. */
+  private void otherNode(Expression condition, Place at) {
+    at.innermost(Foreach.class)
+        .filter(
+            loop -> !at.module().isLibrary() && !at.term(condition).isAbout(loop) && Loops.disrupts(code(), loop, at))
+        .ifPresent(loop -> Children.walk(condition, part -> Optional.of(at.term(part))
+            .filter(call -> call.arguments().size() > 1 && call.called().filter(probe -> probe.module().isLibrary()
+                && probe.signature().kind() == Signature.Kind.PROBE && !at.functions().marks(probe).has("gate"))
+                .isPresent())
+            .filter(call -> !isNeeded(call, loop, at))
+            .flatMap(Commands::node).filter(node -> isPickedFrom(loop, node, at))
+            .ifPresent(node -> at
+                .report(finding("Every round checks the same node", part.span(), "isn't about the node that goes down")
+                    .help("Check `" + loop.variable().text() + "`.")))));
+  }
+
+  /** If so, {@link MissingCheck} reports it. */
+  private static boolean isNeeded(Term check, Foreach loop, Place at) {
+    return Children.any(loop,
+        step -> at.term(step).called().flatMap(function -> at.functions().marks(function).get("needs"))
+            .filter(mark -> mark.words().contains(check.calledName())).isPresent());
+  }
+
+  private static boolean isPickedFrom(Foreach loop, Term node, Place at) {
+    var group = Nodes.around(node).map(Nodes::group);
+    return group.isPresent() && group.equals(Nodes.of(loop, at.term(loop)).map(Nodes::group));
+  }
+
+  /** The only wait can be answered by the old process, if nothing in the loop tells it from the new one. */
+  private void delayed(Foreach loop, Place at) {
+    Loops.disruptions(code(), at.term(loop), at).stream().findFirst()
+        .filter(change -> at.functions().commands().has(Trait.DELAYED, change)).ifPresent(change -> {
+          var parts = at.term(loop.body()).parts(part -> !part.isItemOf(loop));
+          var waits = parts.stream().filter(part -> part.node() instanceof WaitUntil).toList();
+          if (waits.size() == 1
+              && parts.stream()
+                  .noneMatch(part -> part.node() instanceof Statement.Pause
+                      || (part.node() instanceof Statement.Let let && loop.span().contains(let.span())))
+              && waits.getFirst().parts().stream().noneMatch(part -> part.node() instanceof TemplatePart.Text text
+                  && text.text().matches("(?is).*(boot|uptime|uname|version).*"))) {
+            at.report(finding("The health check may pass before this node has gone down", loop.variable().span(),
+                "the next node may follow too early")
+                .related(change.node().span(), "returns while the server is still up")
+                .help("First wait for a new boot ID or process ID. `machine.reboot` does that for a reboot."));
+          }
+        });
   }
 }
