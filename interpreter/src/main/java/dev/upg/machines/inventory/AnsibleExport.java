@@ -72,8 +72,8 @@ record AnsibleExport(InventoryUse use, Diagnostics diagnostics) {
   private static Map<String, List<String>> composed(SourceFile file) {
     var words = new LinkedHashMap<String, List<String>>();
     var yaml = new YamlText(file, new Diagnostics());
-    if (yaml.root().orElse(null) instanceof MappingNode root && yaml.entries(root, true).get("compose") instanceof YamlText.Entry compose
-        && compose.value() instanceof MappingNode variables) {
+    if (yaml.root().orElse(null) instanceof MappingNode root && Optional.ofNullable(yaml.entries(root, true).get("compose"))
+        .map(YamlText.Entry::value).orElse(null) instanceof MappingNode variables) {
       yaml.entries(variables, true).forEach((name, entry) -> words.put(name, List.of(yaml.span(entry.value()).text().split("\\W+"))));
     }
     return words;
