@@ -1,6 +1,8 @@
 package dev.upg.cli;
 
-import dev.upg.language.source.FileErrors;
+import dev.upg.language.compile.ModuleLock;
+import dev.upg.language.compile.ProjectFile;
+import dev.upg.language.compile.SharedModules;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +32,7 @@ final class ChangedFiles {
   ChangedFiles(Path directory, String revision) throws IOException, Refusal {
     this.directory = directory;
     var top = Path.of(git("rev-parse", "--show-toplevel").strip());
-    if (run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}").code != 0) {
+    if (run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}").code() != 0) {
       throw new Refusal("Unknown git revision `" + revision
           + "`\nIn CI, fetch it first (`git fetch origin main`) or check out the full history.");
     }
@@ -63,50 +65,30 @@ final class ChangedFiles {
   }
 
   /** The files of one's own that a file uses; what isn't text has none, and is told when it's read. */
-  private static List<Path> used(Path file) throws IOException {
+  private List<Path> used(Path file) throws IOException {
     var used = new ArrayList<Path>();
     var matcher = USE.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
     while (matcher.find()) {
-      used.add(file.resolveSibling(matcher.group(1)));
+      var local = file.resolveSibling(matcher.group(1));
+      if (SharedModules.isName(matcher.group(1)) && !Files.exists(local)) {
+        changed.stream().filter(one -> (one.endsWith(ProjectFile.NAME) || one.endsWith(ModuleLock.NAME))
+            && file.startsWith(one.getParent())).forEach(used::add);
+      } else {
+        used.add(local);
+      }
     }
     return used;
   }
 
-  private record Answer(int code, String out, String err) {}
-
   private String git(String... arguments) throws IOException, Refusal {
     var answer = run(arguments);
-    if (answer.code != 0) {
-      throw new Refusal("git can't list the changed files: " + answer.err.strip());
+    if (answer.code() != 0) {
+      throw new Refusal("git can't list the changed files: " + answer.err().strip());
     }
-    return answer.out;
+    return answer.text();
   }
 
-  private Answer run(String... arguments) throws IOException, Refusal {
-    var command = Stream.concat(Stream.of("git"), Stream.of(arguments)).toList();
-    var err = Files.createTempFile("upg-git", ".err");
-    try {
-      var builder = new ProcessBuilder(command).directory(directory.toAbsolutePath().toFile())
-          .redirectError(err.toFile());
-      builder.environment().put("GIT_OPTIONAL_LOCKS", "0");
-      var process = start(builder);
-      process.getOutputStream().close();
-      var out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return new Answer(process.waitFor(), out, Files.readString(err));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new Refusal("git was interrupted");
-    } finally {
-      Files.delete(err);
-    }
-  }
-
-  private static Process start(ProcessBuilder builder) throws Refusal {
-    try {
-      return builder.start();
-    } catch (IOException e) {
-      throw new Refusal("`--changed-since` requires git, which failed to start: " + FileErrors.reason(e)
-          + "\nInstall git, or list the files to check.");
-    }
+  private Git.Answer run(String... arguments) throws IOException, Refusal {
+    return new Git(directory, "`--changed-since`", "Install git, or list the files to check.").run(arguments);
   }
 }

@@ -63,8 +63,10 @@ final class CommandLineRun {
     var playbook = stored.flatMap(run -> rollout.isPresent()
         ? StoredPlaybook.forRetry(run, options.playbook(), environment)
         : StoredPlaybook.forResume(run, environment, display::hint));
+    var shared = continuation.map(run -> StoredPlaybook.sharedModules(run, options.playbook(),
+        run.acceptChanges() || rollout.isPresent(), environment, display::hint));
     return preparation.execute(continuation.flatMap(PinnedLibrary::of).or(() -> planned.flatMap(PinnedLibrary::of)),
-        playbook,
+        playbook, shared.orElse(Map.of()),
         (bound, target, signals) -> {
           // A rollout asks for one run per ID, with a record in the store.
           boolean isReadOnly = continuation.isEmpty() && rollout.isEmpty() && bound.program().isReadOnly();

@@ -3,6 +3,13 @@ package dev.upg.cli;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.EarlierRuns;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,14 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** What {@code upg resume} and {@code upg abort} have in common: they go on with a run that an earlier process began. */
 abstract class ContinueCommand implements Callable<Integer> {
@@ -89,6 +91,10 @@ abstract class ContinueCommand implements Callable<Integer> {
     return false;
   }
 
+  Map<String, String> window(Function<String, ParameterException> wrong) {
+    return Map.of();
+  }
+
   Entry.Edited.Choice edited() {
     return Entry.Edited.Choice.DEFAULT;
   }
@@ -116,10 +122,11 @@ abstract class ContinueCommand implements Callable<Integer> {
     }
     var like = new RunOptions(Path.of(""), inventories, groups.groups(), Map.of(), settingsFile, List.of(), Map.of(),
         Optional.empty(),
-        sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(), policy.policy(environment));
+        sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(),
+        window(text -> new ParameterException(spec.commandLine(), text)), policy.policy(environment));
     var facts = continuation.contents().opened().facts();
     var options = StoredOptions.options(store.isShared() ? StoredOptions.localFacts(facts, like, environment) : facts,
-        given, like);
+        given, like.window(), like);
     var missing = Stream
         .of(missing("-i", options.inventories().stream()), missing("--set-file", options.settingsFile().stream()),
             missing("--ssh-config", options.sshConfig().stream()))

@@ -64,6 +64,9 @@ final class PlanSession {
           .refuse("A plan's file name must end in `" + PlanFile.SUFFIX + "`: use `" + out.get() + PlanFile.SUFFIX
               + "`");
     }
+    if (!options.window().isEmpty()) {
+      preparation.display().hint("The plan shows the whole run. A maintenance window may spread it over several days.");
+    }
     return preparation.execute(Optional.empty(), this::plan);
   }
 

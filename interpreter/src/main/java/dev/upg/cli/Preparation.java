@@ -21,6 +21,7 @@ import dev.upg.run.bind.SecretVariables;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +46,13 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
 
   /** @param pinned the library of the stored run or plan; not used if the playbook has been edited to need more than it has */
   int execute(Optional<Library> pinned, Work work) {
-    return execute(pinned, Optional.empty(), work);
+    return execute(pinned, Optional.empty(), Map.of(), work);
   }
 
-  int execute(Optional<Library> pinned, Optional<StoredPlaybook> stored, Work work) {
+  /** @param shared the run's own copy of its shared modules */
+  int execute(Optional<Library> pinned, Optional<StoredPlaybook> stored, Map<String, String> shared, Work work) {
+    var texts = new HashMap<>(shared);
+    stored.map(StoredPlaybook::texts).ifPresent(texts::putAll);
     var diagnostics = new Diagnostics();
     options.sshConfig().ifPresent(file -> checkSshConfig(file, diagnostics));
     var source = stored.map(StoredPlaybook::playbook)
@@ -56,9 +60,8 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
     if (diagnostics.hasErrors() || source.isEmpty()) {
       return refuse(diagnostics.sorted());
     }
-    Function<Library, Compilation> compile = library -> new Compiler(library,
-        stored.map(StoredPlaybook::texts).orElse(Map.of())).compile(source.get(),
-            ReadyMade.locate(options.playbook(), environment));
+    Function<Library, Compilation> compile = library -> new Compiler(library, texts).compile(source.get(),
+        ReadyMade.locate(options.playbook(), environment));
     var compilation = pinned.map(compile).filter(result -> result.program().isPresent())
         .orElseGet(() -> compile.apply(Library.standard()));
     display.tell(compilation.diagnostics());

@@ -1,6 +1,7 @@
 package dev.upg.cli;
 
 import dev.upg.cli.Environment.Colour;
+import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Renderer;
 
@@ -20,6 +21,12 @@ final class Refusal extends Exception {
   private Refusal(String message, Diagnostics diagnostics) {
     super(message, null, false, false);
     this.diagnostics = diagnostics;
+  }
+
+  static Refusal of(Diagnostic error) {
+    var diagnostics = new Diagnostics();
+    diagnostics.add(error);
+    return new Refusal(diagnostics);
   }
 
   /** @return the exit status */

@@ -1,9 +1,14 @@
 package dev.upg.cli;
 
 import dev.upg.run.journal.Entry;
-import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** {@code upg resume}. */
 @Command(name = "resume", customSynopsis = "upg resume [RUN] [options]", description = {
@@ -24,8 +29,16 @@ final class ResumeCommand extends ContinueCommand {
   @Option(names = "--edited", paramLabel = "rerun|skip", description = "Whether completed commands that have changed run again. With rerun, the finished nodes that ran them start over.")
   private Optional<Edited> edited = Optional.empty();
 
+  @Mixin
+  private WindowOptions window = new WindowOptions();
+
   ResumeCommand(Environment environment, Parts parts) {
     super(environment, parts, false);
+  }
+
+  @Override
+  Map<String, String> window(Function<String, ParameterException> wrong) {
+    return window.facts(wrong);
   }
 
   @Override

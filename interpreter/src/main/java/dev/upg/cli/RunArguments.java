@@ -2,6 +2,7 @@ package dev.upg.cli;
 
 import dev.upg.cli.RunOptions.Practice;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.run.execute.Schedule;
 import dev.upg.run.session.PlanFile;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,6 +51,9 @@ final class RunArguments {
   private GiveUpOption giveUp = new GiveUpOption();
 
   @Mixin
+  private WindowOptions window;
+
+  @Mixin
   private PracticeArguments practice;
 
   @Option(names = "--speed", paramLabel = "N", description = "In a simulation: run N times faster than real time instead of skipping waits.")
@@ -77,7 +81,7 @@ final class RunArguments {
     return new RunOptions(playbook, hasInventory ? inventories : ansible.inventories(inventories, environment),
         groups.groups(), settings(settings, this::wrong), settingsFile,
         limit(limit, environment, this::wrong), giveUp.reasons(this::wrong), cluster,
-        sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(), policy);
+        sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(), window.facts(this::wrong), policy);
   }
 
   /** The names between commas; one at the end is no further name, and alone it names nobody. {@code @FILE} is read now, so a resume doesn't need it. */
@@ -112,7 +116,13 @@ final class RunArguments {
       throw wrong("A saved plan already includes its inventory, parameters and limit; pass only secrets, with "
           + "`--set-file`");
     }
-    return StoredOptions.options(plan.facts(), given.settings(), given);
+    var hours = new LinkedHashMap<>(plan.facts());
+    hours.keySet().retainAll(Schedule.OPTIONS);
+    if ("none".equals(given.window().get(Schedule.WINDOW))) {
+      hours.clear();
+    }
+    hours.putAll(given.window());
+    return StoredOptions.options(plan.facts(), given.settings(), hours, given);
   }
 
   /** {@code NAME=VALUE} texts by name. */

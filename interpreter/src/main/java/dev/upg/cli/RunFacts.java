@@ -48,6 +48,7 @@ final class RunFacts {
       lines
           .add("--limit " + String.join(",", options.limit()) + ": of loops; commands outside of loops aren't limited");
     }
+    options.window().forEach((name, text) -> lines.add("--" + name + " " + text));
     if (options.policy().yes()) {
       lines.add("--yes");
     }

@@ -16,12 +16,14 @@ import java.util.Optional;
  * @param practice present: on a practice cluster
  * @param transport empty: nobody has said
  * @param vaultIds as {@link VaultOptions#ids()}
+ * @param window as {@link WindowOptions#facts}; on a resume, only what overrides the run's
  */
 record RunOptions(Path playbook, List<Path> inventories, Map<String, List<String>> groups, Map<String, String> settings,
     Optional<Path> settingsFile,
     List<String> limit, Map<String, String> givenUp, Optional<Practice> practice, Optional<Path> sshConfig,
     Optional<Transport> transport,
-    List<String> vaultIds, boolean asksSudoPassword, boolean readsAnsibleConfig, RunPolicy policy) {
+    List<String> vaultIds, boolean asksSudoPassword, boolean readsAnsibleConfig, Map<String, String> window,
+    RunPolicy policy) {
   enum Format { text, json }
 
   /**

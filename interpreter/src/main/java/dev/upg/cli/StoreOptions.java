@@ -1,5 +1,6 @@
 package dev.upg.cli;
 
+import dev.upg.language.compile.ProjectFile;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.value.Quantities;
 import dev.upg.machines.clock.Clock;
@@ -14,10 +15,9 @@ import dev.upg.run.session.ThisProcess;
 import dev.upg.run.store.Controller;
 import dev.upg.run.store.PostgresStore;
 import dev.upg.run.store.StoreTimeouts;
+import picocli.CommandLine.Option;
+
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
@@ -25,12 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import picocli.CommandLine.Option;
 
 /** Chooses where runs are kept. The command line wins over the environment, and that over {@code .upg.yml}. */
 final class StoreOptions {
   private static final String LOCAL = "local";
-  private static final Path FILE = Path.of(".upg.yml");
 
   @Option(names = "--store", paramLabel = "URL", description = "Where runs are kept: postgresql://USER@HOST/DB, or `local` for "
       + ".upg/runs. Default: UPG_STORE, then .upg.yml, then local.")
@@ -128,7 +126,7 @@ final class StoreOptions {
         ? usual
         : Quantities.duration(text.get().strip())
             .filter(time -> time.toSeconds() >= 1 && time.compareTo(Duration.ofDays(1)) <= 0)
-            .orElseThrow(() -> new Refusal(variable(name) + ", or `" + name + "` in " + FILE
+            .orElseThrow(() -> new Refusal(variable(name) + ", or `" + name + "` in " + ProjectFile.NAME
                 + ", expects a duration from 1s to 1d, such as 30s; found `" + text.get() + "`"));
   }
 
@@ -136,27 +134,11 @@ final class StoreOptions {
     return "UPG_" + setting.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 
-  /** Also looks in parent directories, but a stranger's file in /tmp must not redirect runs. */
   private static Map<String, String> nearestFile(Environment environment) throws Refusal {
-    var here = environment.directory().toAbsolutePath().normalize();
-    for (var folder = here; folder != null; folder = folder.getParent()) {
-      var file = folder.resolve(FILE);
-      if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-        if (!folder.equals(here) && !haveSameOwner(file, here)) {
-          throw new Refusal("`" + file + "` and the current directory have different owners, so upg doesn't trust it.\n"
-              + "upg: Change its owner, or create a " + FILE + " here; it may be empty.");
-        }
-        return ProjectFile.read(here.relativize(file), here);
-      }
-    }
-    return Map.of();
-  }
-
-  private static boolean haveSameOwner(Path one, Path other) {
     try {
-      return Files.getOwner(one).equals(Files.getOwner(other));
-    } catch (IOException e) {
-      return false;
+      return ProjectFile.nearest(environment.directory()).settings();
+    } catch (ProjectFile.Invalid e) {
+      throw Refusal.of(e.diagnostic());
     }
   }
 }

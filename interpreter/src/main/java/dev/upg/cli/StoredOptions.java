@@ -58,6 +58,7 @@ final class StoredOptions {
       facts.put("limit", String.join(",", options.limit()));
     }
     options.givenUp().forEach((node, reason) -> facts.put(RunRequest.GIVEN_UP + node, reason));
+    facts.putAll(options.window());
     options.practice().ifPresent(practice -> facts.put("practice", "yes"));
     return facts;
   }
@@ -112,7 +113,8 @@ final class StoredOptions {
   }
 
   /** The options of the run that is gone on with. */
-  static RunOptions options(Map<String, String> facts, Map<String, String> settings, RunOptions like) {
+  static RunOptions options(Map<String, String> facts, Map<String, String> settings, Map<String, String> window,
+      RunOptions like) {
     var given = new LinkedHashMap<String, String>();
     var inventories = new ArrayList<Path>();
     var groups = new LinkedHashMap<String, List<String>>();
@@ -138,6 +140,6 @@ final class StoredOptions {
         RunRequest.givenUp(facts), Optional.empty(),
         like.sshConfig().or(() -> Optional.ofNullable(facts.get("ssh-config")).map(Path::of)),
         like.transport().or(() -> Optional.ofNullable(facts.get("transport")).map(Transport::valueOf)), vaultIds,
-        like.asksSudoPassword(), like.readsAnsibleConfig() && facts.containsKey(ANSIBLE_CONFIG), like.policy());
+        like.asksSudoPassword(), like.readsAnsibleConfig() && facts.containsKey(ANSIBLE_CONFIG), window, like.policy());
   }
 }

@@ -1,5 +1,7 @@
 package dev.upg.cli;
 
+import dev.upg.language.compile.ProjectFile;
+import dev.upg.language.compile.SharedModules;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.SourceFile;
 import dev.upg.run.session.Continuation;
@@ -7,6 +9,7 @@ import dev.upg.run.session.RunIdentity;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -50,10 +53,45 @@ record StoredPlaybook(SourceFile playbook, Map<String, String> texts) {
     }));
   }
 
+  /**
+   * The run's own copy of its shared modules, by name.
+   *
+   * @param takesChanges then it is empty if the project has fetched other versions
+   */
+  static Map<String, String> sharedModules(Continuation run, Path playbook, boolean takesChanges,
+      Environment environment, Consumer<String> hint) {
+    var texts = new TreeMap<>(run.sources().texts());
+    texts.keySet().removeIf(name -> !isShared(name, run) || SourceFiles.exists(environment.resolve(Path.of(name))));
+    var project = new SharedModules(environment.resolve(playbook));
+    var hints = new LinkedHashSet<String>();
+    for (var file : texts.entrySet()) {
+      var name = Path.of(file.getKey());
+      var using = "Using the run's copy of `" + name.getName(0) + "`. ";
+      try {
+        if (!local(project.locate(name, input -> {}).toString(), environment).equals(Optional.of(file.getValue()))) {
+          if (takesChanges) {
+            return Map.of();
+          }
+          hints.add(using + "The fetched version differs; to use it instead, pass `--accept-changes`.");
+        }
+      } catch (ProjectFile.Invalid e) {
+        hints.add(using + e.getMessage() + ".");
+      }
+    }
+    hints.forEach(hint);
+    return texts;
+  }
+
+  /** The playbook's own directory may have a name like a shared repository's. */
+  private static boolean isShared(String name, Continuation run) {
+    return SharedModules.isName(name)
+        && !Path.of(run.contents().opened().facts().get("playbook")).startsWith(Path.of(name).getName(0));
+  }
+
   private static Optional<StoredPlaybook> of(Continuation run) {
     var name = run.contents().opened().facts().get("playbook");
     var texts = new HashMap<>(run.sources().texts());
-    texts.keySet().removeIf(RunIdentity::isOfLibrary);
+    texts.keySet().removeIf(file -> RunIdentity.isOfLibrary(file) || isShared(file, run));
     return Optional.ofNullable(texts.get(name)).map(text -> new StoredPlaybook(new SourceFile(name, text), texts));
   }
 

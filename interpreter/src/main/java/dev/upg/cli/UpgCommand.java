@@ -95,6 +95,7 @@ final class UpgCommand implements Callable<Integer> {
     commands.put("explain", () -> new ExplainCommand(environment));
     commands.put("playbooks", () -> new PlaybooksCommand(environment));
     commands.put("new", () -> new NewCommand(environment));
+    commands.put("fetch", () -> new FetchCommand(environment));
     commands.put("inventory", () -> new InventoryCommand(environment));
     commands.put("lsp", () -> new LspCommand(environment, parts));
     commands.put("version", () -> new VersionCommand(environment));

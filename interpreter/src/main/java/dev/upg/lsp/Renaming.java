@@ -1,9 +1,9 @@
 package dev.upg.lsp;
 
+import dev.upg.language.compile.ModuleLock;
 import dev.upg.language.parse.Lexeme;
 import dev.upg.language.source.SourceFile;
 import dev.upg.lint.Edit;
-
 import org.eclipse.lsp4j.TextEdit;
 import org.eclipse.lsp4j.WorkspaceEdit;
 
@@ -35,6 +35,9 @@ final class Renaming {
     }
     if (symbol.declared().filter(span -> !workspace.bundled().contains(workspace.path(span.file()))).isEmpty()) {
       throw new RequestFailure("Can't rename `" + symbol.name() + "`: it is part of upg");
+    }
+    if (ModuleLock.isFetched(workspace.path(symbol.declared().orElseThrow().file()))) {
+      throw new RequestFailure("Can't rename `" + symbol.name() + "`: it belongs to a shared repository");
     }
     return target;
   }

@@ -21,7 +21,7 @@ class HelpTest {
   @ValueSource(strings = {"run", "plan", "rehearse", "resume", "abort", "runs", "show", "report", "lint", "fmt", "doc",
       "explain",
       "new", "playbooks",
-      "inventory",
+      "fetch", "inventory",
       "lsp", "version", "completion"})
   void eachCommandHasHelpWithAnExample(String command) {
     var help = new Session(folder).run(command, "--help");

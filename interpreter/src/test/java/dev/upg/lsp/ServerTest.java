@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.upg.Golden;
 import dev.upg.Sample;
 import dev.upg.Sampled;
 import dev.upg.cli.Session;
 import dev.upg.language.compile.Compiler;
+import dev.upg.language.compile.ModuleLock;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.library.Library;
 import dev.upg.language.parse.Lexeme;
@@ -16,8 +18,6 @@ import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,6 +74,23 @@ final class ServerTest {
       assertTrue(editor.process().waitFor(3, TimeUnit.MINUTES));
       assertEquals(0, editor.process().exitValue());
     }
+  }
+
+  @Test
+  void followsSharedModulesOnceTheyAreFetched() throws IOException {
+    var file = folder.resolve("a.upg");
+    var text = "playbook \"a\"\nuse \"@ops/lb.upg\" as lb\nsay lb.greeting()\n";
+    Files.writeString(folder.resolve(".upg.yml"), "modules: {ops: {git: origin, tag: v1}}");
+    assertTrue(client.edit(file, text).toString().contains("upg fetch"));
+    var cache = Files.createDirectories(folder.resolve(".upg/modules/ops"));
+    Files.writeString(cache.resolve("lb.upg"), "module lb\nprobe greeting() -> string { return \"hi\" }\n");
+    Files.writeString(folder.resolve(".upg.lock"),
+        "ops origin v1 " + "0".repeat(40) + " sha256:" + ModuleLock.checksum(cache));
+    assertEquals("[]", client.edit(file, text + "\n").toString());
+    assertEquals(cache.resolve("lb.upg"),
+        Client.path(client.at("definition", file, text.indexOf("greeting"), Map.of()).findValue("uri")));
+    var place = Map.of("textDocument", Map.of("uri", Client.uri(file)), "position", Map.of("line", 2, "character", 9));
+    assertTrue(client.response("textDocument/prepareRename", place).toString().contains("shared repository"));
   }
 
   /**

@@ -28,6 +28,7 @@ public final class Compiler {
   private final Library library;
   private final Function<String, String> texts;
   private final Supplier<Map<Path, CheckedModule>> cache;
+  private final boolean isForEditor;
   private final Map<Path, LibraryFolder> folders = new ConcurrentHashMap<>();
 
   public Compiler(Library library) {
@@ -36,10 +37,12 @@ public final class Compiler {
 
   /** @param texts what the user's own modules said at another time, by the names that messages call them */
   public Compiler(Library library, Map<String, String> texts) {
-    this(library, Map.copyOf(texts)::get, HashMap::new);
+    this(library, Map.copyOf(texts)::get, HashMap::new, false);
   }
 
-  private Compiler(Library library, Function<String, String> texts, Supplier<Map<Path, CheckedModule>> cache) {
+  private Compiler(Library library, Function<String, String> texts, Supplier<Map<Path, CheckedModule>> cache,
+      boolean isForEditor) {
+    this.isForEditor = isForEditor;
     this.library = library;
     this.texts = texts;
     this.cache = cache;
@@ -52,7 +55,7 @@ public final class Compiler {
    */
   public static Compiler incremental(Library library, Function<String, String> texts) {
     var cache = new HashMap<Path, CheckedModule>();
-    return new Compiler(library, texts, () -> cache);
+    return new Compiler(library, texts, () -> cache, true);
   }
 
   /** Resolves names and types as far as the errors in the file allow. */
@@ -65,7 +68,7 @@ public final class Compiler {
   }
 
   private UserModules modules(SourceFile file, Path path) {
-    return new UserModules(library, path, Path.of(file.name()), texts, cache.get());
+    return new UserModules(library, path, Path.of(file.name()), texts, cache.get(), isForEditor);
   }
 
   /**

@@ -38,7 +38,9 @@ final class NearFiles {
       return error;
     }
     return around.isEmpty() || !isFile
-        ? error.help("The path is relative to the file that contains the `use`.")
+        ? error.help("The path is relative to " + (SharedModules.isName(written)
+            ? "the root of the shared repository."
+            : "the file that contains the `use`."))
         : error.note("That directory contains " + String.join(", ", around.stream().limit(MOST_SHOWN)
             .map(file -> "`" + file + "`").toList()) + (around.size() > MOST_SHOWN ? ", …" : "") + ".");
   }

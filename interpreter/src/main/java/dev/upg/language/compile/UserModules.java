@@ -24,19 +24,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The library and the user's own files: a path in {@code use} is relative to the file it stands in. */
+/** The library, shared modules and the user's own files. A path in {@code use} is relative to the file it stands in. */
 final class UserModules implements ModuleSource {
   /**
    * A file on the way to the one that is checked.
    *
-   * @param path without symbolic links, so that each file is one module whatever it is called
+   * @param path without symbolic links, so that each file is one module whatever it is called; of a shared module, its name
    * @param shown as messages name it
    */
-  private record Open(Path path, Path shown) {}
+  private record Open(Path path, Path shown) {
+    boolean isShared() {
+      return !path.isAbsolute();
+    }
+  }
 
   private final Library library;
   private final Function<String, String> texts;
   private final Map<Path, CheckedModule> cache;
+  private final SharedModules shared;
+  private final boolean isForEditor;
   private final List<Open> open = new ArrayList<>();
   private final Map<Path, Optional<CheckedModule>> loaded = new HashMap<>();
 
@@ -45,8 +51,12 @@ final class UserModules implements ModuleSource {
    * @param shown how messages name it
    * @param texts of files that aren't to be read from the disk, by how messages name them
    * @param cache modules that earlier compilations found no problem in
+   * @param isForEditor an editor opens files by name, so it gets the paths of shared modules
    */
-  UserModules(Library library, Path file, Path shown, Function<String, String> texts, Map<Path, CheckedModule> cache) {
+  UserModules(Library library, Path file, Path shown, Function<String, String> texts, Map<Path, CheckedModule> cache,
+      boolean isForEditor) {
+    this.shared = new SharedModules(file);
+    this.isForEditor = isForEditor;
     this.cache = cache;
     this.library = library;
     this.texts = texts;
@@ -69,8 +79,17 @@ final class UserModules implements ModuleSource {
     }
     var written = use.path().get();
     var from = open.getLast();
-    var found = new Open(real(from.path.resolveSibling(written).normalize()),
-        from.shown.resolveSibling(written).normalize());
+    boolean isNamed = SharedModules.isName(written)
+        && (from.isShared() || !Files.exists(from.path.resolveSibling(written)));
+    var name = (isNamed ? Path.of(written) : from.shown.resolveSibling(written)).normalize();
+    var found = new Open(isNamed || from.isShared() ? name : real(from.path.resolveSibling(written).normalize()), name);
+    if ((isNamed || from.isShared()) && !name.startsWith((isNamed ? Path.of(written) : from.path).getName(0))) {
+      diagnostics.add(Diagnostic
+          .error(Code.UNKNOWN_MODULE, "`" + written + "` is outside the shared repository", use.span(),
+              "the lock file doesn't pin this file")
+          .help("Move the file into the repository, or import it as `@NAME/FILE.upg`."));
+      return Optional.empty();
+    }
     var round = open.stream().filter(file -> file.path.equals(found.path)).findFirst();
     if (round.isPresent()) {
       diagnostics.add(cycle(use, open.subList(open.indexOf(round.get()), open.size())));
@@ -105,13 +124,22 @@ final class UserModules implements ModuleSource {
 
   private Optional<CheckedModule> load(Open file, Use use, Diagnostics diagnostics) {
     var known = texts.apply(file.shown.toString());
-    if (known == null && !Files.exists(file.path)) {
-      diagnostics.add(NearFiles.missing(use, file.path));
+    var path = file.path;
+    if (known == null && file.isShared()) {
+      try {
+        path = shared.locate(file.path, input -> texts.apply(input.toString()));
+      } catch (ProjectFile.Invalid e) {
+        diagnostics.add(e.at(use.span()));
+        return Optional.empty();
+      }
+    }
+    if (known == null && !Files.exists(path)) {
+      diagnostics.add(NearFiles.missing(use, path));
       return Optional.empty();
     }
     var unreadable = new Diagnostics();
     var source = known == null
-        ? SourceReader.read(file.path, file.shown, unreadable)
+        ? SourceReader.read(path, isForEditor && file.isShared() ? path : file.shown, unreadable)
         : Optional.of(new SourceFile(file.shown.toString(), known));
     unreadable.sorted().forEach(why -> diagnostics.add(unusable(use, why)));
     var unit = source.flatMap(text -> Parser.parse(text, diagnostics));

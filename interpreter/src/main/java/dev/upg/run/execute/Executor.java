@@ -84,7 +84,8 @@ final class Executor implements Interpreter {
   /** For conditions that are evaluated beside the run: nothing is changed there, and nobody is asked. */
   static Context readOnly(Program program, RunServices run) {
     var questions = new Questions(run, Operator.answering(question -> false));
-    var loops = new Loops(run, new NodeFailures(), new Pause(run));
+    var loops = new Loops(run, new NodeFailures(), new Pause(run),
+        new WindowCheck(run, new Pause(run), Schedule.none()));
     return new Context(program, run, LiveEffects.readOnly(run),
         new Executor(program, run, questions, new HealthGates(run, Marks.NONE), loops, Optional.empty()));
   }

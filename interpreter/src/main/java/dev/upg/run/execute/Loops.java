@@ -45,9 +45,9 @@ final class Loops {
   private final Reporter reporter;
   private final Ledger ledger;
   private final NodeFailures nodeFailures;
-  Loops(RunServices run, NodeFailures nodeFailures, Pause pause) {
+  Loops(RunServices run, NodeFailures nodeFailures, Pause pause, WindowCheck window) {
     this.run = run;
-    this.turns = new Turns(run, nodeFailures, pause);
+    this.turns = new Turns(run, nodeFailures, pause, window);
     this.reporter = run.reporter();
     this.ledger = run.ledger();
     this.nodeFailures = nodeFailures;

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads the {@code @gate}, {@code @covers} and {@code @disrupts} marks of a program. They decide what a run reports, never which changes it sends. */
+/** Reads the {@code @gate}, {@code @covers} and {@code @disrupts} marks of a program. They decide what a run reports and where a window may stop it, never which changes it sends. */
 final class Marks {
   static final String GATE = "@gate";
   static final String NODE_GATE = "@gate node";

@@ -53,6 +53,7 @@ public final class Run implements Stoppable {
   private final Stopping stopping;
   private final Questions questions;
   private final Pause pause;
+  private final WindowCheck window;
   private final Executor executor;
   private final Context context;
   private final HealthGates gates;
@@ -65,6 +66,11 @@ public final class Run implements Stoppable {
 
   public Run(Program program, Cluster cluster, Clock clock, EventListener listener, Operator operator,
       Recording recording) {
+    this(program, cluster, clock, listener, operator, recording, Schedule.none());
+  }
+
+  public Run(Program program, Cluster cluster, Clock clock, EventListener listener, Operator operator,
+      Recording recording, Schedule schedule) {
     this.program = program;
     this.cluster = cluster;
     this.recording = recording;
@@ -77,9 +83,10 @@ public final class Run implements Stoppable {
     this.stopping = run.stopping();
     this.questions = new Questions(run, operator);
     this.pause = new Pause(run);
+    this.window = new WindowCheck(run, pause, schedule);
     this.gates = new HealthGates(run, new Marks(program.bound().program().module()));
     this.permit = new ChangePermit(cluster.permission(), gates);
-    this.executor = new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause),
+    this.executor = new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause, window),
         operator.onFailure());
     this.context = new Context(program, run,
         new LiveEffects(run, permit::mayChange, gates.marks()::impact, gates.marks()::target), executor);
@@ -112,6 +119,7 @@ public final class Run implements Stoppable {
   private Outcome run() {
     try {
       var frame = Globals.firstFrame(context);
+      window.begin();
       ledger.results().unlock(key());
       recording.instructions().givenUp().forEach((node, reason) -> ledger.giveUp(node, questions.operator(), reason,
           Optional.ofNullable(recording.history().givenUp().get(node)).map(Entry.GivenUp::notRestored)
@@ -133,8 +141,8 @@ public final class Run implements Stoppable {
       failed(nodeFailures.beside(failure.diagnostic()));
       return Outcome.FAILED;
     } catch (Stopped stopped) {
-      failed(nodeFailures.beside(Diagnostic.failed(Code.INTERRUPTED,
-          "The " + (recording.aborting() ? "abort" : "run") + " was stopped", program.title(), "did not finish")));
+      failed(nodeFailures.beside(window.stop().orElse(Diagnostic.failed(Code.INTERRUPTED,
+          "The " + (recording.aborting() ? "abort" : "run") + " was stopped", program.title(), "did not finish"))));
       return recording.aborting() ? Outcome.FAILED : Outcome.STOPPED;
     }
   }

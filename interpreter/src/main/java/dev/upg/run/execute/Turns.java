@@ -44,8 +44,9 @@ final class Turns {
   private final Stopping stopping;
   private final NodeFailures nodeFailures;
   private final Pause pause;
+  private final WindowCheck window;
 
-  Turns(RunServices run, NodeFailures nodeFailures, Pause pause) {
+  Turns(RunServices run, NodeFailures nodeFailures, Pause pause, WindowCheck window) {
     this.hosts = run.hosts();
     this.clock = run.clock();
     this.reporter = run.reporter();
@@ -53,6 +54,7 @@ final class Turns {
     this.stopping = run.stopping();
     this.nodeFailures = nodeFailures;
     this.pause = pause;
+    this.window = window;
   }
 
   /**
@@ -74,6 +76,11 @@ final class Turns {
 
   /** Returns the value of a {@code return}, which ends the loop. {@code index} is that of the batch's first item. */
   Optional<Value> run(Work work, List<Item> batch, int index) {
+    var admitted = window.admit(work, batch);
+    if (admitted.size() < batch.size()) {
+      var rest = batch.stream().filter(Predicate.not(admitted::contains)).toList();
+      return run(work, admitted, index).or(() -> run(work, rest, index + admitted.size()));
+    }
     var returned = batch.size() == 1 ? alone(work, batch.getFirst(), index) : together(work, batch, index);
     if (returned.isPresent()) {
       done(work.frame.place(), work.frame);
@@ -91,6 +98,10 @@ final class Turns {
 
   /** @param onFailure runs when a failure ends the loop, before the node counts as ended */
   private Optional<Value> one(Work work, Item item, int index, Frame frame, Runnable onFailure) {
+    return window.time(work, item, () -> turn(work, item, index, frame, onFailure));
+  }
+
+  private Optional<Value> turn(Work work, Item item, int index, Frame frame, Runnable onFailure) {
     stopping.checkpoint(frame);
     if (!work.isWanted.test(item)) {
       item.value().nodes().forEach(node -> ledger.progress().passedOver(node.name()));
@@ -197,7 +208,10 @@ final class Turns {
           () -> one(work, batch.get(at), first + at, work.frame.cancelledBy(cancelled), () -> cancelled.set(true))
               .ifPresent(value -> results.put(at, value)),
           outcome -> {
-            cancelled.set(true);
+            // When the window closes, each item finds its own place to stop.
+            if (!(outcome instanceof Stopped && window.stop().isPresent())) {
+              cancelled.set(true);
+            }
             outcomes.put(at, outcome);
           }, running::countDown);
     }
@@ -269,14 +283,16 @@ final class Turns {
 
     private void start(int at) {
       int index = count++;
-      spawn(work, items.get(at), () -> one(work, items.get(at), index, work.frame.cancelledBy(cancelled),
-          () -> closed.set(true)).ifPresent(value -> {
-            closed.set(true);
-            results.put(at, value);
-          }), outcome -> {
-            closed.set(true);
-            outcomes.put(at, outcome);
-          }, () -> fill(Optional.of(at)));
+      spawn(work, items.get(at), () -> {
+        window.admit(work, List.of(items.get(at)));
+        one(work, items.get(at), index, work.frame.cancelledBy(cancelled), () -> closed.set(true)).ifPresent(value -> {
+          closed.set(true);
+          results.put(at, value);
+        });
+      }, outcome -> {
+        closed.set(true);
+        outcomes.put(at, outcome);
+      }, () -> fill(Optional.of(at)));
     }
   }
 

@@ -11,12 +11,15 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Run;
+import dev.upg.run.execute.Schedule;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.StoreException;
 import dev.upg.run.plan.Planning;
 import dev.upg.run.store.StoreJournal;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +70,12 @@ public final class RunSession {
     if (continuation.filter(run -> run.record().state() == RunRecord.State.SUCCEEDED).isPresent()) {
       return alreadySucceeded(continuation.get());
     }
+    var earlier = continuation.map(run -> run.contents().entries()).orElse(List.of());
+    var closed = schedule(earlier).refusal(clock.now(), earlier);
+    if (closed.isPresent()) {
+      front.error(closed.get());
+      return RunResult.REFUSED;
+    }
     try {
       if (!isApproved("The playbook or its inputs changed since the run started", differences(),
           "Undo the changes, or continue anyway with `--accept-changes`.")) {
@@ -93,6 +102,13 @@ public final class RunSession {
           + "`: " + FileErrors.reason(e) + "\nupg: Run upg from a writable directory.");
       return RunResult.REFUSED;
     }
+  }
+
+  /** Settings can be restored at any time. */
+  private Schedule schedule(List<Entry> earlier) {
+    return continuation.filter(Continuation::aborting).isPresent()
+        ? Schedule.none()
+        : new Schedule(earlier, request.facts());
   }
 
   /** A job that is retried after its run succeeded has nothing to do, unless it asks for something else. */
@@ -227,7 +243,7 @@ public final class RunSession {
       }
       status.on(event);
       observer.on(event);
-    }, observer.operator(), journal.recording());
+    }, observer.operator(), journal.recording(), schedule(journal.recording().history().all(Entry.class).toList()));
     if (!front.attach(run)) {
       return RunResult.STOPPED;
     }

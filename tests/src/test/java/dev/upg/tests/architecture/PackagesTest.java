@@ -126,7 +126,8 @@ final class PackagesTest {
     only("org.postgresql..", "dev.upg.machines.postgres..");
     only("com.hubspot..", "dev.upg.machines.jinja..");
     only("picocli..", "dev.upg.cli..");
-    only("org.yaml..", "dev.upg.practice.folder..", "dev.upg.machines.inventory..", "dev.upg.cli..");
+    only("org.yaml..", "dev.upg.language.compile..", "dev.upg.practice.folder..", "dev.upg.machines.inventory..",
+        "dev.upg.cli..");
     only("com.github.difflib..", "dev.upg.show.view..");
     only("org.eclipse.lsp4j..", "dev.upg.lsp..");
     only("com.google.gson..", "dev.upg.lsp..");

@@ -1,0 +1,106 @@
+package dev.upg.cli;
+
+import dev.upg.language.compile.ModuleLock;
+import dev.upg.language.compile.ModuleLock.Pin;
+import dev.upg.language.compile.ProjectFile.Repository;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Downloads the {@code .upg} files of repositories. There is no checkout, so no filter or line-ending setting changes them. */
+final class ModuleDownload implements AutoCloseable {
+  /** A regular file in the output of {@code git ls-tree}. Its name is ASCII, to be the same in every locale, and no part of it is hidden or {@code ..}. */
+  private static final Pattern FILE = Pattern.compile("100\\d+ blob (\\w+)\t(?![./]|.*/\\.)(\\p{Print}+\\.upg)");
+
+  private final Git git;
+  private final Path cache;
+  private final Path scratch;
+  private final PrintWriter warnings;
+
+  ModuleDownload(Path project, PrintWriter warnings) throws IOException {
+    this.git = new Git(project, "`upg fetch`", "Install git, or copy `" + ModuleLock.CACHE + "` from another machine.");
+    this.cache = Files.createDirectories(project.resolve(ModuleLock.CACHE));
+    this.scratch = Files.createTempDirectory(cache, ".fetch-");
+    this.warnings = warnings;
+  }
+
+  /** Gets the pinned commit, or else the tag's. */
+  Pin fetch(String name, Repository from, Optional<Pin> pinned) throws IOException, Refusal {
+    require(name, "init", "--quiet", "--bare", "--template=");
+    var tag = download(name, from, "refs/tags/" + from.tag());
+    var tagged = tag.code() == 0 ? require(name, "rev-parse", "--verify", "FETCH_HEAD^{commit}").text().strip() : "";
+    var commit = pinned.map(Pin::commit).orElse(tagged);
+    var moved = "tag " + from.tag() + " of `" + name + "` "
+        + (tagged.isEmpty() ? "can't be fetched" : "has moved to " + tagged);
+    var accept = tagged.isEmpty()
+        ? ""
+        : "\nupg: Review the change, then accept it with `upg fetch --update " + name + "`.";
+    if (commit.isEmpty() || (!commit.equals(tagged) && download(name, from, commit).code() != 0)) {
+      throw new Refusal("The " + moved + (tagged.isEmpty()
+          ? " from " + from.url() + ":\n" + tag.err().strip().indent(2)
+              + "upg: Check the URL and the tag in .upg.yml, and your access."
+          : ", and the pinned commit can't be fetched." + accept));
+    }
+    if (!commit.equals(tagged)) {
+      warnings.println("upg: warning: " + moved + ". Using the pinned commit." + accept);
+    }
+    var pin = new Pin(from, commit, ModuleLock.checksum(extract(name, commit)));
+    if (!pinned.orElse(pin).equals(pin)) {
+      throw new Refusal("The pinned commit of `" + name
+          + "` doesn't have the checksum in `.upg.lock`.\nupg: Restore that file, or run `upg fetch --update " + name
+          + "`.");
+    }
+    return pin;
+  }
+
+  private Git.Answer download(String name, Repository from, String revision) throws IOException, Refusal {
+    return git.runIn(scratch.resolve(name + ".git"), "-c", "maintenance.auto=false", "fetch", "--quiet", "--depth=1",
+        "--no-tags", "--", from.url(), revision);
+  }
+
+  private Path extract(String name, String commit) throws IOException, Refusal {
+    var files = Files.createDirectory(scratch.resolve(name));
+    for (var line : require(name, "ls-tree", "-r", "-z", "--full-tree", commit).text().split("\0", -1)) {
+      var entry = FILE.matcher(line);
+      if (entry.matches()) {
+        var file = files.resolve(entry.group(2));
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        Files.write(file, require(name, "cat-file", "blob", entry.group(1)).out());
+      }
+    }
+    return files;
+  }
+
+  private Git.Answer require(String name, String... arguments) throws IOException, Refusal {
+    var answer = git.runIn(scratch.resolve(name + ".git"), arguments);
+    if (answer.code() != 0) {
+      throw new Refusal("Can't fetch `" + name + "`: `git " + arguments[0] + "` failed: " + answer.err().strip());
+    }
+    return answer;
+  }
+
+  /** Replaces the project's files of these fetched repositories. */
+  void install(Set<String> names) throws IOException {
+    for (var name : names) {
+      if (SourceFiles.exists(cache.resolve(name))) {
+        Files.move(cache.resolve(name), scratch.resolve(name + ".old"));
+      }
+      Files.move(scratch.resolve(name), cache.resolve(name));
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (var files = Files.walk(scratch)) {
+      for (var file : files.toList().reversed()) {
+        Files.delete(file);
+      }
+    }
+  }
+}

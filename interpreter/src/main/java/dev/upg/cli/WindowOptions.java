@@ -1,0 +1,38 @@
+package dev.upg.cli;
+
+import dev.upg.language.value.Quantities;
+import dev.upg.machines.clock.DailyWindow;
+import dev.upg.run.execute.Schedule;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The maintenance window on the command line of {@code upg run}, {@code plan} and {@code resume}. */
+final class WindowOptions {
+  @Option(names = "--window", paramLabel = "HOURS", description = "Daily maintenance window, such as '22:00-05:00 Europe/Berlin', or none. "
+      + "Stop before a node that isn't expected to finish inside it. A resume and a saved plan keep it.")
+  private Optional<String> window = Optional.empty();
+
+  @Option(names = "--node-time", paramLabel = "TIME", description = "With a window: expect each node to take at least this long, such as 20m.")
+  private Optional<String> nodeTime = Optional.empty();
+
+  /** The options that were given, as {@link Schedule} reads them. */
+  Map<String, String> facts(Function<String, ParameterException> wrong) {
+    if (window.filter(text -> !text.equals("none") && DailyWindow.parse(text).isEmpty()).isPresent()) {
+      throw wrong.apply(
+          "`--window` expects two different times and a time zone, such as '22:00-05:00 Europe/Berlin', or `none`; found `"
+              + window.get() + "`");
+    }
+    if (nodeTime.isPresent() && nodeTime.flatMap(Quantities::duration).filter(time -> time.toDays() == 0).isEmpty()) {
+      throw wrong.apply("`--node-time` expects a duration under a day, such as 20m; found `" + nodeTime.get() + "`");
+    }
+    var facts = new LinkedHashMap<String, String>();
+    window.ifPresent(text -> facts.put(Schedule.WINDOW, text));
+    nodeTime.ifPresent(text -> facts.put(Schedule.NODE_TIME, text));
+    return facts;
+  }
+}

@@ -1,0 +1,99 @@
+package dev.upg.run.execute;
+
+import dev.upg.language.value.Quantities;
+import dev.upg.machines.clock.DailyWindow;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.state.Ledger;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/** A run's maintenance window, and how long its nodes take. Both outlast a resume. Thread-safe. */
+public final class Schedule {
+  /** The names of the options, of their facts, and of the moments that override those. */
+  public static final String WINDOW = "window";
+  public static final String NODE_TIME = "node-time";
+  public static final List<String> OPTIONS = List.of(WINDOW, NODE_TIME);
+  private static final String TOOK = "took";
+
+  private final Map<String, String> given;
+  /** By the source text of a loop's list, which an edit elsewhere doesn't change. */
+  private final Map<String, Duration> slowest = new ConcurrentHashMap<>();
+  private Optional<DailyWindow> window = Optional.empty();
+  private Optional<Duration> nodeTime = Optional.empty();
+
+  /** Reads the entries of earlier processes, then the facts of this one. */
+  public Schedule(List<Entry> earlier, Map<String, String> given) {
+    this.given = given;
+    for (var entry : earlier) {
+      if (entry instanceof Entry.Opened opened) {
+        opened.facts().forEach(this::read);
+      } else if (entry instanceof Entry.Moment moment) {
+        read(moment.what(), moment.text());
+      }
+    }
+    given.forEach(this::read);
+  }
+
+  public static Schedule none() {
+    return new Schedule(List.of(), Map.of());
+  }
+
+  private void read(String name, String text) {
+    switch (name) {
+      case WINDOW -> window = DailyWindow.parse(text);
+      case NODE_TIME -> {
+        nodeTime = Quantities.duration(text);
+        // Otherwise one node that took longer than the window would block the run for good.
+        slowest.clear();
+      }
+      case TOOK -> {
+        var parts = text.split(" ", 2);
+        slowest.merge(parts[1], Duration.parse(parts[0]), BinaryOperator.maxBy(Comparator.naturalOrder()));
+      }
+      default -> {
+      }
+    }
+  }
+
+  /** Why a process may not start now. A server that may be down doesn't wait for the next window. */
+  public Optional<String> refusal(Instant now, List<Entry> earlier) {
+    if (window.isEmpty() && given.containsKey(NODE_TIME)) {
+      return Optional.of("`--node-time` needs a maintenance window; add `--window`");
+    }
+    return window.filter(hours -> hours.closes(now).isEmpty() && !DownNodes.any(earlier))
+        .map(hours -> "Not started: the maintenance window (" + hours + ") is closed until " + hours.next(now)
+            + ".\nupg: Try again then. To start now, pass other hours with `--window`, or `--window none`.");
+  }
+
+  Optional<DailyWindow> window() {
+    return window;
+  }
+
+  /** Records this process's options for later ones. */
+  void save(Ledger ledger) {
+    given.forEach((name, text) -> {
+      if (OPTIONS.contains(name)) {
+        ledger.keep(now -> new Entry.Moment(now, name, text));
+      }
+    });
+  }
+
+  void measured(String list, Duration took, Ledger ledger) {
+    read(TOOK, took + " " + list);
+    ledger.write(now -> new Entry.Moment(now, TOOK, took + " " + list));
+  }
+
+  /** The time of the list's slowest item, or else of any list's, but at least {@code --node-time}. Zero if nothing is known. */
+  Duration expected(String list) {
+    var measured = slowest.containsKey(list) ? Stream.of(slowest.get(list)) : slowest.values().stream();
+    return Stream.concat(measured, nodeTime.stream()).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+  }
+}
