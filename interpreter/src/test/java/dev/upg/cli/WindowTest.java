@@ -100,8 +100,9 @@ class WindowTest extends CommandsInFolder {
     expect(at("10T12:00", "plan", "a.upg", "-i", "hosts.ini", HOURS, "--node-time=40m", "--out=a.upgplan"), 0, "",
         "whole run");
     expect(at("10T12:00", "run", "a.upgplan"), 2, "", "Not started");
-    expect(at("11T00:00", "run", "a.upgplan"), 3, "", "a may take 40m");
-    expect(at("11T23:30", "resume"), 3, "a", "b may take 40m");
+    expect(at("11T00:00", "run", "a.upgplan"), 2, "", "closes in 30m, and `--node-time` is 40m");
+    expect(at("11T23:30", "run", "a.upgplan"), 3, "a", "b may take 40m");
+    expect(at("12T00:00", "resume"), 2, "a", "`--node-time` is 40m");
     expect(at("12T12:00", "abort"), 0, "a", "Aborted");
     expect(at("12T13:00", "run", "a.upgplan", "--window=none"), 0, "aabcd", "Succeeded");
   }
@@ -122,6 +123,7 @@ class WindowTest extends CommandsInFolder {
       foreach n in kv parallel 2 { if n.name == "a" { work(n); work(n) } else { work(n) } } | aa
       foreach n in kv { foreach other in kv { work(other) } } | abcd
       foreach one in kv.map(n -> [n]) { foreach i in [1, 2, 3] { work(one[0]) } } | aaa
+      foreach rack in [[kv[0], kv[1]], [kv[2], kv[3]]] { foreach n in rack batch 2 { work(n) } } | ab
       foreach rack in [kv] { foreach n in rack { work(n) } } | ab
       foreach rack in [kv, kv] { foreach n in rack { sh(n, "stop") }; foreach n in rack { work(n); sh(n, "start") } } | abcd
       foreach n in kv { sh(n, "copy") }; foreach n in kv { sh(n, "stop"); work(n); require ok(n) else "no" } | ab

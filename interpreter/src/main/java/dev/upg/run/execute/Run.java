@@ -119,7 +119,7 @@ public final class Run implements Stoppable {
   private Outcome run() {
     try {
       var frame = Globals.firstFrame(context);
-      window.begin();
+      window.begin(program.title());
       ledger.results().unlock(key());
       recording.instructions().givenUp().forEach((node, reason) -> ledger.giveUp(node, questions.operator(), reason,
           Optional.ofNullable(recording.history().givenUp().get(node)).map(Entry.GivenUp::notRestored)

@@ -2,6 +2,7 @@ package dev.upg.run.execute;
 
 import dev.upg.language.value.Quantities;
 import dev.upg.machines.clock.DailyWindow;
+import dev.upg.machines.clock.TimeText;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.state.Ledger;
 
@@ -68,9 +69,20 @@ public final class Schedule {
     if (window.isEmpty() && given.containsKey(NODE_TIME)) {
       return Optional.of("`--node-time` needs a maintenance window; add `--window`");
     }
-    return window.filter(hours -> hours.closes(now).isEmpty() && !DownNodes.any(earlier))
-        .map(hours -> "Not started: the maintenance window (" + hours + ") is closed until " + hours.next(now)
-            + ".\nupg: Try again then. To start now, pass other hours with `--window`, or `--window none`.");
+    return lackOfTime(now, earlier)
+        .map(why -> why + ".\nupg: Not started. To start now, pass other hours with `--window`, or `--window none`.");
+  }
+
+  /** What precedes the first loop may already take servers down, so {@code --node-time} applies to it too. */
+  Optional<String> lackOfTime(Instant now, List<Entry> earlier) {
+    return window.filter(any -> !DownNodes.any(earlier)).flatMap(hours -> {
+      var name = "The maintenance window (" + hours + ") ";
+      var left = hours.closes(now).map(end -> Duration.between(now, end));
+      return left.isEmpty()
+          ? Optional.of(name + "is closed until " + hours.next(now))
+          : nodeTime.filter(time -> time.compareTo(left.get()) > 0).map(time -> name + "closes in "
+              + TimeText.whole(left.get()) + ", and `--node-time` is " + TimeText.whole(time));
+    });
   }
 
   Optional<DailyWindow> window() {

@@ -5,6 +5,7 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.source.Lines;
+import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
 import dev.upg.machines.clock.DailyWindow;
 import dev.upg.machines.clock.TimeText;
@@ -13,6 +14,7 @@ import dev.upg.run.effect.Stopped;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.LoopList.Item;
 import dev.upg.run.execute.Turns.Work;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
@@ -45,8 +47,14 @@ final class WindowCheck {
     this.schedule = schedule;
   }
 
-  void begin() {
+  /** Stops the run if its time ran out while it waited for the lock or an answer. */
+  void begin(Span title) {
     schedule.save(ledger);
+    stop = schedule.lackOfTime(run.clock().now(), ledger.history().all(Entry.class).toList())
+        .map(why -> Diagnostic.failed(Code.INTERRUPTED, why, title, "did not start"));
+    if (stop.isPresent()) {
+      throw new Stopped();
+    }
     schedule.window().ifPresent(window -> say("Maintenance window " + window + ": " + left(window)
         .map(time -> TimeText.whole(time) + " left").orElse("closed, so only work in progress is finished")));
   }
