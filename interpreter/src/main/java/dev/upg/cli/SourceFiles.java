@@ -94,13 +94,17 @@ final class SourceFiles {
    * @throws IOException also when a folder below can't be read
    */
   static List<Path> below(Path path, Path directory) throws IOException {
+    return below(path, directory, SUFFIX);
+  }
+
+  static List<Path> below(Path path, Path directory, String suffix) throws IOException {
     var root = directory.resolve(path);
     if (!Files.isDirectory(root)) {
       return List.of(path);
     }
     try (Stream<Path> found = Files.walk(root)) {
       return found.filter(file -> Files.isRegularFile(file) || leadsNowhere(file)).map(root::relativize)
-          .filter(file -> file.toString().endsWith(SUFFIX) && !isHidden(file)).sorted().map(path::resolve).toList();
+          .filter(file -> file.toString().endsWith(suffix) && !isHidden(file)).sorted().map(path::resolve).toList();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

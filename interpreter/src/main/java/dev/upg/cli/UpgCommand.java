@@ -90,6 +90,7 @@ final class UpgCommand implements Callable<Integer> {
     commands.put("show", () -> new ShowCommand(environment));
     commands.put("report", () -> new ReportCommand(environment));
     commands.put("lint", () -> new LintCommand(environment, parts));
+    commands.put("test", () -> new TestCommand(environment));
     commands.put("fmt", () -> new FmtCommand(environment));
     commands.put("doc", () -> new DocCommand(environment));
     commands.put("explain", () -> new ExplainCommand(environment));

@@ -60,7 +60,8 @@ class AnsibleConfigTest extends InProject {
   @CsvSource({"privilege_escalation,become_method=su,`become_method`", "sudo_become_plugin,flags=-i,`flags`",
       "defaults,vars_plugins_enabled=community.sops.sops,`vars_plugins_enabled`",
       "defaults,hash_behaviour=deep,`hash_behaviour`",
-      "privilege_escalation,become=maybe,`ansible_become`", "inventory,enable_plugins=yaml,`hosts.ini`", "defaults,remote_user=a # ours,starts with `;`", "defaults,remote_user,expected `key = value`"})
+      "privilege_escalation,become=maybe,`ansible_become`", "inventory,enable_plugins=yaml,`hosts.ini`",
+      "defaults,remote_user=a # ours,starts with `;`", "defaults,remote_user,expected `key = value`"})
   void refusesWhatItCannotHonor(String section, String line, String message) throws IOException {
     write("ansible.cfg", "[" + section + "]\n" + line + "\n");
     expect(Exit.REFUSED, "run show.upg -i hosts.ini", message, "ansible.cfg:2");
@@ -86,7 +87,8 @@ class AnsibleConfigTest extends InProject {
 
   @Test
   void aTemplateSeesTheConfiguredLoginOfItsOwnNode() throws IOException {
-    write("group_vars/all.yml", "who: '{{ ansible_ssh_user }}/{{ hostvars[inventory_hostname].ansible_user is defined }}'");
+    write("group_vars/all.yml",
+        "who: '{{ ansible_ssh_user }}/{{ hostvars[inventory_hostname].ansible_user is defined }}'");
     playbook("who: string", "${node.who}");
     session.with("ANSIBLE_REMOTE_USER", "deploy");
     assertEquals("deploy/False", shown("-i hosts.ini --limit db-1:!localhost"));

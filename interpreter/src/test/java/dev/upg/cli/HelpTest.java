@@ -19,7 +19,7 @@ class HelpTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"run", "plan", "rehearse", "resume", "abort", "runs", "show", "report", "lint", "fmt", "doc",
-      "explain",
+      "explain", "test",
       "new", "playbooks",
       "fetch", "inventory",
       "lsp", "version", "completion"})

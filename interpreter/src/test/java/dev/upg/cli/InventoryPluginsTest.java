@@ -46,9 +46,11 @@ class InventoryPluginsTest extends InProject {
   void aPluginRevealsNothingEncrypted() throws IOException {
     script("echo {}");
     var vault = Files.readString(Path.of("src/test/resources/cli/vault/group_vars/all/vault.yml"));
-    var command = "inventory -i inventory --vault-password-file " + Path.of("src/test/resources/vault/password").toAbsolutePath();
+    var command = "inventory -i inventory --vault-password-file "
+        + Path.of("src/test/resources/vault/password").toAbsolutePath();
     write("inventory/group_vars/all.yml", vault);
-    write("inventory/30-groups.yml", "plugin: constructed\nuse_vars_plugins: true\ncompose: {url: role ~ port, copy: url, kind: role}");
+    write("inventory/30-groups.yml",
+        "plugin: constructed\nuse_vars_plugins: true\ncompose: {url: role ~ port, copy: url, kind: role}");
     assertFalse(expect(Exit.FINE, command, "url <hidden>", "kind db ansible-inventory\n").contains("db7100"));
     write("inventory/15-hosts.yml", vault);
     expect(Exit.REFUSED, command, "can't be encrypted");

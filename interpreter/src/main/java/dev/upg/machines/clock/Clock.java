@@ -75,6 +75,11 @@ public interface Clock {
 
   /** The same with waits that take {@code factor} times less than said. */
   static Clock leaping(double factor) {
-    return new LeapingClock(factor);
+    return new LeapingClock(factor, Instant.now(), true);
+  }
+
+  /** For tests: only waits move it, and they take no real time. */
+  static Clock virtual(Instant start) {
+    return new LeapingClock(Double.POSITIVE_INFINITY, start, false);
   }
 }

@@ -11,14 +11,15 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A clock that starts at the present time and goes as fast as the machine's while something is at work. When everybody waits for it, it leaps to
+ * A clock that goes as fast as the machine's, or stands still, while something is at work. When everybody waits for it, it leaps to
  * the end of the first wait, a second at a time, so that whatever depends on it sees each of them.
  */
 final class LeapingClock implements Clock {
   private static final long LONGEST_LEAP = TimeUnit.SECONDS.toNanos(1);
 
   private final double factor;
-  private final Instant start = Instant.now();
+  private final Instant start;
+  private final boolean workTakesTime;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final List<BeforeLeap> observers = new CopyOnWriteArrayList<>();
@@ -32,7 +33,9 @@ final class LeapingClock implements Clock {
   private long machine = System.nanoTime();
 
   /** @param factor how many times shorter waits are than they say; infinite where they take no time */
-  LeapingClock(double factor) {
+  LeapingClock(double factor, Instant start, boolean workTakesTime) {
+    this.start = start;
+    this.workTakesTime = workTakesTime;
     this.factor = factor;
   }
 
@@ -47,7 +50,7 @@ final class LeapingClock implements Clock {
   }
 
   private long passed() {
-    return working > 0 ? passed + System.nanoTime() - machine : passed;
+    return working > 0 && workTakesTime ? passed + System.nanoTime() - machine : passed;
   }
 
   private void set(long now) {

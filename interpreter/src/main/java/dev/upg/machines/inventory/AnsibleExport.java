@@ -49,7 +49,7 @@ record AnsibleExport(InventoryUse use, Diagnostics diagnostics) {
     if (program.isEmpty() || use.purpose() == InventoryUse.Purpose.EDIT) {
       diagnostics.add(Diagnostic
           .error(Code.INVENTORY_SYNTAX, "`" + dynamic.getFirst().name() + "` needs `" + PROGRAM + "`, which "
-              + (program.isEmpty() ? "is not on PATH" : "the language server doesn't run"))
+              + (program.isEmpty() ? "is not on PATH" : "the language server and `upg test` don't run"))
           .help((program.isEmpty() ? "Install ansible-core, or use" : "Use") + " an export: `" + command
               + " > hosts.json`."));
       return;
@@ -63,7 +63,7 @@ record AnsibleExport(InventoryUse use, Diagnostics diagnostics) {
     }
     restore(files.stream().filter(file -> !dynamic.contains(file)).toList(), draft);
     dynamic.forEach(file -> draft.composed.putAll(composed(file)));
- var folders = dynamic.stream().map(file -> Path.of(file.name()).resolveSibling("")).distinct().toList();
+    var folders = dynamic.stream().map(file -> Path.of(file.name()).resolveSibling("")).distinct().toList();
     draft.nodes.values().stream().filter(node -> node.file.isEmpty() && folders.size() == 1)
         .forEach(node -> node.settings
             .add(Setting.of("inventory_dir", Optional.of(Resolver.absolute(folders.getFirst())), node.origin)));
@@ -72,9 +72,11 @@ record AnsibleExport(InventoryUse use, Diagnostics diagnostics) {
   private static Map<String, List<String>> composed(SourceFile file) {
     var words = new LinkedHashMap<String, List<String>>();
     var yaml = new YamlText(file, new Diagnostics());
-    if (yaml.root().orElse(null) instanceof MappingNode root && Optional.ofNullable(yaml.entries(root, true).get("compose"))
-        .map(YamlText.Entry::value).orElse(null) instanceof MappingNode variables) {
-      yaml.entries(variables, true).forEach((name, entry) -> words.put(name, List.of(yaml.span(entry.value()).text().split("\\W+"))));
+    if (yaml.root().orElse(null) instanceof MappingNode root
+        && Optional.ofNullable(yaml.entries(root, true).get("compose"))
+            .map(YamlText.Entry::value).orElse(null) instanceof MappingNode variables) {
+      yaml.entries(variables, true)
+          .forEach((name, entry) -> words.put(name, List.of(yaml.span(entry.value()).text().split("\\W+"))));
     }
     return words;
   }

@@ -30,7 +30,8 @@ final class InventoryFile {
   }
 
   static boolean isYaml(SourceFile file) {
-    return YAML_NAME.matcher(file.name().toLowerCase(Locale.ROOT)).matches() || YAML_LINE.matcher(firstLine(file)).matches();
+    return YAML_NAME.matcher(file.name().toLowerCase(Locale.ROOT)).matches()
+        || YAML_LINE.matcher(firstLine(file)).matches();
   }
 
   /** The first line that isn't blank or a comment, or an empty text. */

@@ -104,16 +104,20 @@ public final class ProjectSettings {
         .map(group -> new Fixed(
             "defaults.force_valid_group_names ANSIBLE_TRANSFORM_INVALID_GROUP_CHARS", "never|ignore",
             "upg doesn't rename the group `" + group + "`"));
-    var formats = files.stream().filter(file -> !InventoryFile.needsAnsible(file)).map(file -> new Fixed("inventory.enable_plugins ANSIBLE_INVENTORY_ENABLED",
-        ".*\\b" + (InventoryFile.isYaml(file) ? "yaml" : "ini") + "\\b.*", "it lacks the plugin for `" + file.name() + "`"));
-    var comments = Stream.concat(OF_SSH.stream(), OF_EVERY_NODE.stream()).filter(one -> !one.variables.matches(".*(args|command|password).*"))
+    var formats = files.stream().filter(file -> !InventoryFile.needsAnsible(file))
+        .map(file -> new Fixed("inventory.enable_plugins ANSIBLE_INVENTORY_ENABLED",
+            ".*\\b" + (InventoryFile.isYaml(file) ? "yaml" : "ini") + "\\b.*",
+            "it lacks the plugin for `" + file.name() + "`"));
+    var comments = Stream.concat(OF_SSH.stream(), OF_EVERY_NODE.stream())
+        .filter(one -> !one.variables.matches(".*(args|command|password).*"))
         .map(one -> new Fixed(one.names, "(?s)(?!.*\\s#).*", "a comment after a value starts with `;`, not `#`"));
-    Stream.of(FIXED.stream(), renaming, formats, comments).flatMap(some -> some).forEach(fixed -> config.get(fixed.names)
-        .filter(entry -> !entry.text().isEmpty() && !String.join(",", entry.items()).matches(fixed.accepted))
-        .ifPresent(entry -> diagnostics.add(Diagnostic
-            .error(Code.BAD_NODE_VARIABLE, "upg doesn't support this value of `" + entry.name() + "`",
-                entry.origin(), fixed.instead)
-            .help("Change it, or name another file in `ANSIBLE_CONFIG`. " + AnsibleConfig.TURN_OFF))));
+    Stream.of(FIXED.stream(), renaming, formats, comments).flatMap(some -> some)
+        .forEach(fixed -> config.get(fixed.names)
+            .filter(entry -> !entry.text().isEmpty() && !String.join(",", entry.items()).matches(fixed.accepted))
+            .ifPresent(entry -> diagnostics.add(Diagnostic
+                .error(Code.BAD_NODE_VARIABLE, "upg doesn't support this value of `" + entry.name() + "`",
+                    entry.origin(), fixed.instead)
+                .help("Change it, or name another file in `ANSIBLE_CONFIG`. " + AnsibleConfig.TURN_OFF))));
   }
 
   boolean mergesMaps() {
@@ -151,7 +155,8 @@ public final class ProjectSettings {
 
   /** The setting that stands in for a variable such as {@code ansible_user}. */
   Optional<Object> login(String variable) {
-    return OF_SSH.stream().filter(one -> List.of(one.variables.split(" ")).contains(variable)).findFirst().flatMap(one -> config.get(one.names))
+    return OF_SSH.stream().filter(one -> List.of(one.variables.split(" ")).contains(variable)).findFirst()
+        .flatMap(one -> config.get(one.names))
         .flatMap(entry -> setting(variable, entry).value())
         .map(value -> Values.wholeNumber(value).<Object>map(number -> number).orElse(value));
   }

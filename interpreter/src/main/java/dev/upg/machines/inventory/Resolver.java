@@ -54,7 +54,7 @@ final class Resolver {
       closed.put(name, written.closed());
     });
     hideComposedSecrets(settings);
- var templates = templates(settings);
+    var templates = templates(settings);
     var nodes = new LinkedHashMap<String, InventoryNode>();
     draft.nodes.forEach((name, node) -> nodes.put(name, node(node, settings.get(name), closed.get(name), templates)));
     var groups = new LinkedHashMap<String, List<InventoryNode>>();
@@ -128,8 +128,10 @@ final class Resolver {
     draft.composed.forEach((name, words) -> {
       var templates = templates(settings);
       settings.forEach((node, own) -> {
-        if (words.stream().filter(own::containsKey).anyMatch(word -> Vaulted.isIn(templates.result(node, own.get(word)).value().orElse("")))) {
-          own.computeIfPresent(name, (any, plain) -> new Setting(name, plain.value().map(Vaulted::all), plain.origin(), plain.problem()));
+        if (words.stream().filter(own::containsKey)
+            .anyMatch(word -> Vaulted.isIn(templates.result(node, own.get(word)).value().orElse("")))) {
+          own.computeIfPresent(name,
+              (any, plain) -> new Setting(name, plain.value().map(Vaulted::all), plain.origin(), plain.problem()));
         }
       });
     });
@@ -138,7 +140,8 @@ final class Resolver {
   private InventoryNode node(DraftNode node, Map<String, Setting> own, List<VaultFile> closed,
       Templates templates) {
     var settings = new LinkedHashMap<>(own);
-    project.complete(settings, Connection.isLocal(node.name, name -> Optional.ofNullable(own.get(name)).flatMap(Setting::value)));
+    project.complete(settings,
+        Connection.isLocal(node.name, name -> Optional.ofNullable(own.get(name)).flatMap(Setting::value)));
     var variables = new LinkedHashMap<String, Variable>();
     var problems = new Diagnostics();
     settings.forEach((name, setting) -> {

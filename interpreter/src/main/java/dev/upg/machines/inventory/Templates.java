@@ -39,7 +39,7 @@ final class Templates {
   private final Map<String, Map<String, Setting>> nodes;
   private final BiFunction<String, String, Optional<Object>> special;
   private final Function<String, Optional<Object>> configured;
- private final Function<String, Optional<String>> environment;
+  private final Function<String, Optional<String>> environment;
   private final Map<List<String>, Result> results = new HashMap<>();
   private @Nullable Jinja jinja;
 
@@ -50,8 +50,9 @@ final class Templates {
    * @param special by node and name, a variable that Ansible defines, such as {@code groups}
    * @param configured what Ansible's settings have for a connection variable
    */
-  Templates(Map<String, Map<String, Setting>> nodes, BiFunction<String, String, Optional<Object>> special, Function<String, Optional<Object>> configured, Function<String, Optional<String>> environment) {
- this.configured = configured;
+  Templates(Map<String, Map<String, Setting>> nodes, BiFunction<String, String, Optional<Object>> special,
+      Function<String, Optional<Object>> configured, Function<String, Optional<String>> environment) {
+    this.configured = configured;
     this.nodes = nodes;
     this.special = special;
     this.environment = environment;
@@ -170,9 +171,11 @@ final class Templates {
     /** A task has its own connection's values under both their names, wherever they come from. {@code hostvars} doesn't. */
     private Optional<Object> ofConnection(String node, String name) {
       return Optional.of(name).filter(any -> name.matches("ansible_(ssh_)?(host|port|user|private_key_file)"))
-          .flatMap(any -> variable(node, name.contains("_ssh_") ? name.replace("_ssh_", "_") : name.replaceFirst("_", "_ssh_")))
+          .flatMap(any -> variable(node,
+              name.contains("_ssh_") ? name.replace("_ssh_", "_") : name.replaceFirst("_", "_ssh_")))
           .or(() -> configured.apply(name).map(value -> forJinja(node, value)))
-          .or(() -> Optional.ofNullable(Map.of("ansible_host", node, "ansible_ssh_host", node, "ansible_connection", "ssh").get(name)));
+          .or(() -> Optional.ofNullable(
+              Map.of("ansible_host", node, "ansible_ssh_host", node, "ansible_connection", "ssh").get(name)));
     }
 
     /** A fact isn't undefined in Ansible, so no {@code default} may stand in for it. */

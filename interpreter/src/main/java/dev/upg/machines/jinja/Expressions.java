@@ -107,7 +107,9 @@ record Expressions(Jinja.Variables variables, Map<String, Object> locals) {
       return Filters.apply(name, value, arguments);
     }
     var path = Python.string(value);
-    return path.startsWith("~") ? variables.environment("HOME").orElse(System.getProperty("user.home")) + path.substring(1) : path;
+    return path.startsWith("~")
+        ? variables.environment("HOME").orElse(System.getProperty("user.home")) + path.substring(1)
+        : path;
   }
 
   private Object function(String name, Arguments arguments) {

@@ -50,7 +50,9 @@ final class Filters {
       case "lower", "upper", "capitalize", "replace", "split" -> Strings.method(name, text(value), arguments);
       case "trim" -> Strings.method("strip", text(value), arguments);
       case "format" -> Strings.format(text(value), arguments.rest());
-      case "quote" -> value.equals(Python.NONE) ? "''" : text(value).matches("[\\w@%+=:,./-]+") ? text(value) : "'" + text(value).replace("'", "'\"'\"'") + "'";
+      case "quote" -> value.equals(Python.NONE)
+          ? "''"
+          : text(value).matches("[\\w@%+=:,./-]+") ? text(value) : "'" + text(value).replace("'", "'\"'\"'") + "'";
       case "to_json" -> Strings.json(value);
       case "basename" -> Python.string(value).replaceFirst("(?s).*/", "");
       case "dirname" -> Python.string(value).replaceFirst("[^/]*\\z", "").replaceFirst("(?<=[^/])/+\\z", "");
@@ -112,7 +114,8 @@ final class Filters {
       case "union" -> Stream.of(value, arguments.next("")).flatMap(list -> items(list).stream()).distinct().toList();
       case "difference", "intersect" -> {
         var others = items(arguments.next(""));
-        yield items(value).stream().distinct().filter(item -> Python.contains(others, item) == name.equals("intersect")).toList();
+        yield items(value).stream().distinct().filter(item -> Python.contains(others, item) == name.equals("intersect"))
+            .toList();
       }
       case "flatten" -> flatten(items(value)).toList();
       case "path_join" -> flatten(value).map(Python::string).reduce("",
@@ -144,7 +147,8 @@ final class Filters {
   }
 
   private static List<Object> attributes(Object list, Arguments arguments) {
-    return arguments.named("attribute").map(path -> items(list).stream().map(item -> Python.attribute(item, path)).toList()).orElse(items(list));
+    return arguments.named("attribute")
+        .map(path -> items(list).stream().map(item -> Python.attribute(item, path)).toList()).orElse(items(list));
   }
 
   private static Object number(Object value, Object otherwise, Function<BigDecimal, Object> convert) {

@@ -174,8 +174,9 @@ public final class Python {
         Stream.concat(one.stream(), other.stream()).limit(limit((long) one.size() + other.size())).toList();
       case String percent when percent.equals("%") && left instanceof String format ->
         Strings.format(format, right instanceof List ? items(right) : List.of(right));
-      case String times when times.equals("*") && left instanceof String text -> join(Collections.nCopies(limit(integer(right)), text), "");
- default -> arithmetic(operator, number(left), number(right));
+      case String times when times.equals("*") && left instanceof String text ->
+        join(Collections.nCopies(limit(integer(right)), text), "");
+      default -> arithmetic(operator, number(left), number(right));
     };
   }
 

@@ -59,10 +59,13 @@ final class Strings {
   /** As {@code json.dumps} writes it. */
   static String json(Object value) {
     return switch (value) {
-      case String text -> text.chars().mapToObj(c -> c == '/' ? "/" : StringEscapeUtils.escapeJson(Character.toString(c)))
-          .map(part -> part.length() > 2 ? part.toLowerCase(Locale.ROOT) : part).collect(Collectors.joining("", "\"", "\""));
+      case String text ->
+        text.chars().mapToObj(c -> c == '/' ? "/" : StringEscapeUtils.escapeJson(Character.toString(c)))
+            .map(part -> part.length() > 2 ? part.toLowerCase(Locale.ROOT) : part)
+            .collect(Collectors.joining("", "\"", "\""));
       case List<?> list -> list.stream().map(Strings::json).collect(Collectors.joining(", ", "[", "]"));
-      case Map<?, ?> map -> map.entrySet().stream().map(entry -> json(entry.getKey()) + ": " + json(entry.getValue())).collect(Collectors.joining(", ", "{", "}"));
+      case Map<?, ?> map -> map.entrySet().stream().map(entry -> json(entry.getKey()) + ": " + json(entry.getValue()))
+          .collect(Collectors.joining(", ", "{", "}"));
       default -> value.equals(Python.NONE) ? "null" : Python.text(value).toLowerCase(Locale.ROOT);
     };
   }

@@ -65,7 +65,8 @@ final class Limit {
     (plain.isEmpty() ? List.of("all") : plain).forEach(term -> selected.addAll(nodes(term)));
     for (var term : narrowing) {
       // Ansible has a localhost in every inventory.
- var matched = Set.copyOf(term.equals("!localhost") ? names.getOrDefault("localhost", List.of()) : nodes(term.substring(1)));
+      var matched = Set
+          .copyOf(term.equals("!localhost") ? names.getOrDefault("localhost", List.of()) : nodes(term.substring(1)));
       selected.removeIf(node -> matched.contains(node) == term.startsWith("!"));
     }
     if (selected.isEmpty() && !mayBeGone && !diagnostics.hasErrors() && !names.keySet().containsAll(patterns)) {

@@ -49,6 +49,10 @@ final class DolphindbNatives {
       throws NativeFailure, InterruptedException {
     var site = call.text(1) + ":" + call.integer(2);
     try {
+      var scripted = network.scripted();
+      if (scripted.isPresent()) {
+        return JsonNatives.parse(scripted.get().body());
+      }
       var way = network.way(isTunnel(call), call.text(1), Math.toIntExact(call.integer(2)));
       var value = DolphindbConnection.evaluate(way, login(call), call.text(4), limit);
       return new Value.Json(Optional.ofNullable(value), "$");

@@ -87,8 +87,12 @@ final class HttpNatives {
 
   private static boolean hostResponds(NativeCall call, NativeEffect.Network network) throws InterruptedException {
     try {
-      way(call, network).close();
+      if (network.scripted().isEmpty()) {
+        way(call, network).close();
+      }
       return true;
+    } catch (NativeFailure timedOut) {
+      return false;
     } catch (HostFailure e) {
       return !(e.getCause() instanceof TimeoutException);
     }
@@ -170,7 +174,11 @@ final class HttpNatives {
       throws NativeFailure, InterruptedException {
     var what = site(call) + request.path;
     try {
-      return http(call, request).send(way(call, network), limit);
+      var http = http(call, request);
+      var scripted = network.scripted();
+      return scripted.isPresent()
+          ? new HttpReply(scripted.get().status(), scripted.get().body())
+          : http.send(way(call, network), limit);
     } catch (HostFailure.Unreachable e) {
       throw NativeFailure.transport(site(call) + " can't be reached: " + e.getMessage(), e.remedy());
     } catch (HostFailure e) {

@@ -2,11 +2,13 @@ package dev.upg.run.effect;
 
 import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
+import dev.upg.machines.host.Connector;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.Way;
 import dev.upg.run.journal.Answer;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +29,10 @@ public final class NativeEffect extends Effect<NativeFailure> {
   }
 
   /** Opens connections. Natives get no other access to machines. */
-  @FunctionalInterface
   public interface Network {
+    /** In a test, the response to this request; no connection can be opened then. Otherwise empty. */
+    Optional<Connector.Reply> scripted() throws HostFailure, NativeFailure, InterruptedException;
+
     /** @param tunnel whether to connect from the node, instead of from this machine */
     Way way(boolean tunnel, String host, int port) throws HostFailure, InterruptedException;
   }
@@ -94,8 +98,23 @@ public final class NativeEffect extends Effect<NativeFailure> {
   Answer send(Dispatch dispatch) throws NativeFailure, InterruptedException {
     var hosts = dispatch.run().hosts();
     var limit = dispatch.limit(timeout);
-    Network network = (tunnel, host, port) -> hosts.ways()
-        .open(tunnel ? hosts.address(node) : HostAddress.ofLocalMachine(), host, port, limit);
+    var network = new Network() {
+      @Override
+      public Optional<Connector.Reply> scripted() throws HostFailure, NativeFailure, InterruptedException {
+        try {
+          return hosts.connector().scripted(node.name(), text, dispatch.attempt().isPresent(), limit);
+        } catch (HostFailure.TimedOut | HostFailure.ConnectionLost e) {
+          throw NativeFailure.endUnknown(
+              text + ": " + (e instanceof HostFailure.TimedOut ? "timed out" : e.getMessage()),
+              "The request may have been applied: check before you continue.");
+        }
+      }
+
+      @Override
+      public Way way(boolean tunnel, String host, int port) throws HostFailure, InterruptedException {
+        return hosts.ways().open(tunnel ? hosts.address(node) : HostAddress.ofLocalMachine(), host, port, limit);
+      }
+    };
     try {
       var value = work.run(network, limit);
       dispatch.exited().accept(0);

@@ -56,7 +56,8 @@ final class Outputs {
     }
 
     private void add(Stream from, String text, Instant at) {
-      var line = shortened(text);
+      // A long line, such as a JSON document, stays whole if it fits: `upg test --from-run` needs it.
+      var line = text.length() <= Math.min(room, left) ? text : shortened(text);
       if (last.isEmpty() && line.length() <= Math.min(room, left)) {
         room -= line.length() + 1;
         left -= line.length() + 1;

@@ -34,7 +34,8 @@ final class PackagesTest {
       show: language machines run
       rehearse: language machines practice run show
       lsp: language lint machines run
-      cli: language lint lsp machines practice rehearse run show
+      cases: language machines run show
+      cli: cases language lint lsp machines practice rehearse run show
       """);
 
   /** The same of the packages in them. Those of {@code lint} count as one, and so do those of {@code practice}. */
@@ -87,6 +88,7 @@ final class PackagesTest {
           runreport: clock diagnostic event evidence journal json report
           notify: diagnostic event journal
           rehearse: bind builtin check clock diagnostic effect eval event evidence execute host inventory journal json local practice report runreport session shell source tree type value view
+          cases: ansible bind builtin check clock compile diagnostic eval event evidence execute host inventory journal library report source state tree value vault
           lsp: check compile diagnostic format inventory library lint parse source tree type worstcase
           """);
 

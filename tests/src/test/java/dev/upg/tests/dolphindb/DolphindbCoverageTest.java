@@ -3,7 +3,7 @@ package dev.upg.tests.dolphindb;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.tests.CaseFile;
+import dev.upg.cases.CaseFile;
 import dev.upg.tests.library.LibraryCase;
 import dev.upg.tests.library.LibraryFunctions;
 import dev.upg.tests.library.LibraryFunctions.Function;
@@ -32,7 +32,7 @@ class DolphindbCoverageTest {
   void everyFunctionHasACase() throws IOException {
     var cases = new HashMap<String, Set<Any>>();
     for (var file : LibraryCase.files(DolphindbTableTest.CASES, 1)) {
-      cases.put(CaseFile.ofLibrary(file).statements(text -> text), Set.of(Any.CASE));
+      cases.put(CaseFile.read(file).statements(text -> text), Set.of(Any.CASE));
     }
     var functions = new LibraryFunctions("dolphindb");
     var covered = functions.covered(cases, Any.class).keySet();

@@ -7,10 +7,10 @@ import static dev.upg.tests.endtoend.OpenmldbServiceTest.once;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.upg.cases.ListJournal;
 import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.state.Recording;
-import dev.upg.tests.run.ListJournal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.upg.tests.endtoend;
 
+import dev.upg.cases.ListJournal;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.dolphindb.DolphindbConnection;
 import dev.upg.machines.dolphindb.Login;
@@ -12,7 +13,6 @@ import dev.upg.practice.dolphindb.DolphindbPractice;
 import dev.upg.practice.dolphindb.DolphindbSnapshot;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.state.Recording;
-import dev.upg.tests.run.ListJournal;
 
 import java.io.IOException;
 import java.nio.file.Files;

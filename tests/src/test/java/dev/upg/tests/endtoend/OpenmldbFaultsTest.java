@@ -3,6 +3,7 @@ package dev.upg.tests.endtoend;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.cases.ListJournal;
 import dev.upg.Thorough;
 import dev.upg.practice.PracticeState;
 import dev.upg.practice.openmldb.OpenmldbSnapshot;
@@ -10,7 +11,6 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.journal.History;
 import dev.upg.run.state.Recording;
-import dev.upg.tests.run.ListJournal;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.cases.ListJournal;
 import dev.upg.practice.openmldb.OpenmldbSnapshot;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.journal.History;
 import dev.upg.run.state.Recording;
-import dev.upg.tests.run.ListJournal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.cases.ListJournal;
 import dev.upg.Thorough;
 import dev.upg.practice.PracticeShape;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.state.Recording;
-import dev.upg.tests.run.ListJournal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.upg.tests.endtoend;
 
+import dev.upg.cases.ListJournal;
 import dev.upg.cli.Session;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostic;
@@ -31,7 +32,6 @@ import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
 import dev.upg.run.state.Recording;
 import dev.upg.tests.check.Programs;
-import dev.upg.tests.run.ListJournal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A {@code .case} file as every database has them: statements in a playbook of the database, run against answers of its own form.
+ * Statements in a playbook, run on the hosts that a test provides.
  *
  * @param playbook with {@code %s} where the statements stand
  */
@@ -55,16 +55,6 @@ public record LibraryCase(Path file, String playbook) {
       assertTrue(cases.size() >= fewest, () -> "only " + cases.size() + " cases found in " + folder.toAbsolutePath());
       return cases;
     }
-  }
-
-  /** A statement that says the value of an expression in brackets, as the only item of a list shows quotes and blanks. */
-  public static String says(String expression) {
-    return "say \"${[" + expression + "]}\"\n";
-  }
-
-  /** The same of a value that may be {@code none}, which has no text of its own. */
-  public static String saysIfAny(String expression) {
-    return "let value = " + expression + "\nif value == none { say \"[none]\" } else { say \"${[value]}\" }\n";
   }
 
   public Compilation compile(String statements) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.cases.ListJournal;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.ssh.MachineConnector;
 import dev.upg.machines.ssh.SshOptions;
@@ -14,7 +15,6 @@ import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
 import dev.upg.run.state.Recording;
-import dev.upg.tests.run.ListJournal;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

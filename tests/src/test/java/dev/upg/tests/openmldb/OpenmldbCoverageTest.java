@@ -3,7 +3,7 @@ package dev.upg.tests.openmldb;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.tests.CaseFile;
+import dev.upg.cases.CaseFile;
 import dev.upg.tests.library.LibraryCase;
 import dev.upg.tests.library.LibraryFunctions;
 import dev.upg.tests.library.LibraryFunctions.Function;
@@ -29,7 +29,7 @@ class OpenmldbCoverageTest {
   void everyFunctionHasACase() throws IOException {
     var cases = new HashMap<String, Set<Any>>();
     for (var file : LibraryCase.files(OpenmldbTableTest.CASES, 1)) {
-      cases.put(CaseFile.ofLibrary(file, "says").statements(text -> text), Set.of(Any.CASE));
+      cases.put(CaseFile.read(file).statements(text -> text), Set.of(Any.CASE));
     }
     var functions = new LibraryFunctions("openmldb");
     var covered = functions.covered(cases, Any.class).keySet();

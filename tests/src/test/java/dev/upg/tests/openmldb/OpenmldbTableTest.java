@@ -2,9 +2,11 @@ package dev.upg.tests.openmldb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.upg.language.check.CheckedProgram;
-import dev.upg.tests.CaseFile;
-import dev.upg.tests.library.LeapingClock;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.upg.cases.CaseFile;
+import dev.upg.cases.CaseFile.Exchange;
+import dev.upg.cases.CaseFile.Line;
+import dev.upg.cases.CaseRun;
 import dev.upg.tests.library.LibraryCase;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -19,59 +21,67 @@ import java.util.stream.Stream;
 /** Module {@code openmldb} against the samples: one {@code .case} file for each function and state. */
 class OpenmldbTableTest {
   static final Path CASES = Path.of("src/test/resources/stdlib/openmldb");
-
-  private static final String PLAYBOOK = """
-      playbook "Case"
-
-      use http
-      use openmldb
-      use openmldb_server as server
-      use openmldb_upgrade as upgrade
-
-      inventory {
-        group nameserver  { nodes 2; home: path; endpoint: string }
-        group tablet      { nodes 3; home: path; endpoint: string }
-        group apiserver   { nodes 1; home: path; endpoint: string }
-        group taskmanager { nodes 1; home: path; endpoint: string }
-        group unknown     { nodes 1 }
-      }
-
-      let cluster = openmldb.Cluster(
-        nameservers: nameserver, tablets: tablet, apiservers: apiserver, taskmanagers: taskmanager,
-        zookeeper: "172.24.4.39:2181", root: "/openmldb", session: 10s,
-      )
-      let sparing = openmldb.Sparing()
-      let plan = upgrade.Plan(version: version("0.9.2"), archive: "openmldb-0.9.2-linux.tar.gz", sparing: sparing)
-      %s
-      """;
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Map<String, String> ENDPOINTS = Map.of("ns1", "172.24.4.39:7527", "ns2", "172.24.4.40:7527",
+      "tablet1", "172.24.4.39:10921", "tablet2", "172.24.4.40:10921", "tablet3", "172.24.4.56:10921",
+      "apiserver", "172.24.4.40:9080", "taskmanager", "172.24.4.40:9902");
 
   @TestFactory
   Stream<DynamicTest> asksAndUnderstandsWhatItShould() throws IOException {
     var tests = new ArrayList<DynamicTest>();
     for (var file : LibraryCase.files(CASES, 60)) {
-      var recorded = CaseFile.ofLibrary(file, "says");
-      var programs = new ArrayList<CheckedProgram>();
+      var recorded = CaseFile.read(file);
       // The generations differ only in what the client prints.
       boolean asksTheClient = recorded.exchanges().stream().anyMatch(one -> one.request().startsWith("$ SHOW"));
       for (var generation : asksTheClient ? Generation.values() : new Generation[]{Generation.V0_8_4}) {
         tests.add(DynamicTest.dynamicTest(file.getFileName() + " " + generation, file.toUri(),
-            () -> check(file, recorded, generation, programs)));
+            () -> check(recorded, generation)));
       }
     }
     return tests.stream();
   }
 
-  private static void check(Path file, CaseFile recorded, Generation generation, List<CheckedProgram> programs) {
-    if (programs.isEmpty()) {
-      programs.add(new LibraryCase(file, PLAYBOOK).program(recorded.statements(LibraryCase::says),
-          recorded.statements(LibraryCase::saysIfAny)));
+  private static void check(CaseFile written, Generation generation) throws IOException {
+    var settings = new ArrayList<>(written.settings());
+    settings.add(new Line(0, "playbook", "playbook.txt"));
+    var exchanges = new ArrayList<Exchange>();
+    for (var exchange : written.exchanges()) {
+      exchanges.add(exchange.request().startsWith("connect to") ? exchange : expanded(exchange, generation));
     }
-    var nodes = new Answering(recorded, generation);
-    var bound = LibraryCase.bind(programs.getFirst(), CASES.resolve("hosts.ini"), Map.of());
-    var told = LibraryCase.run(bound, nodes.natives(), nodes, new LeapingClock());
-    assertEquals(List.of(), nodes.differences(), told::toString);
-    told.assertEnds(recorded.first("fails"));
-    assertEquals(recorded.first("value").map(text -> "[" + text + "]").orElse(String.join("\n", recorded.all("says"))),
-        String.join("\n", told.said()));
+    assertEquals(List.of(), CaseRun.problems(new CaseFile(written.path(), settings, exchanges)),
+        written.path()::toString);
+  }
+
+  /** These cases name a node by its host, and a request as {@code $ PART OF A COMMAND}, {@code GET PATH} or {@code METHOD BODY}. */
+  private static Exchange expanded(Exchange exchange, Generation generation) throws IOException {
+    var words = exchange.request().split(" ", 2);
+    boolean isCommand = words[0].equals("$");
+    var lines = new ArrayList<Line>();
+    if (!isCommand) {
+      var site = ENDPOINTS.get(exchange.node());
+      lines.add(new Line(0, "$", words[0].equals("GET")
+          ? "GET " + site + words[1]
+          : "POST " + site + "/<hidden>/" + exchange.request() + (words.length == 1 ? "<hidden>" : "")));
+    }
+    for (var line : exchange.lines()) {
+      var rest = line.rest().strip();
+      lines.addAll(switch (line.word()) {
+        case "json" -> lines("out", rest);
+        case "skipped" -> lines("out", "null");
+        case "json-file", "out-file" ->
+          lines("out", isCommand ? generation.tells(Samples.text(rest)) : Samples.text(rest));
+        case "err-file" -> lines("err", Samples.text(rest));
+        case "told" -> lines("out", JSON.writeValueAsString(Samples.told(words[0], List.of(rest.split(" ")))));
+        case "exit" -> lines(isCommand ? "exit" : "status", rest);
+        default -> List.of(line);
+      });
+    }
+    var node = exchange.node().replaceFirst("^ns", "nameserver").replaceFirst("(?<=\\D)$", "1").replaceFirst("\\d$",
+        "-$0");
+    return new Exchange(exchange.number(), node, isCommand ? words[1] : "", exchange.always(), lines);
+  }
+
+  private static List<Line> lines(String word, String text) {
+    return text.lines().map(line -> new Line(0, word, line)).toList();
   }
 }

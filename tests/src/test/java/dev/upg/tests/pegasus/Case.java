@@ -1,9 +1,11 @@
 package dev.upg.tests.pegasus;
 
-import dev.upg.tests.CaseFile;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.upg.cases.CaseFile;
+import dev.upg.cases.Expectation;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,10 +57,13 @@ record Case(String inventory, Set<Generation> generations, String program, Optio
   }
 
   static Case read(Path file) throws IOException {
-    var written = CaseFile.ofLibrary(file, "inventory", "only");
-    var inventory = written.first("inventory").orElse("min-5");
+    var written = CaseFile.read(file).allowing("run", "do", "value", "fails", "inventory", "only");
+    assertFalse(written.statements(text -> text).isEmpty(), () -> file + " needs `run` or `do`");
+    assertFalse(written.one("value").isPresent() && written.one("fails").isPresent(),
+        () -> file + " has `value` and `fails`");
+    var inventory = written.one("inventory").orElse("min-5");
     // The answers of master are those of the later shells already.
-    Set<Generation> generations = written.first("only")
+    Set<Generation> generations = written.one("only")
         .map(only -> Stream.of(only.split(" ")).map(Generation::valueOf).collect(Collectors.toSet()))
         .orElse(inventory.equals("master") ? Set.of() : EnumSet.allOf(Generation.class));
     var exchanges = new ArrayList<Exchange>();
@@ -66,32 +71,18 @@ record Case(String inventory, Set<Generation> generations, String program, Optio
       exchanges.addAll(commands(exchange, file.resolveSibling("answers")));
     }
     return new Case(inventory, generations, written.statements(expression -> SAY + expression + END),
-        written.first("value"), written.first("fails"), exchanges);
+        written.one("value"), written.one("fails"), exchanges);
   }
 
-  private static List<Exchange> commands(CaseFile.Exchange written, Path answers) throws IOException {
-    var text = new ArrayList<String>();
-    var input = new StringBuilder();
-    var out = new StringBuilder();
-    var err = new StringBuilder();
-    int code = 0;
-    int times = 1;
-    for (var line : written.answer()) {
-      switch (line.word()) {
-        case "$" -> text.add(line.rest());
-        case ">" -> input.append(line.rest()).append('\n');
-        case "banner" -> out.append(Files.readString(answers.resolve("banner.txt")));
-        case "farewell" -> out.append("dsn exit with code 0\n");
-        case "out" -> out.append(line.rest()).append('\n');
-        case "err" -> err.append(line.rest()).append('\n');
-        case "out-file" -> out.append(Files.readString(answers.resolve(line.rest().strip())));
-        case "err-file" -> err.append(Files.readString(answers.resolve(line.rest().strip())));
-        case "exit" -> code = Integer.parseInt(line.rest().strip());
-        case "times" -> times = Integer.parseInt(line.rest().strip());
-        default -> throw line.unknown();
-      }
-    }
-    return Collections.nCopies(times,
-        new Exchange(written.node(), String.join("\n", text), input.toString(), out.toString(), err.toString(), code));
+  private static List<Exchange> commands(CaseFile.Exchange written, Path answers) {
+    var expected = Expectation.of(written.with(written.lines().stream().map(line -> switch (line.word()) {
+      case "banner" -> new CaseFile.Line(line.number(), "out-file", "banner.txt");
+      case "farewell" -> new CaseFile.Line(line.number(), "out", "dsn exit with code 0");
+      default -> line;
+    }).toList()), answers);
+    var response = expected.response();
+    return Collections.nCopies(expected.times(), new Exchange(written.node(), String.join("\n", written.all("$")),
+        written.all(">").stream().map(line -> line + "\n").collect(Collectors.joining()), response.stdout(),
+        response.stderr(), response.code().orElse(0)));
   }
 }

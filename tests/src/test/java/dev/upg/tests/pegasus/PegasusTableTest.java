@@ -2,6 +2,10 @@ package dev.upg.tests.pegasus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.cases.CaseProgram;
+import dev.upg.cases.Expectation;
+import dev.upg.cases.Response;
+import dev.upg.cases.ScriptedHosts;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
@@ -66,26 +70,34 @@ class PegasusTableTest {
   private void check(Path file, Case recorded, Generation generation) throws IOException {
     var wanted = recorded.as(generation);
     var bound = LibraryCase.bind(program(wanted, file), inventory(wanted, generation), Map.of());
-    var connector = new RecordedConnector(wanted.exchanges());
-    var told = LibraryCase.run(bound, Natives.all(), connector, new LeapingClock());
+    var sent = new ArrayList<String>();
+    var clock = new LeapingClock();
+    // Stricter than `upg test`: probes, too, must come in the order listed, and none may be repeated.
+    var hosts = new ScriptedHosts(request -> {
+      sent.add(line(request.node(), request.text().replaceFirst("# admin shell: .*\n|^# send .*\ncat > \\S+ && ", ""),
+          request.input()));
+      return wanted.exchanges().stream().skip(sent.size() - 1).findFirst()
+          .map(next -> Response.of(next.code(), next.stdout(), next.stderr())).orElse(Response.of(0, "", ""));
+    }, clock);
+    var told = LibraryCase.run(bound, Natives.all(), hosts, clock);
     var shell = shell(bound);
-    var expected = wanted.exchanges().stream().map(exchange -> RecordedConnector.line(exchange.node(),
+    var expected = wanted.exchanges().stream().map(exchange -> line(exchange.node(),
         exchange.text().isEmpty() ? shell : exchange.text(), exchange.input())).toList();
-    var sent = connector.sent().stream().map(line -> line.replaceFirst("# admin shell: .*\n", "")).toList();
     assertEquals(lines(expected.stream()),
         lines(IntStream.range(0, sent.size())
             .mapToObj(
-                i -> i < expected.size() && matches(expected.get(i), sent.get(i)) ? expected.get(i) : sent.get(i))),
+                i -> i < expected.size() && Expectation.whole(List.of(expected.get(i))).test(sent.get(i))
+                    ? expected.get(i)
+                    : sent.get(i))),
         () -> "sent; " + told.failed());
     told.assertEnds(wanted.failure());
     wanted.value()
         .ifPresent(value -> assertEquals(List.of(wanted.isExpression() ? "[" + value + "]" : value), told.said()));
   }
 
-  /** In a case, {@code ...} at the end of a line stands for the rest of it and any further lines. */
-  private static boolean matches(String expected, String sent) {
-    return sent.matches(Stream.of(expected.split("\\s\\.\\.\\.(\n|$)", -1)).map(Pattern::quote)
-        .collect(Collectors.joining("(?s:.*)")));
+  private static String line(String host, String text, String input) {
+    return host + " $ " + text.stripTrailing()
+        + (input.isEmpty() ? "" : "\n> " + input.stripTrailing().replace("\n", "\n> "));
   }
 
   /** With the addresses of the generation. */
@@ -101,7 +113,7 @@ class PegasusTableTest {
   /** The generations share a program more often than not. */
   private CheckedProgram program(Case wanted, Path file) {
     return programs.computeIfAbsent(wanted.program(), text -> new LibraryCase(file, PLAYBOOK).program(text,
-        wanted.isExpression() ? LibraryCase.saysIfAny(wanted.expression()) : text));
+        wanted.isExpression() ? CaseProgram.saysIfAny(wanted.expression()) : text));
   }
 
   private static String shell(Bound bound) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.cases.ListJournal;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.Connector;

@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What plans of playbooks say, and that they change nothing. */
@@ -48,11 +47,11 @@ final class PlanTest {
   private static String plan(Path file) {
     var script = Case.read(RunTest.sibling(file, ".case"));
     // What would be waited for never comes.
-    script.answers.forEach(answer -> answer.after = Optional.empty());
+    script.ignoresAfter = true;
     var clock = new HandClock();
     var changes = new ArrayList<RunEvent>();
     var run = new Planning(new Program(RunTest.bound(file, script), Natives.all(), 1),
-        new ScriptedHosts(script, clock, line -> {}), clock, event -> {
+        script.hosts(clock, line -> {}), clock, event -> {
           if (event instanceof RunEvent.CommandStarted command && command.changes()) {
             changes.add(event);
           }

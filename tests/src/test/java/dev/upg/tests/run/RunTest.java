@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.cases.ListJournal;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.language.diagnostic.Diagnostics;
@@ -94,7 +95,7 @@ final class RunTest {
     var run = new AtomicReference<Run>();
     var script = Case.read(sibling(file, ".case"));
     var clock = new HandClock();
-    var connector = new ScriptedHosts(script, clock, line -> {
+    var connector = script.hosts(clock, line -> {
       if (events.stream().anyMatch(RunEvent.Failed.class::isInstance)) {
         run.get().stop("test");
         new Semaphore(0).acquireUninterruptibly();
@@ -118,7 +119,7 @@ final class RunTest {
     var clock = new HandClock();
     var lines = new EventLines();
     var run = new AtomicReference<Run>();
-    var connector = new ScriptedHosts(script, clock, line -> {
+    var connector = script.hosts(clock, line -> {
       script.stopAt.filter(line::contains).ifPresent(found -> run.get().stop("test"));
       script.pauseAt.filter(line::contains).ifPresent(found -> run.get().pause(true));
       script.stopNowAt.filter(line::contains).ifPresent(found -> run.get().stopNow("test"));
@@ -136,7 +137,7 @@ final class RunTest {
             clock.every(script.goOnAfter.orElseThrow(), () -> run.get().pause(false));
           }
           if (event instanceof RunEvent.NodeEnded ended) {
-            connector.happened("ended node " + ended.node());
+            script.happened("ended node " + ended.node());
           }
         },
         new Operator("", question -> confirm(script, lines, question, run.get()), false, question -> false,

@@ -78,7 +78,7 @@ final class TrustTest {
       WorstCase.of(bound.orElseThrow(), Natives.all());
       var bugs = new ArrayList<String>();
       var clock = new HandClock();
-      var hosts = new ScriptedHosts(Case.read(FOLDER.resolve("random.case")), clock, line -> {});
+      var hosts = Case.read(FOLDER.resolve("random.case")).hosts(clock, line -> {});
       var run = new Run(new Program(bound.orElseThrow(), Natives.all()), Cluster.of(hosts), clock, event -> {
         if (event.toString().contains(SECRET)) {
           bugs.add("a secret is told: " + event);

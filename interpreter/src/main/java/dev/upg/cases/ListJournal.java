@@ -1,4 +1,4 @@
-package dev.upg.tests.run;
+package dev.upg.cases;
 
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.History;
@@ -6,7 +6,7 @@ import dev.upg.run.journal.Journal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A journal that is gone with the test, and can be read while it is written, as a statement that is tried again wants. */
+/** A journal in memory. It can be read while it is written, which retrying a statement requires. */
 public final class ListJournal implements Journal {
   private final List<Entry> entries;
 

@@ -1,0 +1,69 @@
+package dev.upg.cases;
+
+import dev.upg.show.report.Xml;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The result of one test.
+ *
+ * @param problems empty if it passed
+ * @param invalid whether it couldn't be run
+ */
+public record CaseResult(String name, List<String> problems, boolean invalid) {
+  public static CaseResult of(String name, Path file) {
+    try {
+      return new CaseResult(name, CaseRun.problems(CaseFile.read(file)), false);
+    } catch (InvalidCase e) {
+      return new CaseResult(name, List.of(String.valueOf(e.getMessage())), true);
+    }
+  }
+
+  public boolean passed() {
+    return problems.isEmpty();
+  }
+
+  private boolean failed() {
+    return !passed() && !invalid;
+  }
+
+  private String details() {
+    return problems.stream().map(String::stripTrailing).collect(Collectors.joining("\n"));
+  }
+
+  public String text() {
+    return (passed() ? "passed   " : invalid ? "INVALID  " : "FAILED   ") + name + "\n"
+        + details().replaceAll("[\\p{Cc}&&[^\n\t]]", "?").indent(2);
+  }
+
+  public static String summary(List<CaseResult> results) {
+    long invalid = count(results, CaseResult::invalid);
+    return count(results, CaseResult::passed) + " passed, " + count(results, CaseResult::failed) + " failed"
+        + (invalid == 0 ? "" : ", " + invalid + " invalid");
+  }
+
+  private static long count(List<CaseResult> results, Predicate<CaseResult> which) {
+    return results.stream().filter(which).count();
+  }
+
+  public static void junit(List<CaseResult> results, PrintWriter out) {
+    var xml = new Xml(out);
+    xml.open("testsuites", "name", "upg test");
+    xml.open("testsuite", "name", "upg test", "tests", results.size(), "failures", count(results, CaseResult::failed),
+        "errors", count(results, CaseResult::invalid));
+    for (var result : results) {
+      xml.open("testcase", "classname", "upg test", "name", result.name, "file", result.name);
+      if (!result.passed()) {
+        xml.text(result.invalid ? "error" : "failure", result.details(), "message",
+            result.details().lines().findFirst().orElse(""));
+      }
+      xml.close("testcase");
+    }
+    xml.close("testsuite");
+    xml.close("testsuites");
+  }
+}
