@@ -44,6 +44,16 @@ final class RecordedFactsTest extends ServersInFolders {
     assertEquals("stop stop start", log("a"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "parallel 2"})
+  void aPositionOutlastsAnEdit(String clause) throws IOException {
+    failing("foreach node in db order by has(node, \"broken-2\") " + clause + " { " + MENDED
+        + "\n remote node in node.home \"./db ${position(node)}\" }");
+    write("a.upg", read("a.upg").replace("foreach", "say \"edited\"\nforeach"));
+    resumes("--accept-changes");
+    assertEquals(List.of("2", "1"), List.of(log("a"), log("b")));
+  }
+
   @Test
   void aValueThatIsOnlyCheckedIsProbedAgain() throws IOException {
     failing("let node = db[0]\n let spare = has(db[1], \"up\")\n require spare\n" + MENDED);

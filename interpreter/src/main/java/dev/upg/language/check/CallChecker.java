@@ -190,6 +190,7 @@ final class CallChecker {
     if (function.isPrivate() && function.module() != context.module()) {
       context.report(NameErrors.isPrivate(function.module(), signature.name(), nameSpan(call.callee())));
     }
+    PositionCalls.check(call, function, context);
     boolean isScope = signature.kind() == Signature.Kind.SCOPE;
     if (isScope && !scopeWanted) {
       context.report(Diagnostic

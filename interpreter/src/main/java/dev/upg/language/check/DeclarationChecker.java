@@ -14,6 +14,7 @@ import dev.upg.language.type.Signature;
 import dev.upg.language.type.Signature.Kind;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
+import dev.upg.language.type.Types;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -251,12 +252,17 @@ final class DeclarationChecker {
       // What must be moved anyway isn't told again for what it does.
       StatementChecker.statements(List.of(statement), isLook(statement) ? before : context);
     }
+    var entering = context.inner();
+    StatementChecker.statements(scope.enter().statements(), entering);
+    var after = context.inner();
+    // They are optional, because `leave` also runs if `enter` fails.
+    EnterNames.of(scope).forEach(name -> entering.variables().find(name).ifPresent(
+        variable -> after.variables().adopt(name, Types.optional(variable.type()), variable.declared())));
     scope.reentry().flatMap(Declaration.Reentry::unless)
         .ifPresent(held -> StatementChecker.condition(held, "the condition of `enter on resume ensure`", context));
     scope.enterText().ifPresent(text -> WaitChecker.text(text, Set.of(), context));
     scope.leaveText().ifPresent(text -> WaitChecker.text(text, Set.of(), context));
-    StatementChecker.block(scope.enter(), context);
-    StatementChecker.block(scope.leave(), context);
+    StatementChecker.block(scope.leave(), after);
   }
 
   private static boolean isLook(Statement statement) {

@@ -281,10 +281,11 @@ final class ExpressionChecker {
                   ? java.util.Optional.of(valueHint)
                   : java.util.Optional.empty());
       if (keys.isEmpty() || values.isEmpty()) {
-        context
-            .report(Diagnostic.error(Code.NO_COMMON_TYPE, "All entries in a map must have the same type", entry.span(),
-                "this maps `" + k + "` to `" + v + "`").related(map.entries().getFirst().span(),
-                    "this maps `" + key + "` to `" + value + "`"));
+        var error = Diagnostic.error(Code.NO_COMMON_TYPE, "All entries in a map must have the same type", entry.span(),
+            "this maps `" + k + "` to `" + v + "`").related(map.entries().getFirst().span(),
+                "this maps `" + key + "` to `" + value + "`");
+        context.report(
+            keys.isEmpty() ? error : error.help("To mix types, use a `record`, or wrap each value in `json.of(…)`."));
         return Simple.UNKNOWN;
       }
       key = keys.get();

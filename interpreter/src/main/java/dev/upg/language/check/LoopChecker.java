@@ -8,6 +8,7 @@ import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
 
+import java.util.Map;
 import java.util.Optional;
 
 /** Checks {@code foreach} and its clauses. */
@@ -46,6 +47,7 @@ final class LoopChecker {
         .help("Set the most items at once with `parallel` only.")));
     loop.spreadBy().ifPresent(key -> spreadBy(key, loop, inner));
     loop.stopAfter().ifPresent(count -> stopAfter(count, loop, item, context));
+    inner.variables().narrow(Map.of(PositionCalls.variable(loop), Simple.INT));
     StatementChecker.statements(loop.body().statements(), inner.inner());
   }
 

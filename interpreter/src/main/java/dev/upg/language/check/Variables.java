@@ -43,6 +43,11 @@ final class Variables {
     onDeclare.accept(declared, type);
   }
 
+  /** Makes a variable of another block visible here. */
+  void adopt(String name, Type type, Span declared) {
+    own.put(name, new Variable(type, declared));
+  }
+
   /** From here on, and in the blocks inside, these names and fields have these types. */
   void narrow(Map<String, Type> byPath) {
     narrowed.putAll(byPath);

@@ -3,17 +3,19 @@ package dev.upg.machines.http;
 /** Why there is no reply. */
 public final class HttpFailure extends Exception {
   private final boolean sent;
-  private final boolean tlsRejected;
+  private final Kind kind;
 
-  HttpFailure(boolean sent, boolean tlsRejected, String message) {
+  /** Waiting can fix only {@code CONNECTION}. */
+  public enum Kind { CONNECTION, TLS_REJECTED, TOO_LARGE }
+
+  HttpFailure(boolean sent, Kind kind, String message) {
     super(message);
     this.sent = sent;
-    this.tlsRejected = tlsRejected;
+    this.kind = kind;
   }
 
-  /** Whether one side rejected the other's certificate or protocol, which waiting won't fix. */
-  public boolean tlsRejected() {
-    return tlsRejected;
+  public Kind kind() {
+    return kind;
   }
 
   /** Whether the request may have reached the server. */

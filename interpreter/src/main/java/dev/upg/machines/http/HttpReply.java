@@ -50,7 +50,7 @@ public record HttpReply(int status, String body) {
   private static byte[] rest(InputStream in) throws IOException {
     var bytes = in.readNBytes(MOST + 1);
     if (bytes.length > MOST) {
-      throw tooLong();
+      throw new TooLarge();
     }
     return bytes;
   }
@@ -59,7 +59,7 @@ public record HttpReply(int status, String body) {
     var all = new java.io.ByteArrayOutputStream();
     for (int size = chunkSize(in); size > 0; size = chunkSize(in)) {
       if (all.size() + size > MOST) {
-        throw tooLong();
+        throw new TooLarge();
       }
       all.write(exactly(in, size));
       line(in);
@@ -81,18 +81,20 @@ public record HttpReply(int status, String body) {
 
   private static int number(String text, int radix) throws IOException {
     try {
-      int number = Integer.parseInt(text, radix);
+      long number = Long.parseUnsignedLong(text, radix);
       if (number < 0 || number > MOST) {
-        throw tooLong();
+        throw new TooLarge();
       }
-      return number;
+      return (int) number;
     } catch (NumberFormatException e) {
       throw new IOException("expected an HTTP response, found a length of " + text, e);
     }
   }
 
-  private static IOException tooLong() {
-    return new IOException("the response is larger than " + (MOST >> 20) + " MiB");
+  static final class TooLarge extends IOException {
+    TooLarge() {
+      super("the response is larger than " + (MOST >> 20) + " MiB");
+    }
   }
 
   private static String line(InputStream in) throws IOException {

@@ -8,11 +8,12 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
@@ -25,6 +26,21 @@ import javax.net.ssl.SSLException;
  */
 public record HttpRequest(String method, String authority, String path, Optional<String> body, String authorization,
     Optional<Tls> tls) {
+  /** RFC 3986, sections 2.3, 3.3 and 3.4. */
+  private static final Pattern NOT_IN_VALUE = Pattern.compile("[^-\\w.~]+");
+  private static final Pattern NOT_IN_TARGET = Pattern.compile("[^-\\w.~!$&'()*+,;=:@/?%]+|%(?!\\p{XDigit}{2})");
+
+  /** Percent-encodes a path segment or a query value. */
+  public static String encode(String value) {
+    return encode(value, NOT_IN_VALUE);
+  }
+
+  private static String encode(String text, Pattern forbidden) {
+    return forbidden.matcher(text).replaceAll(
+        found -> HexFormat.of().withPrefix("%").withUpperCase()
+            .formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
+  }
+
   /**
    * Sends it once.
    *
@@ -46,11 +62,16 @@ public record HttpRequest(String method, String authority, String path, Optional
       });
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException failure) {
-        throw new HttpFailure(sent.get(), isTlsRejection(failure), reason(failure));
+        throw new HttpFailure(sent.get(),
+            failure instanceof HttpReply.TooLarge
+                ? HttpFailure.Kind.TOO_LARGE
+                : isTlsRejection(failure) ? HttpFailure.Kind.TLS_REJECTED : HttpFailure.Kind.CONNECTION,
+            reason(failure));
       }
       throw new IllegalStateException(e.getCause());
     } catch (TimeoutException e) {
-      throw new HttpFailure(sent.get(), false, "timed out after " + timeout.toMillis() / 1000.0 + "s");
+      throw new HttpFailure(sent.get(), HttpFailure.Kind.CONNECTION,
+          "timed out after " + timeout.toMillis() / 1000.0 + "s");
     }
   }
 
@@ -68,7 +89,7 @@ public record HttpRequest(String method, String authority, String path, Optional
   }
 
   private String text() {
-    var head = new StringBuilder(method).append(' ').append(path).append(" HTTP/1.1\r\nHost: ")
+    var head = new StringBuilder(method).append(' ').append(encode(path, NOT_IN_TARGET)).append(" HTTP/1.1\r\nHost: ")
         .append(authority).append("\r\nAccept: */*\r\nConnection: close\r\n");
     if (!authorization.isEmpty()) {
       head.append("Authorization: ").append(authorization).append("\r\n");

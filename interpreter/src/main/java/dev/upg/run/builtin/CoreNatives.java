@@ -7,6 +7,7 @@ import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -18,6 +19,9 @@ final class CoreNatives {
     var natives = new TreeMap<String, NativeFunction>();
     natives.put("core.version", CoreNatives::version);
     natives.put("core.part", CoreNatives::part);
+    natives.put("core.position", call -> {
+      throw new NativeFailure("A position is known only while its loop runs");
+    });
     natives.put("core.text", call -> Value.text(call.argument(0).show()));
     natives.put("number.text", call -> Value.text(call.argument(0).show()));
     natives.put("number.bytes", call -> new Value.Int(((Value.Size) call.argument(0)).bytes()));
@@ -25,6 +29,8 @@ final class CoreNatives {
     natives.put("time.milliseconds", CoreNatives::milliseconds);
     natives.put("time.seconds", call -> new Value.Int(call.duration(0).toSeconds()));
     natives.put("time.of_milliseconds", call -> new Value.Time(Duration.ofMillis(call.integer(0))));
+    natives.put("time.now", call -> new Value.Time(Duration.ofMillis(call.now().toEpochMilli())));
+    natives.put("time.timestamp", call -> Value.text(Instant.ofEpochMilli(milliseconds(call).value()).toString()));
     natives.put("map.keys", call -> new Value.Items(entries(call).keySet().stream().toList()));
     natives.put("map.values", call -> new Value.Items(entries(call).values().stream().toList()));
     natives.put("map.size", call -> new Value.Int(entries(call).size()));
@@ -32,7 +38,7 @@ final class CoreNatives {
     return natives;
   }
 
-  private static Value milliseconds(NativeCall call) throws NativeFailure {
+  private static Value.Int milliseconds(NativeCall call) throws NativeFailure {
     try {
       return new Value.Int(call.duration(0).toMillis());
     } catch (ArithmeticException e) {

@@ -40,6 +40,7 @@ final class HttpNatives {
     natives.put("http.host_responds", call -> call.look(new NativeEffect(node(call), "connect to " + site(call),
         call.duration(1), (network, limit) -> new Value.Bool(hostResponds(call, network)))));
     natives.put("http.basic", HttpNatives::basic);
+    natives.put("http.encode", call -> Value.text(HttpRequest.encode(call.text(0))));
     return natives;
   }
 
@@ -184,7 +185,11 @@ final class HttpNatives {
     } catch (HostFailure e) {
       throw new NativeFailure(e.getMessage(), e.remedy());
     } catch (HttpFailure e) {
-      if (e.tlsRejected()) {
+      if (e.kind() == HttpFailure.Kind.TOO_LARGE) {
+        throw NativeFailure.unreadable(what + ": " + e.getMessage(),
+            "The server has received the request. Ask it for less data.");
+      }
+      if (e.kind() == HttpFailure.Kind.TLS_REJECTED) {
         throw new NativeFailure(what + ": TLS failed: " + e.getMessage(),
             "Check that this port uses HTTPS, and check the host name, the CA and the client certificate.");
       }

@@ -40,6 +40,7 @@ final class TextNatives {
     natives.put("text.size", call -> new Value.Int(call.text(0).codePointCount(0, call.text(0).length())));
     natives.put("text.is_empty", call -> Value.bool(call.text(0).isEmpty()));
     natives.put("text.int", TextNatives::integer);
+    natives.put("text.float", TextNatives::number);
     natives.put("text.file_name", call -> Value.text(call.text(0).replaceAll("/+$", "").replaceAll("^.*/", "")));
     return natives;
   }
@@ -77,6 +78,16 @@ final class TextNatives {
     } catch (StackOverflowError | Searched.TooHard e) {
       throw new NativeFailure("The regular expression `" + call.text(1) + "` is too complex for a string this long");
     }
+  }
+
+  private static Value number(NativeCall call) throws NativeFailure {
+    var text = call.text(0).strip();
+    if (!text.matches("[-+]?(\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d++)?")
+        || !Double.isFinite(Double.parseDouble(text))) {
+      throw new NativeFailure("`" + text + "` is not a finite decimal number");
+    }
+    // Adding zero turns -0 into 0, which it must equal.
+    return new Value.Float(Double.parseDouble(text) + 0.0);
   }
 
   private static Value integer(NativeCall call) throws NativeFailure {

@@ -7,7 +7,7 @@ public final class NativeFailure extends Exception {
   private final Optional<String> help;
   private final Kind kind;
 
-  private enum Kind { ORDINARY, TRANSPORT, END_UNKNOWN }
+  private enum Kind { ORDINARY, TRANSPORT, END_UNKNOWN, UNREADABLE }
 
   /** @param message one sentence, without full stop */
   public NativeFailure(String message) {
@@ -34,13 +34,18 @@ public final class NativeFailure extends Exception {
     return new NativeFailure(message, Optional.of(help), Kind.END_UNKNOWN);
   }
 
+  /** It may have been carried out, but its answer can't be used, and waiting won't change that. */
+  public static NativeFailure unreadable(String message, String help) {
+    return new NativeFailure(message, Optional.of(help), Kind.UNREADABLE);
+  }
+
   public boolean isTransport() {
-    return kind != Kind.ORDINARY;
+    return kind == Kind.TRANSPORT || kind == Kind.END_UNKNOWN;
   }
 
   /** Whether nothing of it is left to happen. */
   boolean isOver() {
-    return kind != Kind.END_UNKNOWN;
+    return kind == Kind.ORDINARY || kind == Kind.TRANSPORT;
   }
 
   public Optional<String> help() {

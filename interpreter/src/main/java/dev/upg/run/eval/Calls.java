@@ -1,6 +1,7 @@
 package dev.upg.run.eval;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.PositionCalls;
 import dev.upg.language.check.Resolution;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
@@ -18,6 +19,7 @@ import dev.upg.run.effect.Site;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.state.Position;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -37,6 +39,10 @@ public final class Calls {
       return function.apply(arguments(call, resolution, frame).values());
     }
     var function = resolution.function().get();
+    var position = PositionCalls.variable(call, function);
+    if (position.isPresent()) {
+      return frame.environment().get(position.get());
+    }
     var arguments = arguments(call, resolution, frame);
     if (isSkipped(call, arguments.values())) {
       return Value.NONE;

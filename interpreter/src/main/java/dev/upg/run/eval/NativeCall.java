@@ -8,8 +8,10 @@ import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.effect.RemoteRequest;
 import dev.upg.run.state.Notes;
+
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -94,6 +96,10 @@ public final class NativeCall {
 
   public void note(String key, String value) {
     frame.context().interpreter().note(frame.reporter().hideSecrets(key), value);
+  }
+
+  public Instant now() {
+    return frame.clock().now();
   }
 
   public boolean isGivenUp(Value.NodeRef node) {

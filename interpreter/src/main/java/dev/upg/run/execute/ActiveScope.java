@@ -2,6 +2,7 @@ package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.EnterNames;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.Lines;
@@ -25,6 +26,7 @@ import dev.upg.run.journal.OpenScope;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
+
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -48,11 +50,12 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   /** Empty if the record can't be read, or doesn't have what the scope's {@code leave} needs now. */
   static Optional<ActiveScope> recorded(Entry.ScopeEntered entered, Frame top) {
     var frame = entered.node().map(top::onNode).orElse(top).at(top.position().at(entered.place()));
-    return saved(entered, top)
+    var scope = saved(entered, top)
         .flatMap(saved -> scopes(top.module()).filter(function -> name(function).equals(saved.type())).findFirst()
             .map(function -> new ActiveScope(function, entered.shown(), function.declaration().span(),
-                Calls.insideScope(function, saved.values(), frame))))
-        .filter(ActiveScope::canLeave);
+                Calls.insideScope(function, saved.values(), frame))));
+    scope.map(EnterValues::new).ifPresent(EnterValues::recall);
+    return scope.filter(ActiveScope::canLeave);
   }
 
   private static Optional<Value.Fields> saved(Entry.ScopeEntered entered, Frame frame) {
@@ -111,7 +114,8 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   }
 
   private Stream<String> ownNames() {
-    return Stream.concat(declaration().parameters().stream().map(parameter -> parameter.name().text()), variables());
+    return Stream.concat(declaration().parameters().stream().map(parameter -> parameter.name().text()),
+        Stream.concat(variables(), EnterNames.of(declaration()).stream()));
   }
 
   /** Includes the groups that the scope names, so that {@code kv[0]} stays the same node. */
@@ -129,7 +133,9 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   /** The saved values, for whoever has to restore them manually. */
   private Map<String, String> before() {
     var values = new LinkedHashMap<String, String>();
-    variables().filter(inside.environment()::has).forEach(
+    var produced = EnterNames.of(declaration()).stream()
+        .filter(name -> inside.environment().has(name) && !(inside.environment().get(name) instanceof Value.None));
+    Stream.concat(variables().filter(inside.environment()::has), produced).forEach(
         name -> values.put(name, inside.context().run().reporter().hideSecrets(inside.environment().get(name).show())));
     return values;
   }

@@ -14,6 +14,7 @@ import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Site;
 import dev.upg.run.eval.Context;
+import dev.upg.run.eval.Environment;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Interpreter;
@@ -43,6 +44,7 @@ final class Retrace implements Interpreter, Effects {
   private final Context live;
   private final RunServices run;
   private final History history;
+  private final Environment names;
   private final Set<Place> reached = new HashSet<>();
   private final Map<Place, Request> changes = new LinkedHashMap<>();
   private final Map<Place, ActiveScope> scopes = new HashMap<>();
@@ -67,11 +69,18 @@ final class Retrace implements Interpreter, Effects {
     run = live.run().retracing(history);
     Renumbering.places(history.all(Entry.class).toList())
         .forEach(place -> IntStream.rangeClosed(0, place.depth()).mapToObj(place::first).forEach(reached::add));
+    var inside = frame.in(new Context(live.program().oneAtATime(), run, this, this)).shield().inner();
+    names = inside.environment();
     try {
-      frame.in(new Context(live.program().oneAtATime(), run, this, this)).shield().inner().run(block);
+      inside.run(block);
     } catch (NotKnown unknown) {
       // What was found up to here counts.
     }
+  }
+
+  /** The variables of the block. */
+  Environment names() {
+    return names;
   }
 
   Optional<Check> check(Place place) {
@@ -211,9 +220,11 @@ final class Retrace implements Interpreter, Effects {
   private Optional<Value> loop(Foreach loop, Frame frame) {
     var list = new LoopList(loop, frame);
     boolean isWhole = frame.looks() || !frame.position().recorded();
+    var positions = new LoopPositions(loop, frame, List.of());
     for (var item : isWhole ? list.ofProbeFunction() : list.recorded().orElseGet(() -> unrecorded(list, frame))) {
       var inside = frame.forItem(loop, item.value()).at(frame.position().at(item.place()));
       if (isWhole || reached.contains(item.place())) {
+        positions.set(item, inside);
         var returned = (item.value() instanceof Value.NodeRef node ? inside.onNode(node.name()) : inside)
             .run(loop.body());
         if (returned.isPresent()) {

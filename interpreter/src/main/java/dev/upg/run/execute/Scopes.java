@@ -54,7 +54,10 @@ final class Scopes {
     } catch (Failure failure) {
       throw failure.calledAt(call.span());
     }
-    boolean wasEntered = ledger.reach(scope.place());
+    var values = new EnterValues(scope);
+    values.requireReadable();
+    values.recall();
+    boolean wasEntered = ledger.reach(scope.place()) && !values.finishLeaving();
     // From here on something may have changed, so it is restored even if entering fails half-way.
     Optional<Value> returned;
     boolean began = false;
@@ -127,11 +130,12 @@ final class Scopes {
         ledger.forget(entering.position());
         // That process may have left it, and died before it could record that.
         ledger.repeat(scope.place().then(Step.Part.LEAVE));
+        ledger.forget(scope.inside().position().then(Step.Part.LEAVE));
       }
       var entered = scope.entered(run.clock().now());
       ledger.keep(now -> entered);
       // An interrupted change there needs no decision: it is repeated anyway.
-      (reentry.isPresent() ? entering.at(entering.position().settling()) : entering).run(scope.declaration().enter());
+      new EnterValues(scope).enter(reentry.isPresent() ? entering.at(entering.position().settling()) : entering);
     } catch (Failure failure) {
       throw failure.calledAt(scope.at());
     }

@@ -64,18 +64,20 @@ final class Turns {
    * @param isWanted is asked at an item's turn
    * @param total how many items it goes through
    */
-  record Work(Foreach loop, List<Item> all, long limit, Frame frame, Predicate<Item> isWanted, int total) {
+  record Work(Foreach loop, List<Item> all, long limit, Frame frame, Predicate<Item> isWanted, int total,
+      LoopPositions positions) {
     Work(Foreach loop, List<Item> all, long limit, Frame frame, Predicate<Item> isWanted) {
-      this(loop, all, limit, frame, isWanted, 0);
+      this(loop, all, limit, frame, isWanted, 0, new LoopPositions(loop, frame, all));
     }
 
     Work of(int count) {
-      return new Work(loop, all, limit, frame, isWanted, count);
+      return new Work(loop, all, limit, frame, isWanted, count, positions);
     }
   }
 
   /** Returns the value of a {@code return}, which ends the loop. {@code index} is that of the batch's first item. */
   Optional<Value> run(Work work, List<Item> batch, int index) {
+    batch.forEach(work.positions::assign);
     var admitted = window.admit(work, batch);
     if (admitted.size() < batch.size()) {
       var rest = batch.stream().filter(Predicate.not(admitted::contains)).toList();
@@ -104,10 +106,12 @@ final class Turns {
   private Optional<Value> turn(Work work, Item item, int index, Frame frame, Runnable onFailure) {
     stopping.checkpoint(frame);
     if (!work.isWanted.test(item)) {
+      work.positions.release(item);
       item.value().nodes().forEach(node -> ledger.progress().passedOver(node.name()));
       return Optional.empty();
     }
     var inside = frame.forItem(work.loop, item.value()).at(frame.position().at(item.place()));
+    work.positions.set(item, inside);
     Optional<Value> returned;
     try {
       if (item.value() instanceof Value.NodeRef node) {
@@ -283,6 +287,7 @@ final class Turns {
 
     private void start(int at) {
       int index = count++;
+      work.positions.assign(items.get(at));
       spawn(work, items.get(at), () -> {
         window.admit(work, List.of(items.get(at)));
         one(work, items.get(at), index, work.frame.cancelledBy(cancelled), () -> closed.set(true)).ifPresent(value -> {

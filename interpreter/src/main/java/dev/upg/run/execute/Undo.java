@@ -84,7 +84,11 @@ final class Undo {
   }
 
   private Optional<Failure> leave(Entry.ScopeEntered entered) {
-    var scope = ActiveScope.recorded(entered, top).or(() -> retrace().scope(entered.place()));
+    var scope = ActiveScope.recorded(entered, top);
+    if (scope.isEmpty()) {
+      scope = retrace().scope(entered.place());
+      scope.map(EnterValues::new).ifPresent(EnterValues::recall);
+    }
     ledger.reach(entered.place());
     var failed = scope.flatMap(active -> active.leave());
     if (scope.isEmpty() || failed.flatMap(Failure::goneNode).isPresent()) {

@@ -150,6 +150,9 @@ public sealed interface Entry {
    */
   record Listed(Instant at, Place place, String source, Answer items, Map<String, String> nodes) implements Entry {}
 
+  /** What {@code position} returns for a loop's item. */
+  record Numbered(Instant at, Place item, int position) implements Entry {}
+
   /** The run depends on this content of a file on the control machine. */
   record FileRead(Instant at, String file, String sha256) implements Entry {}
 

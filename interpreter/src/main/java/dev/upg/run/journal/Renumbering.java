@@ -141,6 +141,7 @@ public record Renumbering(Map<Place, Place> places, Collection<Place> again, Col
       case Entry.Look e ->
         new Entry.Look(e.at(), to.apply(e.key()), e.answer(), e.request(), e.owner().map(to), e.use());
       case Entry.Listed e -> new Entry.Listed(e.at(), to.apply(e.place()), e.source(), e.items(), e.nodes());
+      case Entry.Numbered e -> new Entry.Numbered(e.at(), to.apply(e.item()), e.position());
       case Entry.Edited e ->
         new Entry.Edited(e.at(), to.apply(e.key()), e.node(), e.where(), e.was(), e.now(), e.choice());
       case Entry.Done e -> new Entry.Done(e.at(), to.apply(e.place()));

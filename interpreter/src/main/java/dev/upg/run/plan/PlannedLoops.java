@@ -1,5 +1,6 @@
 package dev.upg.run.plan;
 
+import dev.upg.language.check.PositionCalls;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.value.Value;
@@ -12,6 +13,7 @@ import dev.upg.run.eval.LookingParts;
 import dev.upg.run.eval.LoopItems;
 import dev.upg.run.eval.Slots;
 import dev.upg.run.plan.PlanItem.Block;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -75,7 +77,8 @@ final class PlannedLoops {
     if (LookingParts.usesLambdas(loop.body(), frame.environment())) {
       return foreseeInOrder(loop, ordered, index -> frame);
     }
-    try (var ahead = AskedAhead.planned(ordered, (item, at) -> foresee(loop, item, at), frame)) {
+    try (var ahead = AskedAhead.planned(ordered, (item, at) -> foresee(loop, item, ordered.indexOf(item) + 1, at),
+        frame)) {
       return foreseeInOrder(loop, ordered, ahead::planned);
     }
   }
@@ -84,10 +87,11 @@ final class PlannedLoops {
     for (int i = 0; i < items.size(); i++) {
       var item = items.get(i);
       var frame = frames.apply(i);
+      int position = i + 1;
       var returned = item instanceof Value.NodeRef node
-          ? foresight.block(Block.Kind.NODE, node.name(), Map.of("index", Integer.toString(i + 1)), Optional.empty(),
-              () -> foresee(loop, item, frame))
-          : foresee(loop, item, frame);
+          ? foresight.block(Block.Kind.NODE, node.name(), Map.of("index", Integer.toString(position)), Optional.empty(),
+              () -> foresee(loop, item, position, frame))
+          : foresee(loop, item, position, frame);
       if (returned.isPresent()) {
         return returned;
       }
@@ -95,8 +99,9 @@ final class PlannedLoops {
     return Optional.empty();
   }
 
-  private static Optional<Value> foresee(Foreach loop, Value item, Frame frame) {
+  private static Optional<Value> foresee(Foreach loop, Value item, int position, Frame frame) {
     var inside = frame.forItem(loop, item);
+    inside.environment().set(PositionCalls.variable(loop), new Value.Int(position));
     return (item instanceof Value.NodeRef node
         ? inside.onNode(node.name())
         : inside).run(loop.body());

@@ -1,6 +1,8 @@
 package dev.upg.run.plan;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.EnterNames;
+import dev.upg.language.check.PositionCalls;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
@@ -32,6 +34,7 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Step;
 import dev.upg.run.plan.PlanItem.Block;
 import dev.upg.run.plan.PlanItem.Remark;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -195,6 +198,7 @@ final class Planner implements Interpreter {
           .span()), Map.of(), since, () -> {
             var inner = frame.inner();
             inner.environment().unknown(loop.variable().text(), unknown.since());
+            inner.environment().unknown(PositionCalls.variable(loop), unknown.since());
             return onWay(since, () -> inner.run(loop.body()));
           });
       case Statement.Confirm confirm ->
@@ -332,20 +336,22 @@ final class Planner implements Interpreter {
           () -> with(with, index + 1, frame));
     }
     var facts = new LinkedHashMap<>(origin(inside));
+    var entered = inside.inner();
+    EnterNames.of(scope).forEach(name -> inside.environment().set(name, Value.NONE));
     return foresight.block(items -> new Block(Block.Kind.SCOPE, shown, facts, items, Optional.empty()), () -> {
       try {
         inside.run(scope.before());
         scope.enterText().ifPresent(text -> facts.put(Block.TEXT, Caption.text(scope.enterText(), inside)));
         scope.leaveText().ifPresent(text -> facts.put(Block.RESTORES, Caption.text(scope.leaveText(), inside)));
         foresight.block(Block.Kind.ENTER, "", reentry(scope), Optional.empty(),
-            () -> inside.then(Step.Part.ENTER).run(scope.enter()));
+            () -> entered.then(Step.Part.ENTER).run(scope.enter().statements()));
       } catch (Failure failure) {
         throw failure.calledAt(call.span());
       }
       var returned = with(with, index + 1, frame);
       foresight.block(Block.Kind.LEAVE, "", scope.staysOnFailure() ? Map.of("on failure", "skip") : Map.of(), Optional
           .empty(),
-          () -> inside.then(Step.Part.LEAVE).shield().run(scope.leave()));
+          () -> entered.then(Step.Part.LEAVE).shield().run(scope.leave()));
       return returned;
     });
   }

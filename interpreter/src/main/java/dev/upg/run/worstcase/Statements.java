@@ -1,5 +1,6 @@
 package dev.upg.run.worstcase;
 
+import dev.upg.language.check.EnterNames;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -155,6 +156,7 @@ final class Statements {
   /** Beginning, entering and leaving, which no wait cuts short. */
   TimeBound scope(Declaration.Scope scope, Place inside) {
     var before = run(scope.before(), inside);
+    EnterNames.of(scope).forEach(name -> inside.names().put(name, new AbstractValue.Unknown(name)));
     // A resumed run knows what was looked up before, and asks this instead.
     var held = analysis.expressions().time(scope.reentry().flatMap(Declaration.Reentry::unless), inside);
     return before.max(held).plus(run(scope.enter(), inside)).plus(run(scope.leave(), inside.shielded()));

@@ -118,6 +118,34 @@ class HttpModuleTest {
   }
 
   @Test
+  void pathsAndValuesAreEncoded() throws IOException {
+    run("let body = http.get(server, \"/my table/ü😀%20/5%?a={#}&q=${http.encode(\"a+b &/%20\")}\")", port(), "direct");
+    assertEquals(List.of("GET /my%20table/%C3%BC%F0%9F%98%80%20/5%25?a=%7B%23%7D&q=a%2Bb%20%26%2F%2520 upg "), asked);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"get, 67108865", "query, 5000000000", "reply, 67108865"})
+  void aResponseOverTheLimitIsAnError(String function, long length) throws IOException {
+    server.createContext("/large", exchange -> {
+      exchange.sendResponseHeaders(200, length);
+      exchange.getResponseBody().flush();
+    });
+    assertEquals(List.of("failed: 127.0.0.1:" + port() + "/large: the response is larger than 64 MiB"),
+        run("let body = http." + function + "(server, \"/large\")", port(), "direct"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"\" 5e-1 \".float() | 0.5", "\"-0\".float() == 0.0 | true",
+      "\"NaN\".float() | failed: `NaN` is not a finite decimal number",
+      "\"1d\".float() | failed: `1d` is not a finite decimal number",
+      "\"1e999\".float() | failed: `1e999` is not a finite decimal number",
+      "time.timestamp(1d + 250ms) | 1970-01-02T00:00:00.250Z",
+      "[\"a\", \"b\", \"c\"].map(key -> json.of({ a: 1, b: none }).find(key)?.int() ?? 0) | [1, 0, 0]"})
+  void valuesOfAnApiAreConverted(String expression, String expected) throws IOException {
+    assertEquals(List.of(expected), run("say \"${" + expression + "}\"", port(), "direct"));
+  }
+
+  @Test
   void aHostThatRefusesTheConnectionResponds() throws IOException {
     int port = port();
     assertEquals(List.of("true"), run("say \"${http.host_responds(server)}\"", port, "direct"));

@@ -156,9 +156,10 @@ final class WorstCaseTest {
         }
       }
     }
-    // These use only this machine: a file, the summary or the journal.
+    // These use only this machine: a file, the clock, the summary or the journal.
     assertEquals(
-        Set.of("package.sha256", "package.contents", "package.damage", "report.version", "pegasus_upgrade._next_node",
+        Set.of("package.sha256", "package.contents", "package.damage", "report.version", "time.now",
+            "pegasus_upgrade._next_node",
             "pegasus._next_node", "pegasus._note", "pegasus._first",
             "service._note", "service._noted", "service._is_inherited", "service._is_first", "service.is_given_up",
             "machine._note",
