@@ -17,15 +17,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A line of {@code rehearsals.txt}: a playbook and its options for {@code upg rehearse}. */
-record Rehearsal(String playbook, Map<String, List<String>> options) {
-  static List<Rehearsal> all() {
+public record Rehearsal(String playbook, Map<String, List<String>> options) {
+  public static List<Rehearsal> all() {
     return Golden.read(Programs.RESOURCES.resolve("rehearsals.txt")).lines()
         .filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> line.split(" ", 2))
         .map(parts -> new Rehearsal(parts[0], Map.of()).with(parts.length > 1 ? parts[1] : "")).toList();
   }
 
   /** Adds options, each with one value. They replace those of the same name. */
-  Rehearsal with(String arguments) {
+  public Rehearsal with(String arguments) {
     var added = new LinkedHashMap<String, List<String>>();
     var words = arguments.isBlank() ? new String[0] : arguments.strip().split(" +");
     for (int i = 0; i < words.length; i += 2) {
@@ -37,16 +37,16 @@ record Rehearsal(String playbook, Map<String, List<String>> options) {
     return new Rehearsal(playbook, merged);
   }
 
-  List<String> values(String option) {
+  public List<String> values(String option) {
     return options.getOrDefault(option, List.of());
   }
 
-  List<String> arguments(Collection<String> names) {
+  public List<String> arguments(Collection<String> names) {
     return names.stream().flatMap(name -> values(name).stream().flatMap(value -> Stream.of(name, value))).toList();
   }
 
   /** The practice cluster that {@code upg rehearse} picks. */
-  PracticeDatabase database() {
+  public PracticeDatabase database() {
     var directory = Programs.ROOT.resolve(playbook).getParent();
     var practice = values("--practice").stream().map(Programs.ROOT::resolve).findFirst()
         .orElse(directory.resolve("practice"));

@@ -1,0 +1,122 @@
+package dev.upg.tests.mutation;
+
+import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.WaitUntil;
+import dev.upg.tests.check.Programs;
+import dev.upg.tests.mutation.Mutant.Operator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies each operator wherever it fits in a playbook. The ready-made playbooks call a loop's node {@code node}. */
+final class Mutator {
+  private final String playbook;
+  private final CheckedProgram program;
+  private final List<Mutant> mutants = new ArrayList<>();
+
+  private Mutator(String playbook) {
+    this.playbook = playbook;
+    this.program = Programs.compile(Programs.ROOT.resolve(playbook)).program().orElseThrow();
+  }
+
+  static List<Mutant> mutate(String playbook) {
+    var mutator = new Mutator(playbook);
+    if (!mutator.program.isReadOnly()) {
+      Children.walk(mutator.program.unit(), mutator::visit);
+    }
+    return mutator.mutants;
+  }
+
+  private void visit(Node node) {
+    if (node instanceof Foreach loop && loop.variable().text().equals("node")) {
+      mutateLoop(loop);
+    } else if (node instanceof Statement.With with) {
+      unscope(with);
+    } else if (node instanceof Statement
+        && node.span().text().matches("(?s)(\\w+\\.preflight\\(|require findings\\.is_empty).*")) {
+      add(Operator.DROP_PREFLIGHT, node, node.span(), "");
+    }
+  }
+
+  private void mutateLoop(Foreach loop) {
+    var head = before(loop, loop.body());
+    if (loop.batch().isEmpty()) {
+      add(Operator.WIDEN_BATCH, loop, head, head.text().replaceAll("(?s)\\bparallel .*", "") + "batch 100% ");
+    }
+    loop.orderBy().ifPresent(key -> add(Operator.LEADER_FIRST, loop, key.span(), "not (" + key.span().text() + ")"));
+    var first = "(" + loop.items().span().text().replaceAll("\\bnode\\b", "item") + ")[0]";
+    Children.walk(loop.body(), check -> condition(check).ifPresent(condition -> {
+      add(Operator.DROP_CHECK, check, check.span(), check instanceof Statement.Guard guard
+          ? "step \"unguarded\" " + guard.body().span().text()
+          : "");
+      if (Children.any(condition, part -> part.span().text().equals("node"))) {
+        // A wait's text may only repeat the calls of its condition, so it changes too.
+        var span = check instanceof WaitUntil wait && wait.text().isPresent()
+            ? condition.span().to(wait.text().get().span())
+            : condition.span();
+        add(Operator.OTHER_NODE, check, span, span.text().replaceAll("\\bnode\\b", first));
+      }
+    }));
+  }
+
+  private static Optional<Expression> condition(Node node) {
+    return switch (node) {
+      case WaitUntil wait -> Optional.of(wait.condition());
+      case Statement.Require require -> Optional.of(require.condition());
+      case Statement.Guard guard -> Optional.of(guard.condition());
+      default -> Optional.empty();
+    };
+  }
+
+  /** Replaces the first scope with plain statements around the block. */
+  private void unscope(Statement.With with) {
+    var others = with.scopes().stream().skip(1).map(scope -> scope.span().text()).toList();
+    var block = (others.isEmpty() ? "step \"unscoped\"" : "with " + String.join(", ", others)) + " "
+        + with.body().span().text();
+    var scope = program.module().called((Expression.Call) with.scopes().getFirst()).orElseThrow().signature().name();
+    // This one moves data, and no public function moves it back.
+    if (!scope.equals("leaders_away")) {
+      var setting = setting(scope);
+      add(Operator.UNSCOPE, with, with.span(), String.join("\n", setting.statement.formatted(setting.during), block,
+          setting.statement.formatted(setting.after)));
+    }
+  }
+
+  private record Setting(String statement, String during, String after) {}
+
+  /** The library's scopes call private functions, so they can't be inlined. */
+  private static Setting setting(String scope) {
+    return switch (scope) {
+      case "balancer_off" -> new Setting("remote kv[0] in kv[0].home timeout 1m \"./kv balancer %s\"", "off", "on");
+      case "meta_level" -> new Setting("cluster.set_meta_level(\"%s\")", "steady", "lively");
+      case "no_secondaries_on" -> new Setting("cluster.set_black_list(%s)", "leaving", "[]");
+      case "assign_delay" -> new Setting("cluster.set_leader_setting(\"meta.lb.assign_delay_ms\", \"%s\")",
+          "${assign_delay.milliseconds()}", "DEFAULT");
+      case "add_secondary_limit", "restart_window" -> new Setting(
+          "cluster.set_leader_setting(\"meta.lb.add_secondary_max_count_for_one_node\", \"%s\")",
+          scope.equals("restart_window") ? "0" : "100", "DEFAULT");
+      case "recovery_suspended" -> new Setting(
+          "foreach site in cluster.controllers() { cluster.tell(site, \"%sRecovery()\") }", "suspend", "resume");
+      case "paused" -> new Setting(
+          "remote node timeout 1m \"curl -fsS -X PATCH -d '{\\\"pause\\\": %s}' ${node.host}:${node.port}/config\"",
+          "true", "null");
+      default -> throw new AssertionError("add the statement that replaces the scope " + scope);
+    };
+  }
+
+  private static Span before(Node whole, Node part) {
+    return new Span(whole.span().file(), whole.span().start(), part.span().start());
+  }
+
+  private void add(Operator operator, Node statement, Span replaced, String replacement) {
+    var text = new StringBuilder(replaced.file().text()).replace(replaced.start(), replaced.end(), replacement);
+    mutants.add(new Mutant(operator, playbook, statement.span().line(),
+        statement.span().text().lines().findFirst().orElseThrow(), text.toString()));
+  }
+}
