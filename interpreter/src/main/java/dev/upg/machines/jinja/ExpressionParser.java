@@ -10,6 +10,7 @@ import jinjava.de.odysseus.el.tree.impl.Scanner.Symbol;
 import jinjava.de.odysseus.el.tree.impl.ast.AstFunction;
 import jinjava.de.odysseus.el.tree.impl.ast.AstNode;
 import jinjava.de.odysseus.el.tree.impl.ast.AstParameters;
+import jinjava.de.odysseus.el.tree.impl.ast.AstUnary;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
@@ -31,6 +32,10 @@ final class ExpressionParser extends ExtendedParser {
     }
   }
 
+  /** In place of {@code |} and {@code is}, which Jinjava would parse itself. Each has the length of its token. */
+  private static final String FILTER = "@";
+  private static final String TEST = "@@";
+
   private boolean endedWithComma;
 
   private ExpressionParser(String expression) {
@@ -40,7 +45,8 @@ final class ExpressionParser extends ExtendedParser {
   static AstNode parse(String expression) {
     try {
       return (AstNode) new ExpressionParser(expression).tree().getRoot();
-    } catch (ScanException | ParseException e) {
+    } catch (ScanException | ParseException | RuntimeException e) {
+ // Jinjava also reports misplaced tokens with unchecked exceptions.
       throw Jinja.invalid();
     }
   }
@@ -61,7 +67,7 @@ final class ExpressionParser extends ExtendedParser {
   }
 
   @Override
-  protected AstNode filter(boolean required) throws ScanException, ParseException {
+  protected AstNode unary(boolean required) throws ScanException, ParseException {
     var left = filtered();
     while (isAt("**")) {
       left = getExtensionHandler(consumeToken()).createAstNode(left, filtered());
@@ -75,10 +81,14 @@ final class ExpressionParser extends ExtendedParser {
     return !required && (isAt(":") || isAt("]")) ? identifier("none") : super.expr(true);
   }
 
+  private AstNode signed() throws ScanException, ParseException {
+    return take("-") ? createAstUnary(signed(), AstUnary.NEG) : Optional.ofNullable(value()).orElseThrow(Jinja::invalid);
+  }
+
   private AstNode filtered() throws ScanException, ParseException {
-    var value = unary(true);
-    while (isAt("|") || isAt("is")) {
-      boolean isTest = consumeToken().getImage().equals("is");
+    var value = signed();
+ while (isAt(FILTER) || isAt(TEST)) {
+      boolean isTest = consumeToken().getImage().equals(TEST);
       boolean negated = isTest && take("not");
       var name = new StringBuilder(isTest ? "?" : "|").append(consumeToken().getImage());
       while (take(".")) {
@@ -87,7 +97,7 @@ final class ExpressionParser extends ExtendedParser {
       var arguments = new ArrayList<>(List.of(value));
       if (take("(")) {
         arguments.addAll(until(")"));
-      } else if (isTest && !isAt("|")) {
+      } else if (isTest && !isAt(FILTER)) {
         Optional.ofNullable(value()).ifPresent(arguments::add);
       }
       value = call(name.toString(), arguments);
@@ -169,6 +179,9 @@ final class ExpressionParser extends ExtendedParser {
         if (getToken().getSymbol() == Symbol.DOT && Character.isDigit(rest.charAt(0))) {
           var digits = rest.split("\\D", 2)[0];
           return token(Symbol.IDENTIFIER, digits, digits.length());
+        }
+        if (rest.matches("(?s)(\\||is\\b).*")) {
+          return new ExtensionToken(rest.startsWith("|") ? FILTER : TEST);
         }
         return rest.startsWith("+") ? fixed(Symbol.PLUS) : rest.startsWith(".") ? fixed(Symbol.DOT) : super.nextEval();
       }
