@@ -104,6 +104,11 @@
           <exclusion><groupId>com.google.j2objc</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>com.google.guava</groupId><artifactId>listenablefuture</artifactId></exclusion>
           <exclusion><groupId>commons-net</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.hubspot</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.hubspot.immutables</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.google.re2j</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.javassist</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>com.googlecode.java-ipv6</groupId><artifactId>*</artifactId></exclusion>
           <exclusion><groupId>ch.obermuhlner</groupId><artifactId>*</artifactId></exclusion>
         </exclusions>
@@ -228,6 +233,28 @@
   </build>
 
   <profiles>
+    <!-- For .package/build: the SBOM. interpreter/practice has the rest of this profile. -->
+    <profile>
+      <id>notices</id>
+      <properties><notices>${maven.multiModuleProjectDirectory}/target/notices</notices></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.1</version>
+            <inherited>false</inherited>
+            <executions><execution><phase>compile</phase><goals><goal>makeAggregateBom</goal></goals></execution></executions>
+            <configuration>
+              <projectType>application</projectType>
+              <includeProvidedScope>false</includeProvidedScope>
+              <outputFormat>json</outputFormat>
+              <outputDirectory>${notices}</outputDirectory>
+              <outputReactorProjects>false</outputReactorProjects>
+              <skipAttach>true</skipAttach>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Checks of new code and of the dependencies. `./upg` builds without tests, so it neither downloads nor runs them. -->
     <profile>
       <id>lint</id>

@@ -74,5 +74,51 @@
         <dependency><groupId>dev.upg</groupId><artifactId>upg-interpreter</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
+    <!-- For .package/build: what is inside other jars, the list of licenses, and the libraries' own notices. -->
+    <profile>
+      <id>notices</id>
+      <dependencies>
+        <!-- Inside upg.jar. -->
+        <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><scope>runtime</scope></dependency>
+        <dependency><groupId>org.eclipse.lsp4j</groupId><artifactId>org.eclipse.lsp4j</artifactId><scope>runtime</scope></dependency>
+        <!-- Inside the jars of Jinjava and of the PostgreSQL driver. Update these with them. -->
+        <dependency><groupId>de.odysseus.juel</groupId><artifactId>juel-api</artifactId><version>2.2.7</version><scope>runtime</scope></dependency>
+        <dependency><groupId>de.odysseus.juel</groupId><artifactId>juel-impl</artifactId><version>2.2.7</version><scope>runtime</scope></dependency>
+        <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId><version>1.15.3</version><scope>runtime</scope></dependency>
+        <dependency><groupId>com.ongres.scram</groupId><artifactId>scram-client</artifactId><version>3.2</version><scope>runtime</scope></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.1</version>
+            <executions><execution><phase>compile</phase><goals><goal>add-third-party</goal></goals></execution></executions>
+            <configuration>
+              <includedScopes>compile,runtime</includedScopes>
+              <excludedGroups>dev\.upg</excludedGroups>
+              <failOnMissing>true</failOnMissing>
+              <outputDirectory>${notices}</outputDirectory>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>notices</id>
+                <phase>compile</phase>
+                <goals><goal>unpack-dependencies</goal></goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <excludeGroupIds>dev.upg</excludeGroupIds>
+                  <includes>**/*LICENSE*,**/*NOTICE*,about.html</includes>
+                  <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                  <outputDirectory>${notices}/texts</outputDirectory>
+                  <markersDirectory>${notices}/markers</markersDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -1,6 +1,5 @@
 package dev.upg.cli;
 
-import dev.upg.practice.PracticeClusters;
 import dev.upg.run.session.ThisProcess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,7 +40,7 @@ final class VersionCommand implements Callable<Integer> {
   }
 
   private static String verbose() {
-    return details() + "\n" + BuildInfo.text() + "\ndatabases " + String.join(", ", PracticeClusters.databases());
+    return details() + "\n" + BuildInfo.text() + "\ndatabases " + ReadyMade.names().stream().map(name -> name.substring(0, name.indexOf('/'))).distinct().collect(Collectors.joining(", "));
   }
 
   static String details() {

@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Thorough;
 import dev.upg.lsp.Client;
 import dev.upg.machines.postgres.PostgresServer;
-import dev.upg.tests.endtoend.StandInMaven;
 import dev.upg.tests.hygiene.Links;
-
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,9 +24,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** `.package/build`, in a copy of the tree whose `mvn` takes what this build has compiled already. */
+/** `.package/build`, in a copy of the tree without its build output. */
 @Thorough
 @Timeout(900)
 @Execution(ExecutionMode.CONCURRENT)
@@ -45,11 +45,7 @@ class InstallTest {
   static void build() throws Exception {
     var copy = Files.createDirectories(folder.resolve("copy of upg"));
     var shell = new Shell(ROOT, Map.of("PATH", PATH));
-    for (var name : List.of("upg", ".package", "pom.xml", "playbooks", "LICENSE", "README.md", "CHANGELOG.md", ".docs",
-        ".editors", "grammar",
-        "stdlib")) {
-      shell.output("cp", "-R", name, copy.toString());
-    }
+    shell.output("sh", "-c", "tar --exclude=target --exclude=.git --exclude=node_modules -cf - . | tar -C \"$0\" -xf -", copy.toString());
     packages = folder.resolve("packages");
     build(copy, packages, Map.of());
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -58,7 +54,7 @@ class InstallTest {
 
   private static void build(Path copy, Path out, Map<String, String> more) throws Exception {
     var variables = new HashMap<>(
-        Map.of("PATH", StandInMaven.folder(folder) + ":" + PATH, "JAVA_HOME", System.getProperty("java.home"),
+        Map.of("PATH", PATH, "JAVA_HOME", System.getProperty("java.home"),
             "SOURCE_DATE_EPOCH", "1700000000"));
     variables.putAll(more);
     new Shell(copy, variables).output(copy.resolve(".package/build").toString(), out.toString());
@@ -189,7 +185,7 @@ class InstallTest {
     assertTrue(Files.writeString(tools.resolve("shellcheck"), "#!/bin/sh\nexit 3\n").toFile().setExecutable(true));
     // The runtime is made once: making it takes longer than all the rest.
     build(copy, folder.resolve("again"), Map.of("UPG_RUNTIME", bundled.resolve("lib/upg/runtime").toString(), "PATH",
-        tools + ":" + StandInMaven.folder(folder) + ":" + PATH));
+        tools + ":" + PATH));
     assertEquals(Files.readString(packages.resolve("SHA256SUMS")),
         Files.readString(folder.resolve("again/SHA256SUMS")));
     new Shell(packages, Map.of("PATH", PATH)).output("sha256sum", "-c", "SHA256SUMS");
@@ -202,6 +198,17 @@ class InstallTest {
     assertEquals(List.of(), Links.broken(pages));
     assertEquals(Files.readString(pages.resolve("CHANGELOG.md")),
         Files.readString(bundled.resolve("share/doc/upg/CHANGELOG.md")));
+  }
+
+  @Test
+  void theNoticesAndTheSbomNameEveryLibrary() throws Exception {
+    var notices = Files.readString(bundled.resolve("share/doc/upg/THIRD-PARTY-NOTICES")).replace(':', '-');
+    var listed = new ObjectMapper().readTree(bundled.resolve("share/doc/upg/sbom.cdx.json").toFile()).path("components").valueStream()
+        .map(one -> one.path("name").asText() + "-" + one.path("version").asText()).collect(Collectors.joining(" "));
+    var jars = Files.readAllLines(bundled.resolve("lib/upg/libraries")).stream().filter(jar -> !jar.startsWith("upg")).map(jar -> jar.replace(".jar", ""));
+    assertEquals(List.of(), Stream.concat(jars, Stream.of("picocli", "lsp4j.jsonrpc", "juel-impl", "jsoup", "scram-client", "OpenJDK"))
+        .filter(name -> !notices.contains(name) || !listed.contains(name)).toList());
+    assertFalse(listed.contains("junit") || listed.contains("jspecify"), listed);
   }
 
   @Test
@@ -227,7 +234,8 @@ class InstallTest {
     var program = upg.toString();
     assertTrue(shell.output(program, "version").startsWith("upg "));
     assertTrue(shell.output(program, "version", "--verbose").contains("2023-11-14T22:13:20Z, with Java "));
-    assertTrue(shell.output(program, "lint", playbooks.toString()).contains("no problems"));
+    assertTrue(shell.output(program, "version", "--verbose").contains("databases cassandra, dolphindb, etcd, kafka, openmldb, patroni, pegasus, redis, zookeeper"));
+ assertTrue(shell.output(program, "lint", playbooks.toString()).contains("no problems"));
     var run = shell.output(program, "run", playbooks.resolve("pegasus/collector.upg").toString(), "--practice");
     assertTrue(run.contains("Succeeded"), run);
     assertFalse(run.contains("Exception"), run);
