@@ -1,4 +1,4 @@
-# Hooks for https://pre-commit.com; see .github/README.md. `upg` builds itself before its first run.
+# Hooks for https://pre-commit.com; see playbooks/docs/linting.md. `upg` builds itself before its first run.
 - id: upg-lint
   name: upg lint
   description: Lint upg playbooks and modules.

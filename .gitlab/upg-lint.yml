@@ -1,4 +1,4 @@
-# A GitLab job that lints upg playbooks; see .github/README.md. Findings appear in the merge request, and errors fail the job.
+# A GitLab job that lints upg playbooks; see playbooks/docs/linting.md. Findings appear in the merge request, and errors fail the job.
 # Set UPG_PACKAGE_URL and UPG_PACKAGE_SHA256 to use a package. They have no defaults here, which would hide top-level variables.
 .upg-lint:
   image: maven:3-eclipse-temurin-21

@@ -1,4 +1,4 @@
-# The replica set of YOUR-DATABASE.md.
+# The replica set of playbooks/docs/your-database.md.
 name: MongoDB
 groups:
   mongo: [mongo-1, mongo-2, mongo-3]

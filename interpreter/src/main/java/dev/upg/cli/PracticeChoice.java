@@ -82,7 +82,7 @@ record PracticeChoice(PracticeDatabase database, PracticeShape shape, List<Strin
             .note("There is no practice/cluster.yml next to it, and it uses none of the simulated databases: "
                 + String.join(", ", simulated) + ".")
             .help(
-                "Use `--practice DIR` (see playbooks/PRACTICE.md), or run it on your own cluster with `upg run -i FILE`.")));
+                "Use `--practice DIR` (see playbooks/docs/practice-clusters.md), or run it on your own cluster with `upg run -i FILE`.")));
   }
 
   private static Map<String, Long> fewestNodes(CheckedProgram program) {

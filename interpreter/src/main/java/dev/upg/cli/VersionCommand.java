@@ -40,7 +40,8 @@ final class VersionCommand implements Callable<Integer> {
   }
 
   private static String verbose() {
-    return details() + "\n" + BuildInfo.text() + "\ndatabases " + ReadyMade.names().stream().map(name -> name.substring(0, name.indexOf('/'))).distinct().collect(Collectors.joining(", "));
+    return details() + "\n" + BuildInfo.text() + "\ndatabases " + ReadyMade.names().stream()
+        .map(name -> name.substring(0, name.indexOf('/'))).distinct().collect(Collectors.joining(", "));
   }
 
   static String details() {

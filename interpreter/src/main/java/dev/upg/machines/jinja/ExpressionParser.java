@@ -46,7 +46,7 @@ final class ExpressionParser extends ExtendedParser {
     try {
       return (AstNode) new ExpressionParser(expression).tree().getRoot();
     } catch (ScanException | ParseException | RuntimeException e) {
- // Jinjava also reports misplaced tokens with unchecked exceptions.
+      // Jinjava also reports misplaced tokens with unchecked exceptions.
       throw Jinja.invalid();
     }
   }
@@ -82,12 +82,14 @@ final class ExpressionParser extends ExtendedParser {
   }
 
   private AstNode signed() throws ScanException, ParseException {
-    return take("-") ? createAstUnary(signed(), AstUnary.NEG) : Optional.ofNullable(value()).orElseThrow(Jinja::invalid);
+    return take("-")
+        ? createAstUnary(signed(), AstUnary.NEG)
+        : Optional.ofNullable(value()).orElseThrow(Jinja::invalid);
   }
 
   private AstNode filtered() throws ScanException, ParseException {
     var value = signed();
- while (isAt(FILTER) || isAt(TEST)) {
+    while (isAt(FILTER) || isAt(TEST)) {
       boolean isTest = consumeToken().getImage().equals(TEST);
       boolean negated = isTest && take("not");
       var name = new StringBuilder(isTest ? "?" : "|").append(consumeToken().getImage());

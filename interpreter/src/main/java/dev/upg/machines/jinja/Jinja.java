@@ -92,7 +92,7 @@ public final class Jinja {
     var chosen = new ArrayList<Piece>();
     boolean holds = Python.truth(scope.value(expression(tag.text())));
     for (var next : tag.body()) {
- if (next.kind().matches("elif|else")) {
+      if (next.kind().matches("elif|else")) {
         if (holds) {
           break;
         }

@@ -57,7 +57,8 @@ record Piece(String kind, String text, List<Piece> body) {
         if (name.equals(end)) {
           return pieces;
         }
-        pieces.add(new Piece(name, tag.getHelpers(), name.matches("if|for|raw") ? until("end" + name, tokens) : List.of()));
+        pieces.add(
+            new Piece(name, tag.getHelpers(), name.matches("if|for|raw") ? until("end" + name, tokens) : List.of()));
       } else if (token instanceof ExpressionToken output) {
         // Ansible takes a backslash literally here, but not in a tag.
         pieces.add(new Piece(OUTPUT, output.getExpr().replace("\\", "\\\\"), List.of()));

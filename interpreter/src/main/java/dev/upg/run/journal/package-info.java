@@ -12,7 +12,7 @@
  * <p>Beside it lies a file of 64 KiB for the case that the disk is full: it is given back then, for what puts things back.
  *
  * <p>Entries refer to the program by {@link dev.upg.run.journal.Place}. A resumed run starts at the top and is answered from the journal as far as
- * that goes; {@code playbooks/NIGHT.md} has the rules. A journal that can't be written refuses the next change, but never one that restores a setting.
+ * that goes; {@code playbooks/docs/troubleshooting.md} has the rules. A journal that can't be written refuses the next change, but never one that restores a setting.
  *
  * <p>A run can go on with an edited playbook. {@link dev.upg.run.journal.Entry.Revised} then says where everything before it is in the new
  * sources; these lie in {@code sources-1.json}, {@code sources-2.json} … beside {@code sources.json}. The file is never rewritten: whoever reads

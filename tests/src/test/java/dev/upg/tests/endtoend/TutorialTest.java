@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 @Timeout(600)
 class TutorialTest {
   private static final Path ROOT = Path.of(System.getProperty("upg.root"));
-  private static final Path PAGE = ROOT.resolve("playbooks/TUTORIAL.md");
-  private static final Path CHINESE = ROOT.resolve(".docs/zh/TUTORIAL.md");
+  private static final Path PAGE = ROOT.resolve("playbooks/docs/tutorial.md");
+  private static final Path CHINESE = ROOT.resolve("playbooks/docs/zh/tutorial.md");
   private static final Pattern BLOCK = Pattern.compile("(?m)(?:^`([\\w.-]+)`[:：]\\n)?^```([^`\\n]*)\\n(.*?)^```$",
       Pattern.DOTALL);
 
@@ -67,12 +67,12 @@ class TutorialTest {
   @Test
   @Thorough
   void yourOwnDatabaseWorksAsShown() throws Exception {
-    follow(ROOT.resolve("playbooks/YOUR-DATABASE.md"));
+    follow(ROOT.resolve("playbooks/docs/your-database.md"));
   }
 
   @Test
   void yourOwnDatabaseTakesEightyLines() {
-    var lines = BLOCK.matcher(Golden.read(ROOT.resolve("playbooks/YOUR-DATABASE.md"))).results()
+    var lines = BLOCK.matcher(Golden.read(ROOT.resolve("playbooks/docs/your-database.md"))).results()
         .filter(block -> block.group(2).startsWith("upg")).mapToLong(block -> block.group(3).lines().count()).sum();
     assertTrue(lines > 0 && lines <= 80, lines + " lines");
   }
@@ -99,7 +99,7 @@ class TutorialTest {
   void theChinesePagesShowTheSameBlocks() {
     assertEquals(blocks(Golden.read(PAGE)), blocks(Golden.read(CHINESE)));
     assertEquals(blocks(Golden.read(ROOT.resolve("README.md"))),
-        blocks(Golden.read(ROOT.resolve(".docs/zh/README.md"))));
+        blocks(Golden.read(ROOT.resolve("playbooks/docs/zh/README.md"))));
   }
 
   private String done(MatchResult block) throws IOException, InterruptedException {

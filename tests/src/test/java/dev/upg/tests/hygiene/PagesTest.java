@@ -20,11 +20,11 @@ import javax.xml.parsers.DocumentBuilderFactory;
 
 /** The pages for those who use upg: every end of a run has its entry, every link its file, and the picture is one. */
 final class PagesTest {
-  private static final Path DOCS = Programs.ROOT.resolve(".docs");
+  private static final Path DOCS = Programs.ROOT.resolve("playbooks/docs");
 
   @Test
   void everyCodeThatARunEndsWithStandsInTheGuideForTheNight() {
-    var page = Golden.read(Programs.ROOT.resolve("playbooks/NIGHT.md"));
+    var page = Golden.read(Programs.ROOT.resolve("playbooks/docs/troubleshooting.md"));
     var told = Pattern.compile("UPG\\d{4}").matcher(page).results().map(code -> code.group())
         .collect(Collectors.toCollection(TreeSet::new));
     var codes = Arrays.stream(Code.values()).map(Code::id).toList();
@@ -42,6 +42,6 @@ final class PagesTest {
     var picture = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(DOCS.resolve("run.svg").toFile());
     assertEquals("svg", picture.getDocumentElement().getTagName());
     assertTrue(picture.getElementsByTagName("text").getLength() > 10, "no text in it");
-    assertTrue(Files.isExecutable(DOCS.resolve("picture")), "the script that makes it");
+    assertTrue(Files.isExecutable(Programs.ROOT.resolve(".ci/picture")), "the script that makes it");
   }
 }

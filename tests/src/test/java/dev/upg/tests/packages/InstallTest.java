@@ -45,7 +45,8 @@ class InstallTest {
   static void build() throws Exception {
     var copy = Files.createDirectories(folder.resolve("copy of upg"));
     var shell = new Shell(ROOT, Map.of("PATH", PATH));
-    shell.output("sh", "-c", "tar --exclude=target --exclude=.git --exclude=node_modules -cf - . | tar -C \"$0\" -xf -", copy.toString());
+    shell.output("sh", "-c", "tar --exclude=target --exclude=.git --exclude=node_modules -cf - . | tar -C \"$0\" -xf -",
+        copy.toString());
     packages = folder.resolve("packages");
     build(copy, packages, Map.of());
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -203,11 +204,14 @@ class InstallTest {
   @Test
   void theNoticesAndTheSbomNameEveryLibrary() throws Exception {
     var notices = Files.readString(bundled.resolve("share/doc/upg/THIRD-PARTY-NOTICES")).replace(':', '-');
-    var listed = new ObjectMapper().readTree(bundled.resolve("share/doc/upg/sbom.cdx.json").toFile()).path("components").valueStream()
+    var listed = new ObjectMapper().readTree(bundled.resolve("share/doc/upg/sbom.cdx.json").toFile()).path("components")
+        .valueStream()
         .map(one -> one.path("name").asText() + "-" + one.path("version").asText()).collect(Collectors.joining(" "));
-    var jars = Files.readAllLines(bundled.resolve("lib/upg/libraries")).stream().filter(jar -> !jar.startsWith("upg")).map(jar -> jar.replace(".jar", ""));
-    assertEquals(List.of(), Stream.concat(jars, Stream.of("picocli", "lsp4j.jsonrpc", "juel-impl", "jsoup", "scram-client", "OpenJDK"))
-        .filter(name -> !notices.contains(name) || !listed.contains(name)).toList());
+    var jars = Files.readAllLines(bundled.resolve("lib/upg/libraries")).stream().filter(jar -> !jar.startsWith("upg"))
+        .map(jar -> jar.replace(".jar", ""));
+    assertEquals(List.of(),
+        Stream.concat(jars, Stream.of("picocli", "lsp4j.jsonrpc", "juel-impl", "jsoup", "scram-client", "OpenJDK"))
+            .filter(name -> !notices.contains(name) || !listed.contains(name)).toList());
     assertFalse(listed.contains("junit") || listed.contains("jspecify"), listed);
   }
 
@@ -234,8 +238,9 @@ class InstallTest {
     var program = upg.toString();
     assertTrue(shell.output(program, "version").startsWith("upg "));
     assertTrue(shell.output(program, "version", "--verbose").contains("2023-11-14T22:13:20Z, with Java "));
-    assertTrue(shell.output(program, "version", "--verbose").contains("databases cassandra, dolphindb, etcd, kafka, openmldb, patroni, pegasus, redis, zookeeper"));
- assertTrue(shell.output(program, "lint", playbooks.toString()).contains("no problems"));
+    assertTrue(shell.output(program, "version", "--verbose")
+        .contains("databases cassandra, dolphindb, etcd, kafka, openmldb, patroni, pegasus, redis, zookeeper"));
+    assertTrue(shell.output(program, "lint", playbooks.toString()).contains("no problems"));
     var run = shell.output(program, "run", playbooks.resolve("pegasus/collector.upg").toString(), "--practice");
     assertTrue(run.contains("Succeeded"), run);
     assertFalse(run.contains("Exception"), run);

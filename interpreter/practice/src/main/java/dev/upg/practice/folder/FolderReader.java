@@ -25,7 +25,7 @@ public final class FolderReader implements PracticeFolders {
     var path = context.directory().resolve(folder).toAbsolutePath();
     if (!Files.isRegularFile(context.directory().resolve(description))) {
       throw new PracticeException("`" + folder + "` is not a practice directory: " + FILE + " not found",
-          "Pass the directory that contains " + FILE + ". See playbooks/PRACTICE.md.");
+          "Pass the directory that contains " + FILE + ". See playbooks/docs/practice-clusters.md.");
     }
     var diagnostics = new Diagnostics();
     ClusterFile file;
@@ -40,7 +40,7 @@ public final class FolderReader implements PracticeFolders {
     for (var script : required) {
       if (!Files.isRegularFile(path.resolve(script))) {
         throw new PracticeException("The script `" + folder.resolve(script) + "` is missing",
-            "`install`, `start` and `check` are required; `write` and `read` go together. See playbooks/PRACTICE.md.");
+            "`install`, `start` and `check` are required; `write` and `read` go together. See playbooks/docs/practice-clusters.md.");
       }
     }
     return new FolderDatabase(path, file, faults(path.resolve("faults")), context);

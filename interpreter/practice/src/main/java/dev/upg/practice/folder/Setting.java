@@ -96,6 +96,7 @@ record Setting(SourceFile file, Node node) {
     var span = new Span(file, file.text().offsetByCodePoints(0, start.getIndex()),
         file.text().offsetByCodePoints(0, end.getIndex()));
     return new PracticeException(
-        Diagnostic.error(Code.PRACTICE, title, span, label).help("playbooks/PRACTICE.md describes this file."));
+        Diagnostic.error(Code.PRACTICE, title, span, label)
+            .help("playbooks/docs/practice-clusters.md describes this file."));
   }
 }
