@@ -11,6 +11,7 @@ import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.SourceUnit;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,7 +133,9 @@ record ReadyMade(String name, Path file) {
   /** Found from upg's own code, which is in {@code lib/upg} of a package, or below {@code interpreter/target} of a checkout. */
   static Optional<Path> directory() {
     try {
-      var code = Path.of(ReadyMade.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+      // A class that comes from a package's startup cache has no code source, but still has its resource.
+      var own = ReadyMade.class.getResource("ReadyMade.class").toString();
+      var code = Path.of(new URI(own.replaceFirst("^jar:", "")));
       for (var folder = code; folder != null; folder = folder.getParent()) {
         if (folder.endsWith("lib/upg") || folder.endsWith("interpreter/target")) {
           return Optional
