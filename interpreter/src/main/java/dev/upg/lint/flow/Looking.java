@@ -1,7 +1,9 @@
 package dev.upg.lint.flow;
 
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
@@ -76,7 +78,7 @@ public final class Looking implements Paths.Meaning<Boolean> {
         if (!looked && summary.disruptsUnlooked() && disrupts(call)) {
           unlooked.add(call);
         }
-        return looked || summary.looks();
+        return looked || (summary.looks() && module.called(call).filter(this::checksOnlyItsSetting).isEmpty());
       }
       case Expression.RemoteCommand command -> {
         if (!looked && disrupts(command)) {
@@ -88,6 +90,14 @@ public final class Looking implements Paths.Meaning<Boolean> {
         return looked;
       }
     }
+  }
+
+  /** A library scope can't check the cluster's health if its module has no gate for it, as with a load balancer. */
+  private boolean checksOnlyItsSetting(CheckedFunction function) {
+    return !module.isLibrary() && function.module().isLibrary() && function.declaration() instanceof Declaration.Scope
+        && functions.summary(function).gate() == Gate.NONE
+        && function.module().functions().values().stream().flatMap(other -> functions.marks(other).get("gate").stream())
+            .noneMatch(gate -> gate.rest().isEmpty());
   }
 
   private boolean disrupts(Expression change) {

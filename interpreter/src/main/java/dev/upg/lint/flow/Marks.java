@@ -32,7 +32,7 @@ import java.util.Set;
  * &#64;keeps PARAMETER             so many old versions are kept
  * &#64;leader-last NAME            of several nodes those go last of which this probe is true
  * &#64;after NAME, …               where these are called too, it comes after them
- * &#64;needs NAME, …               one of these checks comes before it, for the same node
+ * &#64;needs NAME, …               one of these checks comes before it, for the same node; `for GROUP, …` limits it to these groups
  * &#64;versions PARAMETER FROM TO  the versions that are known; TO may be left out
  * &#64;deprecated [use NAME] WHY   not to be used any more
  * &#64;internal                    not listed
@@ -43,7 +43,18 @@ public record Marks(List<Mark> all) {
 
   /** @param rest what stands behind the name, on the same line */
   public record Mark(String name, String rest) {
+    /** Without the {@link #groups}. */
     public List<String> words() {
+      var all = split();
+      return groups().isEmpty() ? all : all.subList(0, all.indexOf("for"));
+    }
+
+    /** The inventory groups that {@code @needs … for} names. Empty if the mark applies to every node. */
+    public List<String> groups() {
+      return split().stream().dropWhile(word -> !(name.equals("needs") && word.equals("for"))).skip(1).toList();
+    }
+
+    private List<String> split() {
       return rest.isEmpty() ? List.of() : List.of(rest.split("[\\s,]+"));
     }
   }
@@ -108,7 +119,8 @@ public record Marks(List<Mark> all) {
                     2,
                     3, Word.PARAMETER, Word.VERSION), DEPRECATED("[use NAME] WHY", 1, Integer.MAX_VALUE,
                         Word.TEXT), COVERS("PARAMETER[.FIELD], …", 1, Integer.MAX_VALUE,
-                            Word.FIELD), NEEDS("NAME, …", 1, Integer.MAX_VALUE, Word.FUNCTION), INTERNAL("", 0, 0);
+                            Word.FIELD), NEEDS("NAME, … [for GROUP, …]", 1, Integer.MAX_VALUE,
+                                Word.FUNCTION), INTERNAL("", 0, 0);
 
     private enum Word { NODE, FUNCTION, DURATION, PARAMETER, FIELD, VERSION, TEXT }
 

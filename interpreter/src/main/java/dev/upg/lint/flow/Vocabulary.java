@@ -12,6 +12,8 @@ public enum Vocabulary {
   TROUBLE(
       "un[a-z]+|dn|down|dead|offline|degraded|lag[a-z]*|behind|fail[a-z]*|err[a-z]*|problems?|missing|stale|red|broken|busy"
           + "|(recover|load|sync|resync|start|join|relocat|initializ|rebalanc|backfill|catch|pend|stream|heal|bootstrapp|replay)ing|recovery"),
+  /** The reasons not to go on. */
+  FINDINGS("findings|problems|blockers|preflight"),
   /** The server leads. */
   LEADER("leads|leaders?|primary|primaries|masters?"),
   /** The server follows. */

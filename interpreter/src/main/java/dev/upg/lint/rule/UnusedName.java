@@ -33,7 +33,9 @@ final class UnusedName extends Rule {
               List.of(), at));
       playbook.declarations().stream().filter(one -> !uses.anywhere(one.name())).forEach(one -> report(one.name(),
           Uses.kind(one), List.of(), at));
-      uses.unusedIn(playbook).forEach((name, fix) -> report(name, "name", fix, at));
+      var unused = uses.unusedIn(playbook);
+      MissingCheck.unenforced(playbook, at).forEach(unused::remove);
+      unused.forEach((name, fix) -> report(name, "name", fix, at));
     } else {
       unit.uses().stream().filter(use -> !uses.module(use)).forEach(use -> report(use.shownName(), "module",
           List.of(Edit.removeLine(use.span())), at));

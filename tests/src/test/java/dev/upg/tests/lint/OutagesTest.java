@@ -10,10 +10,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The mistakes in {@code lint/outages.txt} are found, and their correct neighbors pass. That file describes its format. */
 final class OutagesTest {
+  @Test
+  void drainingIsNoHealthCheck() {
+    var playbook = Programs.compile("""
+        playbook "Drained"
+        use haproxy
+        inventory { group db { nodes 3.. } }
+        with haproxy.drained(haproxy.Backend(db[0], "db"), "db2") {
+          remote db[1] timeout 1m "systemctl restart db"
+          wait until (probe db[1] accept [0, 1] timeout 5s "ceph health").stdout.trim() == "HEALTH_OK" timeout 5m
+        }
+        """, Programs.RESOURCES.resolve("lint/drained.upg"));
+    assertEquals(List.of("UPG7107"),
+        Linted.all(playbook, Profile.STANDARD).stream().map(one -> one.code().id()).toList());
+  }
+
   @TestFactory
   List<DynamicTest> cases() {
     var file = Programs.RESOURCES.resolve("lint/outages.txt");
