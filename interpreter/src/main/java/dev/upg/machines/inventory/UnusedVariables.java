@@ -47,11 +47,14 @@ final class UnusedVariables {
         "Load the key into ssh-agent: `ssh-add FILE`.";
       case "ansible_ssh_retries" -> "To retry connections, add `-o ConnectionAttempts=N` to `ansible_ssh_common_args`.";
       case "ansible_ssh_transfer_method" -> "Remove it: upg sends files and commands over one connection.";
-      case "ansible_become_exe", "ansible_become_flags", "ansible_sudo_exe", "ansible_sudo_flags" ->
+      case "ansible_become_exe", "ansible_become_flags", "ansible_sudo_exe", "ansible_sudo_flags",
+          "ansible_sudo_chdir" ->
         "upg runs `sudo -u USER sh`: allow that in the node's sudoers.";
-      case "ansible_shell_type" -> variable.value().filter(kind -> kind.equals("sh")).isPresent()
-          ? null
-          : "upg runs commands with `sh` on the node.";
+      case "ansible_shell_type",
+          "ansible_shell_executable" ->
+        variable.value().filter(kind -> kind.toString().matches("(.*/)?sh")).isPresent()
+            ? null
+            : "upg runs commands with `sh` on the node.";
       default -> null;
     });
   }

@@ -36,6 +36,9 @@ final class BecomePassword {
         if (value.filter(found -> found instanceof Double || found instanceof Boolean).isPresent()) {
           throw new TypedValue.NotOfType("it is read as a number or a boolean, so it needs quotes");
         }
+        if (value.equals(Optional.of("")) && set.filter(variable -> !variable.sources().isEmpty()).isPresent()) {
+          throw new TypedValue.NotOfType("its template gives an empty text; check for an unset environment variable");
+        }
         if (value.isPresent() && TypedValue.of(value, Type.Simple.SECRET) instanceof Value.Secret(var password)) {
           return Optional.of(withoutNewline(password)).filter(text -> !text.isEmpty());
         }
