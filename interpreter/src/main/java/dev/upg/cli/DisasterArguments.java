@@ -28,6 +28,10 @@ final class DisasterArguments {
   @Option(names = "--seed", paramLabel = "N", description = "The same seed picks the same disasters (default: random).")
   private Optional<Long> seed = Optional.empty();
 
+  @Option(names = "--skip", paramLabel = "N", description = "With --seed: start after the first N disasters, to "
+      + "continue an earlier rehearsal.")
+  private long skip;
+
   @Option(names = "--only", paramLabel = "ID[,ID...]", completionCandidates = Kinds.class, description = "Try only the "
       + "disasters with these IDs, or of these kinds: ${COMPLETION-CANDIDATES}.")
   private List<String> only = List.of();
@@ -47,10 +51,13 @@ final class DisasterArguments {
     if (!points.orElse("all").matches("all|[0-9]{1,9}")) {
       throw wrong.apply("Invalid value for `--points`: expected a count or `all`, found `" + points.get() + "`");
     }
+    if (skip < 0 || skip > 0 && seed.isEmpty()) {
+      throw wrong.apply("`--skip` needs a count of 0 or more, and the `--seed` of the rehearsal that it continues");
+    }
     var limit = time.map(text -> Quantities.duration(text)
         .filter(duration -> duration.isPositive() && duration.compareTo(MAX_TIME) <= 0).orElseThrow(() -> wrong
             .apply("Invalid value for `--for`: expected a duration such as 90s, 5m or 1h30m, found `" + text + "`")));
-    return new Selection(seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(100_000)), ids,
+    return new Selection(seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(100_000)), skip, ids,
         points.stream().filter(text -> !text.equals("all")).mapToInt(Integer::parseInt).findFirst(),
         limit.isEmpty() && points.isEmpty() && ids.isEmpty() ? Optional.of(DEFAULT_TIME) : limit);
   }

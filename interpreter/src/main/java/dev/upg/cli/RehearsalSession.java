@@ -69,7 +69,7 @@ final class RehearsalSession {
       RehearsalText.list(listed.get(), environment.outScreen(colour), environment.out());
       return Exit.FINE;
     }
-    var report = withPages(new RehearsalReport(request.playbook().file(), result, request.selection().seed(),
+    var report = withPages(new RehearsalReport(request.playbook().file(), result, request.selection(),
         Duration.between(start, Instant.now()), command, Map.of()));
     switch (format) {
       case text -> RehearsalText.write(report, environment.outScreen(colour), environment.out());
@@ -110,8 +110,8 @@ final class RehearsalSession {
         }
       });
     }
-    return new RehearsalReport(report.playbook(), report.result(), report.seed(), report.took(), report.command(),
-        pages);
+    return new RehearsalReport(report.playbook(), report.result(), report.selection(), report.took(),
+        report.command(), pages);
   }
 
   private final class Lister implements RehearsalListener {

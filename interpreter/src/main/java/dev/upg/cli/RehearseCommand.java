@@ -41,8 +41,8 @@ import picocli.CommandLine.Spec;
         "Exit status: 0 no violations, 1 violations, 2 not started, 3 interrupted,", "70 a bug in upg."})
 final class RehearseCommand implements Callable<Integer> {
   /** The command that repeats one disaster has all given options but these. */
-  private static final Set<String> NOT_REPEATED = Set.of("--for", "--points", "--seed", "--only", "--list", "--jobs",
-      "--format", "--color", "--store");
+  private static final Set<String> NOT_REPEATED = Set.of("--for", "--points", "--seed", "--skip", "--only", "--list",
+      "--jobs", "--format", "--color", "--store");
   private static final int MAX_JOBS = 64;
 
   private final Environment environment;

@@ -34,9 +34,15 @@ public record RehearsalRequest(Playbook playbook, List<Playbook> setup, Practice
    * Which disasters to try.
    *
    * @param seed determines their order. An ID means the same disaster with any seed
+   * @param skip how many disasters move from the start of that order to its end
    * @param only IDs of disasters, or their beginnings up to a colon, such as {@code kill} or {@code kill:12} for line 12; empty for all
    * @param points the maximum number
    * @param time no disaster starts later than this after the undisturbed run
    */
-  public record Selection(long seed, List<String> only, OptionalInt points, Optional<Duration> time) {}
+  public record Selection(long seed, long skip, List<String> only, OptionalInt points, Optional<Duration> time) {
+    /** The options that repeat this order. */
+    public String order() {
+      return "--seed " + seed + (skip == 0 ? "" : " --skip " + skip);
+    }
+  }
 }

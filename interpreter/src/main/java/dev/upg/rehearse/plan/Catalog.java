@@ -113,8 +113,9 @@ public final class Catalog {
       rounds.computeIfAbsent(first ? Round.PLAYBOOK : firstInFunction ? Round.FUNCTIONS : Round.REST,
           round -> new ArrayList<>()).add(one);
     }
-    return rounds.values().stream().flatMap(Catalog::inTurns).limit(selection.points().orElse(Integer.MAX_VALUE))
-        .toList();
+    var order = rounds.values().stream().flatMap(Catalog::inTurns).toList();
+    return Stream.concat(order.stream(), order.stream()).skip(selection.skip() % Math.max(1, order.size()))
+        .limit(Math.min(order.size(), selection.points().orElse(Integer.MAX_VALUE))).toList();
   }
 
   /** The kinds take turns, so that even a short rehearsal tries each of them. */

@@ -27,9 +27,9 @@ record Coverage(RehearsalReport report) {
 
   String tried() {
     long missed = RehearsalReport.count(result().trials(), Verdict.NOT_TRIGGERED);
-    return String.format(Locale.ROOT, "Tried %,d of %s (%s) in %s (--seed %d)%s.", result().trials().size(),
-        RunReport.count(result().available(), "disaster"), share(), TimeText.of(report.took()), report.seed(),
-        missed == 0 ? "" : "; " + missed + " didn't trigger");
+    return String.format(Locale.ROOT, "Tried %,d of %s (%s) in %s (%s)%s.", result().trials().size(),
+        RunReport.count(result().available(), "disaster"), share(), TimeText.of(report.took()),
+        report.selection().order(), missed == 0 ? "" : "; " + missed + " didn't trigger");
   }
 
   /** Rounded down, so that only a complete rehearsal has 100%. */

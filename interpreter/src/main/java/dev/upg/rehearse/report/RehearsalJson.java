@@ -18,7 +18,8 @@ public final class RehearsalJson {
   public static void write(RehearsalReport report, PrintWriter out) throws IOException {
     var result = report.result();
     var json = JsonNodeFactory.instance.objectNode().put("version", JsonOutput.VERSION)
-        .put("playbook", report.playbook().toString()).put("cluster", result.cluster()).put("seed", report.seed())
+        .put("playbook", report.playbook().toString()).put("cluster", result.cluster())
+        .put("seed", report.selection().seed()).put("skip", report.selection().skip())
         .put("tookMs", report.took().toMillis()).put("stopped", result.stopped()).put("available", result.available());
     result.unsupported().forEach(json.putArray("unsupported")::add);
     var coverage = new Coverage(report);

@@ -23,7 +23,7 @@ public final class RehearsalJunit {
         RehearsalReport.count(runs, Verdict.NOT_TRIGGERED), "time", JunitReport.seconds(report.took()));
     xml.open("properties");
     xml.empty("property", "name", "cluster", "value", report.result().cluster());
-    xml.empty("property", "name", "seed", "value", report.seed());
+    xml.empty("property", "name", "seed", "value", report.selection().seed());
     xml.empty("property", "name", "tried", "value", report.result().trials().size());
     xml.empty("property", "name", "available", "value", report.result().available());
     xml.close("properties");

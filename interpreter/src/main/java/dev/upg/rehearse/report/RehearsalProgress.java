@@ -64,8 +64,8 @@ public final class RehearsalProgress implements RehearsalListener, AutoCloseable
     note("The undisturbed run passed in " + TimeText.of(undisturbed.took()) + " (" + cluster + ").");
     if (!selected.isEmpty()) {
       note("Trying " + RunReport.count(selected.size(), "disaster")
-          + selection.time().map(limit -> " for up to " + TimeText.of(limit)).orElse("") + " (--seed "
-          + selection.seed() + ").");
+          + selection.time().map(limit -> " for up to " + TimeText.of(limit)).orElse("") + " (" + selection.order()
+          + ").");
     }
   }
 

@@ -3,6 +3,7 @@ package dev.upg.rehearse.report;
 import dev.upg.language.source.Span;
 import dev.upg.machines.host.ShellQuote;
 import dev.upg.rehearse.Disaster;
+import dev.upg.rehearse.RehearsalRequest.Selection;
 import dev.upg.rehearse.RehearsalResult;
 import dev.upg.rehearse.TrialResult;
 import java.nio.file.Path;
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
  * @param command the quoted command line, without the options that select disasters
  * @param pages the HTML report of each run that has one
  */
-public record RehearsalReport(Path playbook, RehearsalResult result, long seed, Duration took, String command,
-    Map<TrialResult, Path> pages) {
+public record RehearsalReport(Path playbook, RehearsalResult result, Selection selection, Duration took,
+    String command, Map<TrialResult, Path> pages) {
   static final String UNDISTURBED = "undisturbed";
 
   public List<Finding> findings() {

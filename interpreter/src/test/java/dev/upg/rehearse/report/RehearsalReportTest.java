@@ -37,6 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.xml.sax.InputSource;
 
 final class RehearsalReportTest {
+  private static final RehearsalRequest.Selection SELECTION = new RehearsalRequest.Selection(7, 0, List.of(),
+      OptionalInt.empty(), Optional.of(Duration.ofMinutes(5)));
   private static final Path EXPECTED = Path.of("src/test/resources/rehearse");
   private static final SourceFile FILE = new SourceFile("a&b.upg", "balancer_off()\nrestart(\n  node)\n");
   private static final Optional<Span> OFF = Optional.of(new Span(FILE, 0, 14));
@@ -80,7 +82,7 @@ final class RehearsalReportTest {
   void theShareIsNeverRoundedUp(int tried, int available, String conclusion) {
     var result = new RehearsalResult("kv", UNDISTURBED, available, Collections.nCopies(tried, TRIALS.get(3)), List.of(),
         Duration.ofMinutes(3), List.of(), false);
-    RehearsalText.write(new RehearsalReport(Path.of("a.upg"), result, 7, Duration.ZERO, "", Map.of()),
+    RehearsalText.write(new RehearsalReport(Path.of("a.upg"), result, SELECTION, Duration.ZERO, "", Map.of()),
         Screen.plain(true), out);
     assertEquals(conclusion, text.toString().lines().toList().getLast());
   }
@@ -105,7 +107,7 @@ final class RehearsalReportTest {
   void progress(String where) {
     var screen = new Screen(where.equals("terminal"), false, true, () -> 48, () -> 24);
     var progress = new RehearsalProgress(out, screen, () -> now,
-        new RehearsalRequest.Selection(7, List.of(), OptionalInt.empty(), Optional.of(Duration.ofMinutes(5))));
+        SELECTION);
     progress.note("Starting");
     progress.note("Starting");
     now = now.plusSeconds(40);
@@ -129,7 +131,8 @@ final class RehearsalReportTest {
     var result = new RehearsalResult("kv", undisturbed, 20, trials,
         undisturbed.violations().isEmpty() ? List.of(OFF.orElseThrow(), RESTART.orElseThrow()) : List.of(),
         Duration.ofMinutes(3), List.of("Writes aren't checked."), stopped);
-    return new RehearsalReport(Path.of(FILE.name()), result, 7, Duration.ofSeconds(84), "upg rehearse 'a&b.upg'",
+    return new RehearsalReport(Path.of(FILE.name()), result, SELECTION, Duration.ofSeconds(84),
+        "upg rehearse 'a&b.upg'",
         Map.of(SIMPLEST, Path.of("rehearsal.html")));
   }
 

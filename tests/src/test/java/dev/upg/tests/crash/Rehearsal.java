@@ -37,6 +37,12 @@ public record Rehearsal(String playbook, Map<String, List<String>> options) {
     return new Rehearsal(playbook, merged);
   }
 
+  Rehearsal without(String... names) {
+    var left = new LinkedHashMap<>(options);
+    left.keySet().removeAll(List.of(names));
+    return new Rehearsal(playbook, left);
+  }
+
   public List<String> values(String option) {
     return options.getOrDefault(option, List.of());
   }

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs {@code upg rehearse} for the lines of {@code rehearsals.txt}. {@code -Dplaybooks=REGEX} selects lines, and
- * {@code -Drehearse='--points all'} overrides their options. {@code -Dseed=N} picks the points.
+ * {@code -Drehearse='--points all'} overrides their options. {@code -Dseed=N} picks the points, and
+ * {@code -Drotation=N} adds that seed's turns of the {@link Rotation}, with N points each.
  */
 final class RehearsalsTest {
   /** After these, a shipped playbook needs nothing but {@code upg resume} or {@code upg abort}. */
@@ -78,11 +79,11 @@ final class RehearsalsTest {
 
   private static Stream<Rehearsal> selected() {
     var wanted = Pattern.compile(System.getProperty("playbooks", "")).asPredicate();
-    var selected = Rehearsal.all().stream().filter(rehearsal -> wanted.test(rehearsal.playbook())).toList();
+    var selected = Stream.concat(Rehearsal.all().stream().map(line -> line.with("--seed " + Seed.VALUE)),
+        Rotation.turns(Rehearsal.all(), Seed.VALUE, Integer.getInteger("rotation", 0)).stream())
+        .filter(rehearsal -> wanted.test(rehearsal.playbook())).toList();
     assertFalse(selected.isEmpty(), "-Dplaybooks matches no line of rehearsals.txt");
-    return selected.stream()
-        .map(
-            rehearsal -> rehearsal.with("--seed " + Seed.VALUE + " --jobs 1").with(System.getProperty("rehearse", "")));
+    return selected.stream().map(rehearsal -> rehearsal.with("--jobs 1").with(System.getProperty("rehearse", "")));
   }
 
   /** It runs in the repository's root, so the reports stay there and the printed commands work as they are. */
@@ -101,7 +102,9 @@ final class RehearsalsTest {
     assertEquals("",
         runs.stream().filter(RehearsalsTest::isBad).map(JsonNode::toPrettyString).collect(Collectors.joining("\n")));
     assertEquals(0, result.code(), result::seen);
-    assertTrue(runs.stream().anyMatch(run -> run.get("triggered").asInt() > 0),
+    // A turn of the rotation may get only points that depend on timing, such as a later check of a wait.
+    assertTrue(
+        rehearsal.options().containsKey("--skip") || runs.stream().anyMatch(run -> run.get("triggered").asInt() > 0),
         () -> "no disaster was triggered: " + result.seen());
   }
 

@@ -84,7 +84,8 @@ final class RehearseCommandTest {
     Files.writeString(folder.resolve("typo.upg"), "playbook \"Typo\"\nsay nothing\n");
     var seen = new StringBuilder();
     for (var line : List.of("a.upg --list --only abort,fail --points 4 --seed 1", "a.upg --for 5", "a.upg --for 0s",
-        "a.upg --points -1", "a.upg --seed x",
+        "a.upg --points -1", "a.upg --seed x", "a.upg --list --only abort,fail --points 4 --seed 1 --skip 2",
+        "a.upg --skip 2", "a.upg --seed 1 --skip -1",
         "a.upg --jobs 0", "a.upg --only kill,", "a.upg --only kil", "a.upg --format html", "a.upg --list --format json",
         "a.upg -i hosts.ini", "a.upg --set state",
         "a.upg --set stat=on", "a.upg --set-file missing.yml", "a.upg --limit kv-9", "a.upg --fault slo",

@@ -60,7 +60,7 @@ final class ToyRehearsal {
         new PracticeFolders.Context(directory, name -> Optional.ofNullable(System.getenv(name)), line -> {}));
     return new RehearsalRequest(new RehearsalRequest.Playbook(program, file, Map.of(), limit), List.of(), database,
         PracticeShape.USUAL, List.of(),
-        new RehearsalRequest.Selection(seed, List.of(only), OptionalInt.of(points), Optional.empty()), 1, directory,
+        new RehearsalRequest.Selection(seed, 0, List.of(only), OptionalInt.of(points), Optional.empty()), 1, directory,
         Optional.empty());
   }
 }
