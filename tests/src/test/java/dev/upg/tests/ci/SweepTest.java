@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verdicts of {@code .ci/sweep} and {@code .ci/skipped}, with an {@code mvn} that leaves reports recorded from Surefire. */
@@ -24,9 +25,12 @@ final class SweepTest {
 
   @BeforeEach
   void project() throws Exception {
-    project = new ProjectCopy(folder).copy(".ci/sweep", ".ci/results", ".ci/skipped",
+    project = new ProjectCopy(folder).copy(".ci/sweep", ".ci/results", ".ci/skipped", ".ci/tests-of",
         "tests/src/test/resources/servers.txt", "tests/src/test/resources/rehearsals.txt");
-    project.write("tests/src/test/java/dev/upg/tests/endtoend/FaultsTest.java", "");
+    project.write("tests/src/test/java/dev/upg/tests/endtoend/FaultsTest.java", "class Pegasus");
+    project.write("interpreter/pom.xml", "");
+    project.write("playbooks/pegasus/upgrade.upg", "");
+    project.write("stdlib/src/main/resources/upg/pegasus/pegasus.upg", "");
     for (var name : List.of("etcd/refusals", "redis/cluster", "redis/crash-loop", "redis/refusals")) {
       project.write("tests/machines/" + name + ".sh", "");
     }
@@ -37,6 +41,19 @@ final class SweepTest {
     maven(0, "PassingTest");
     assertEquals(new Result(0, "passed  long:endtoend: 2 tests\n"), sweep("long:endtoend"));
     assertTrue(Files.readString(folder.resolve("builds")).contains(" -Dseed=7 "));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', textBlock = """
+      long:pegasus,FaultsTest ; -Dtest=**/pegasus/**/*Test,dev/upg/tests/endtoend/FaultsTest.java,FaultsTest -P thorough
+      rehearsals:etcd,pegasus ; -Drotation=2 -Dplaybooks=^(playbooks/)?(etcd|pegasus)(/|$)
+      servers:etcd,redis      ; -Dtest=RealServersTest -Dservers=etcd,redis""")
+  void severalNamesShareOneBuild(String part, String arguments) throws Exception {
+    maven(0, "PassingTest");
+    project.run("sh", "-c", "echo '#!/bin/sh' > .ci/setup; chmod +x .ci/setup");
+    assertEquals(0, sweep(part).code());
+    var builds = Files.readAllLines(folder.resolve("builds"));
+    assertTrue(builds.size() == 1 && builds.getFirst().endsWith(" " + arguments), builds::toString);
   }
 
   @Test
@@ -92,7 +109,8 @@ final class SweepTest {
   @ParameterizedTest
   @ValueSource(strings = {"7 long lnog", "7 long:", "7 long:FaultTest", "7 long:*", "7 servers:pegasus",
       "7 servers:etc", "7 machines:redi", "7 machines:redis/cluster",
-      "7 rehearsals:etcd/missing.upg", "long 7", "007", "-7", "99999999999999999999"})
+      "7 servers:etcd,", "7 servers:etcd,,redis", "7 servers:etcd,pegasus", "--changed HEAD long", "--changed --list",
+      "long --changed", "7 rehearsals:etcd/missing.upg", "long 7", "007", "-7", "99999999999999999999"})
   void aMistypedArgumentIsRefusedBeforeAnythingRuns(String arguments) throws Exception {
     maven(0, "PassingTest");
     var refused = project.run((".ci/sweep " + arguments).split(" ", -1));
