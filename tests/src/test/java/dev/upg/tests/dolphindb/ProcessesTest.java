@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Thorough;
+import dev.upg.cases.CaseFile;
+import dev.upg.cases.CaseRun;
 import dev.upg.practice.FreePorts;
 import dev.upg.tests.library.OnThisMachine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -102,6 +106,28 @@ class ProcessesTest {
     } finally {
       agent.destroyForcibly();
     }
+  }
+
+  /** The wait has eleven checks, and its failure asks once more for the process IDs. */
+  @ParameterizedTest
+  @CsvSource({"10, '', ''", "11, '', ''", "11, out 4712 1, fails run `kill -TERM 4712` there"})
+  void aNodeIsCalledRunningOnlyIfItStillIs(int seen, String then, String expected) throws IOException {
+    Files.writeString(home.resolve("preamble.txt"), """
+        playbook "Exit"
+        use dolphindb
+        inventory { group host: dolphindb.Installation { nodes 1 } }
+        """);
+    Files.writeString(home.resolve("hosts.ini"), "[host]\nhost-1 home=/opt/dolphindb\n");
+    var test = Files.writeString(home.resolve("exit.case"), """
+        do dolphindb.require_stopped(host[0])
+        %s
+        on host-1: find the server's process
+          times %d
+          out 4711 1
+        on host-1: find the server's process
+          %s
+        """.formatted(expected, seen, then));
+    assertEquals(List.of(), CaseRun.problems(CaseFile.read(test)));
   }
 
   /** A copy of a system library stands in for the plugin's. */
