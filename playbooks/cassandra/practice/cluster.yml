@@ -7,6 +7,9 @@ variables:
   home: $HOME/cassandra
   jmx_port: $JMX_PORT
   start_command: $PRACTICE/start
+environment:
+  # The scripts use the `java` on PATH. This machine's JAVA_HOME may name the newer JDK that upg runs on.
+  JAVA_HOME: ""
 parameters:
   version: $TO
   archive: $TO_ARCHIVE
