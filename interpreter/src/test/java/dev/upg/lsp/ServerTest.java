@@ -17,6 +17,7 @@ import dev.upg.language.parse.Lexeme;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.Expression;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -239,18 +240,24 @@ final class ServerTest {
     }
   }
 
-  /** Completion never fails, and at the start of a name that is in use it offers that name. */
+  /** Completion never fails, and at the start of a name that is in use it offers that name, unless the library leaves it out. */
   @Test
   @Sampled
   void completesAtEveryPositionOfEveryPlaybook() {
     var missing = new ArrayList<String>();
+    var modules = Library.standard().signatures();
     for (var file : Sample.of(1, playbooks())) {
       var text = Golden.read(file);
+      var unlisted = modules.stream().filter(module -> text.contains("\nuse " + module.name()))
+          .flatMap(module -> module.members()).filter(member -> !Docs.isListed(member.doc()))
+          .map(member -> member.name()).toList();
       var uses = new HashMap<Integer, Span>();
       Children.walk(Document.parse(new SourceFile(file.toString(), text)), node -> {
         if (node instanceof Expression.NameUse || node instanceof Expression.Member) {
           var name = node instanceof Expression.Member member ? member.name().span() : node.span();
-          uses.put(name.start(), name);
+          if (node instanceof Expression.NameUse || !unlisted.contains(name.text())) {
+            uses.put(name.start(), name);
+          }
         }
       });
       client.edit(file, text);

@@ -127,7 +127,8 @@ class OpenmldbPracticeTest {
     Waiting.until(clock, () -> post("nameserver-1", "/NameServer/ShowTablet", "{}").contains("kOffline"));
     assertEquals(sample("startsh.start.tablet.mon.ok.stdout.txt"),
         run("host-1", "tablet", "bash bin/start.sh start tablet mon"));
-    run("host-1", "tablet", "kill -9 $(cat bin/tablet.pid.child)");
+    // The file names the shell around the tablet.
+    run("host-1", "tablet", "pkill -KILL -P $(cat bin/tablet.pid.child)");
     Waiting.until(clock, () -> starts("tablet-1") == 3);
     assertTrue(run("host-1", "tablet", "bash bin/start.sh stop tablet").endsWith("Stop tablet success(mon mode)\n"));
     assertEquals(3, starts("tablet-1"));
