@@ -9,7 +9,7 @@ watch_processes() {
 has_not_leaked() {
   on "$1" systemctl -q is-active watcher
   expect "processes with the password on $1" "$(on "$1" cat /root/seen)" ''
-  expect "files with the password on $1" "$(on "$1" grep -rlsf /root/password /home /tmp /var/tmp /var/log /run /dev/shm)" ''
+  expect "files with the password on $1" "$(on "$1" grep -rlsf /root/password /home /tmp /var/tmp /var/log /run /dev/shm || true)" ''
 }
 
 each watch_processes
@@ -18,4 +18,4 @@ upg 0 run --set packages=etcd-server --set version=newest --approve finalize
 each is_upgraded etcd-server
 each has_started etcd 2
 each has_not_leaked
-expect "upg's files with the password" "$(grep -rlF "$SUDO_PASSWORD" screen .upg)" ''
+expect "upg's files with the password" "$(grep -rlF "$SUDO_PASSWORD" screen .upg || true)" ''

@@ -97,10 +97,9 @@ final class SudoPasswordTest {
     start(shell);
     var search = "[" + id.charAt(0) + "]" + id.substring(1);
     // The other files of the server have the password, as /etc/shadow would.
-    var text = "env; ps -eww e -o args; for file in /proc/[0-9]*/fd/*; do case $(readlink $file) in"
-        + " \"$HOME_OF_LOGIN\"*|/tmp/sf*|/tmp/sh-thd*|/dev/shm/sf*) [ ! -f $file ] || grep -a '" + search
-        + "' $file;; esac;"
-        + " done 2>/dev/null; grep -ra '" + search + "' \"$HOME_OF_LOGIN\"; :";
+    var text = "env; ps -eww e -o args; find /proc/[0-9]*/fd -xtype f \\( -lname \"$HOME_OF_LOGIN*\" -o -lname '/tmp/sf*'"
+        + " -o -lname '/tmp/sh-thd*' -o -lname '/dev/shm/sf*' \\) -exec grep -a '" + search + "' {} + 2>/dev/null;"
+        + " grep -ra '" + search + "' \"$HOME_OF_LOGIN\"; :";
     for (var input : List.of("", "x".repeat(5000), "x".repeat(20_000))) {
       var command = new Command(text, Optional.of("root"), Optional.empty(),
           Map.of("HOME_OF_LOGIN", server.home().toString()), Optional.of(input), Optional.empty(), LONG,

@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.Thorough;
+import dev.upg.machines.clock.Clock;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
+import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OpenmldbFenceTest {
   private static final String AWAY = "move leaders away";
 
+  @Gate
   @Test
   void anUpgradeAndItsRollbackLoseNoWrite() throws Exception {
     try (var run = new OpenmldbRun(Map.of())) {
@@ -107,10 +112,11 @@ class OpenmldbFenceTest {
   }
 
   /** The nameserver crashes after the first or the last change of a batch is queued. */
+  @Gate
   @ParameterizedTest
   @ValueSource(ints = {1, 4})
   void aFenceThatANewNameserverLiftsIsReported(int queued) throws Exception {
-    try (var run = new OpenmldbRun(Map.of("allow_single_replica", true))) {
+    try (var run = inVirtualTime()) {
       var failed = run.resume(crashAfter(queued, run, false, "nameserver-1"));
       assertFalse(run.cluster().now().lost().isEmpty());
       assertTrue(failed.failure().title().contains("may be lost"), failed::toString);
@@ -122,7 +128,7 @@ class OpenmldbFenceTest {
 
   @Test
   void aChangeThatCannotBeCanceledIsReported() throws Exception {
-    try (var run = new OpenmldbRun(Map.of("allow_single_replica", true))) {
+    try (var run = inVirtualTime()) {
       var stopped = run.resume(crashAfter(1, run, true, "nameserver-1"));
       assertEquals(Outcome.STOPPED, stopped.outcome(), stopped::toString);
       assertTrue(stopped.said().stream().anyMatch(note -> note.contains("may be lost")), stopped::toString);
@@ -132,11 +138,16 @@ class OpenmldbFenceTest {
 
   @Test
   void aChangeWithoutAnyNameserverIsReported() throws Exception {
-    try (var run = new OpenmldbRun(Map.of("allow_single_replica", true))) {
+    try (var run = inVirtualTime()) {
       var failed = run.resume(crashAfter(1, run, false, "nameserver-1", "nameserver-2"));
       assertTrue(failed.failure().title().contains("may be lost"), failed::toString);
       assertEquals(Map.of("auto_failover", "false"), run.cluster().state().settings());
     }
+  }
+
+  /** Only waits move its clock, so a queued change can't finish before a crash, however busy this machine is. */
+  private static OpenmldbRun inVirtualTime() throws IOException {
+    return new OpenmldbRun(new OpenmldbUpgrade(Clock.virtual(Instant.now())), Map.of("allow_single_replica", true));
   }
 
   /** Crashes nameservers once this many leader changes are queued. */

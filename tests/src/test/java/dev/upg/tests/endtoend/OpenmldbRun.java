@@ -32,7 +32,11 @@ final class OpenmldbRun implements AutoCloseable {
   private Set<String> mayFailOver = Set.of();
 
   OpenmldbRun(Map<String, Object> settings, String... faults) throws IOException {
-    cluster = new OpenmldbUpgrade(faults);
+    this(new OpenmldbUpgrade(faults), settings);
+  }
+
+  OpenmldbRun(OpenmldbUpgrade cluster, Map<String, Object> settings) {
+    this.cluster = cluster;
     before = cluster.now();
     settingsBefore = cluster.state().settings();
     playbook = OpenmldbUpgrade.playbookFor(settings);

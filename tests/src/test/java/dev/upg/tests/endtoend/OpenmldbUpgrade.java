@@ -27,11 +27,16 @@ final class OpenmldbUpgrade implements AutoCloseable {
 
   static final Path PLAYBOOKS = Path.of(System.getProperty("upg.root"), "playbooks/openmldb");
 
-  private final Clock clock = Clock.leaping();
+  private final Clock clock;
   private final OpenmldbPractice cluster;
   private final ClusterControl control;
 
   OpenmldbUpgrade(String... faults) throws IOException {
+    this(Clock.leaping(), faults);
+  }
+
+  OpenmldbUpgrade(Clock clock, String... faults) throws IOException {
+    this.clock = clock;
     cluster = new OpenmldbPractice(OpenmldbLayout.of(PracticeShape.USUAL),
         new PracticeOptions(clock, List.of(faults)));
     control = cluster.control();

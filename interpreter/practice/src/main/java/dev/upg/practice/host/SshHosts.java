@@ -184,7 +184,8 @@ public final class SshHosts implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("can't stop an SSH server of the practice cluster", e);
     } finally {
-      leftBehind.stream().flatMap(process -> Stream.concat(process.descendants(), Stream.of(process))).toList()
+      leftBehind.stream().filter(ProcessHandle::isAlive)
+          .flatMap(process -> Stream.concat(process.descendants(), Stream.of(process))).toList()
           .forEach(ProcessHandle::destroyForcibly);
       threads.shutdownNow();
     }

@@ -33,6 +33,8 @@ public final class PegasusFaults implements ShellListener, CommandWatcher {
   private final ServerVersion old;
   private final ActiveFaults<Fault> faults;
   private final Set<Address> drained = new HashSet<>();
+  /** Whether the server of {@code comes-back} had closed its replicas when the servers were last listed. */
+  private boolean wasSeenEmpty;
   private Optional<String> ending = Optional.empty();
 
   PegasusFaults(PegasusModel model, ServerVersion old, ActiveFaults<Fault> faults) {
@@ -128,6 +130,12 @@ public final class PegasusFaults implements ShellListener, CommandWatcher {
 
   @Override
   public void before(List<String> words) throws InterruptedException {
+    if (words.getFirst().equals("nodes")) {
+      synchronized (model) {
+        wasSeenEmpty = faults.argument(Fault.COMES_BACK).flatMap(model::replicaNamed)
+            .filter(server -> drained.contains(server.address()) && server.counts().serving() == 0).isPresent();
+      }
+    }
     if (!words.getFirst().equals("balance") && !words.getFirst().equals("propose")) {
       return;
     }
@@ -189,14 +197,12 @@ public final class PegasusFaults implements ShellListener, CommandWatcher {
     }
   }
 
-  /** The first command on a host whose server is drained comes between that and its stop. */
+  /** Strikes after the drain's last check. Until then, a command on this host may be a renewal of the lock. */
   private void giveBack(SshHost host) {
     synchronized (model) {
-      if (faults.concerns(Fault.COMES_BACK, host.name()) && !faults.hasStruck(Fault.COMES_BACK)) {
-        var server = model.replicaNamed(host.name()).orElseThrow().address();
-        if (faults.strikes(Fault.COMES_BACK, drained.contains(server) && model.replicasOf(server) == 0)) {
-          model.giveBack(server);
-        }
+      if (faults.strikes(Fault.COMES_BACK,
+          wasSeenEmpty && faults.concerns(Fault.COMES_BACK, host.name()) && !faults.hasStruck(Fault.COMES_BACK))) {
+        model.giveBack(model.replicaNamed(host.name()).orElseThrow().address());
       }
     }
   }
