@@ -37,9 +37,9 @@
     <maven.test.skip>false</maven.test.skip>
     <!-- Passed on to the tests; true rewrites golden files and still fails the run. -->
     <golden.update>false</golden.update>
-    <!-- Which tests run, by their tags: the long ones have a profile of their own, below. -->
+    <!-- Which tests run, by their tags: the gate and the long ones have profiles of their own, below. -->
     <tests.wanted/>
-    <tests.left.out>thorough | servers | rehearsals</tests.left.out>
+    <tests.left.out>gate | thorough | servers | rehearsals</tests.left.out>
     <tests.named/>
     <!-- Whether tests of many things of one kind try them all. -->
     <tests.whole>false</tests.whole>
@@ -334,6 +334,25 @@
             </executions>
           </plugin>
         </plugins>
+      </build>
+    </profile>
+    <!-- The tests that .ci/run adds to the regular ones. `mvn -B verify -P gate` -->
+    <profile>
+      <id>gate</id>
+      <properties>
+        <tests.wanted>gate</tests.wanted>
+        <tests.left.out/>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration><systemPropertyVariables><rehearse>--points 1</rehearse></systemPropertyVariables></configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
     <!-- What takes long by nature: every fault of every playbook, cuts and crashes at many points. `mvn -B verify -P thorough` -->

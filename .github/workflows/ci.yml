@@ -12,6 +12,10 @@ on:
 permissions:
   contents: read
 
+env:
+  # The container's own files are on an overlay, which can't hold another. This directory is the runner's.
+  MACHINES_DIR: /github/home/machines
+
 jobs:
   gate:
     if: github.event_name == 'pull_request' || github.event_name == 'push'
@@ -41,12 +45,11 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: ./.github/actions/build-tools
-      # The run's ID is new every night, and the same when a job is rerun.
-      - run: HOME=/root .ci/sweep "$GITHUB_RUN_ID" "$PART"
+      # The seed is the day's number, so each night's rehearsals continue those of the nights before.
+      - run: HOME=/root .ci/sweep "$(($(date +%s) / 86400))" "$PART"
         env:
-          # The container's own files are on an overlay, which can't hold another. This directory is the runner's.
-          MACHINES_DIR: /github/home/machines
           PART: ${{ matrix.part }}
+          SWEEP_POINTS: 10
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

@@ -7,7 +7,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** What takes long by nature, such as every fault of every playbook. Only {@code .ci/sweep long} runs it, and {@code -Dtest=NAME}. */
+/** What takes long by nature, such as every fault of every playbook. {@code .ci/sweep long} runs it, and {@code -Dtest=NAME}. */
 @Tag("thorough")
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.Golden;
-import dev.upg.Thorough;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -87,7 +87,7 @@ final class HalfDoneRunsTest {
     assertEquals(Exit.FINE, next.code(), next.toString());
   }
 
-  @Thorough
+  @Gate
   @Test
   void aRunThatIsKnownToHaveDiedIsNotWaitedFor() throws Exception {
     try (var first = Child.start(folder, "run", "a.upg", "-i", "hosts.ini", "--set", "folder=" + folder, "-vv")) {

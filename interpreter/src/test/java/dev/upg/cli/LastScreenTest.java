@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a terminal of 80 by 24 shows when a run has failed, and what {@code upg show} and the report say afterwards. */
-@Thorough
+@Gate
 class LastScreenTest extends CommandsInFolder {
   private static final int COLUMNS = 80;
   /** The shell's prompt takes the last one. */

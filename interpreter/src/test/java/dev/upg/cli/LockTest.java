@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.Golden;
-import dev.upg.Thorough;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,7 +71,7 @@ final class LockTest {
         .orElseThrow().split(" ")[0], "--accept-changes").code(), "the first one can still go on");
   }
 
-  @Thorough
+  @Gate
   @Test
   void whoLosesTheClusterChangesNothingMore() throws Exception {
     try (var first = start()) {

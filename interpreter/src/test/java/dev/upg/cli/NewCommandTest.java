@@ -3,6 +3,7 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -20,6 +21,7 @@ class NewCommandTest {
   @TempDir
   private Path folder;
 
+  @Gate
   @ParameterizedTest
   @CsvSource({"restart, restart", "restart.upg, restart", "a b, a b", "集群 升级, 集群 升级", "in/a/folder, in/a/folder",
       "a.b, a.b", "'say \"$x\"', 'say \"$x\"'", "back\\slash, back\\slash"})

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.language.tree.Docs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ final class ReadyMadeTest extends CommandsInFolder {
     expect(Exit.REFUSED, "already exists", command.split(" "));
   }
 
+  @Gate
   @Test
   void aRunIsResumedWithItsPlaybookAfterUpgWasUpgraded() throws Exception {
     var playbooks = Files.createDirectories(folder.resolve("usr/share/upg/playbooks/kv"));

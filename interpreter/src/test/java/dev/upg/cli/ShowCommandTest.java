@@ -2,7 +2,7 @@ package dev.upg.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,7 +64,7 @@ final class ShowCommandTest extends CommandsInFolder {
     compare(EXPECTED.resolve("show.txt"));
   }
 
-  @Thorough
+  @Gate
   @Test
   void aRunThatIsAtWorkAndThenDead() throws Exception {
     Files.createFile(folder.resolve("hang"));

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
@@ -77,7 +77,7 @@ final class ShownRunsTest extends CommandsInFolder {
   }
 
   /** The process died amid a change, and its node is gone: nothing can be found out, and all is told all the same. */
-  @Thorough
+  @Gate
   @Test
   void aResumeThatFailsTellsWhatEarlierProcessesLeft() throws Exception {
     write("hosts.ini", "[web]\nweb-1 ansible_connection=local\nweb-2 ansible_connection=local\n");

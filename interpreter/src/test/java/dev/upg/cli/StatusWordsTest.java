@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What the summary says of the cluster's health and of each node is a fact. A node is down while the file {@code NAME.down} exists. */
-@Thorough
+@Gate
 class StatusWordsTest extends CommandsInFolder {
   private static final String HEAD = """
       playbook "Upgrade"

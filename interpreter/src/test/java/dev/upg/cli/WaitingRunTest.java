@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A run that stops at a {@code confirm} that nobody can answer is waiting for people, and failed for programs. */
-@Thorough
+@Gate
 class WaitingRunTest extends CommandsInFolder {
   private static final String HEAD = """
       playbook "Upgrade"

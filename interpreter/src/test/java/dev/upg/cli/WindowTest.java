@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import dev.upg.machines.clock.Clock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,8 +81,8 @@ class WindowTest extends CommandsInFolder {
     expect(at("12T23:30", "resume"), 0, "abcd", "1h left");
   }
 
+  @Gate
   @Test
-  @Thorough
   void anOverrideIsKeptToo() throws IOException {
     begin(ROLLING);
     expect(at("11T12:00", "resume", "--window=12:00-12:20 UTC"), 3, "ab", "c may take 25m");
@@ -91,8 +91,8 @@ class WindowTest extends CommandsInFolder {
     expect(at("12T15:00", "resume", "--window=none"), 0, "abcd", "Succeeded");
   }
 
+  @Gate
   @Test
-  @Thorough
   void aSavedPlanKeepsItAndAbortIgnoresIt() throws IOException {
     playbook(ROLLING);
     expect(at("10T12:00", "run", "a.upg", "-i", "hosts.ini", "--window=22:00-05:00"), 2, "", "time zone");
@@ -107,9 +107,9 @@ class WindowTest extends CommandsInFolder {
     expect(at("12T13:00", "run", "a.upgplan", "--window=none"), 0, "aabcd", "Succeeded");
   }
 
+  @Gate
   @ParameterizedTest
   @ValueSource(strings = {"", "parallel 2", "batch [1, 2]"})
-  @Thorough
   void aBegunNodeIsFinishedOutsideTheWindow(String clause) throws IOException {
     write("broken-a", "");
     expect(begin("foreach n in kv " + clause + " { work(n) }"), 3, "", "Failed");
@@ -117,6 +117,7 @@ class WindowTest extends CommandsInFolder {
     expect(at("11T12:00", "resume"), 3, "a", "only work in progress");
   }
 
+  @Gate
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       foreach n in kv batch 3 { work(n) } | abc
@@ -130,12 +131,12 @@ class WindowTest extends CommandsInFolder {
       foreach n in [kv[0], kv[1]] { work(n) }; foreach n in kv { work(n) } | ab
       if kv.is_empty() { say "none" } else { foreach n in kv { work(n) } } | ab
       """)
-  @Thorough
   void stopsOnlyBetweenWholeNodes(String text, String nodes) throws IOException {
     expect(begin(text), 3, nodes, "The maintenance window");
     assertEquals(0, at("11T12:00", "resume", "--window=none").code());
   }
 
+  @Gate
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       foreach n in kv { work(n); sh(n, "stop"); require ok(n) else "no" }; foreach n in kv { sh(n, "start") } | d may be down
@@ -145,7 +146,6 @@ class WindowTest extends CommandsInFolder {
       wait until not ok(kv[0]) every 1s timeout 2s else { foreach n in kv { work(n) } } | handles a failure
       try { say "hi" } always { foreach n in kv { work(n) } } | Succeeded
       """)
-  @Thorough
   void overrunsRatherThanLeaveAServerDown(String text, String said) throws IOException {
     expect(begin(text), 0, "abcd", said);
   }

@@ -3,6 +3,7 @@ package dev.upg.run.event;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.upg.Gate;
 import dev.upg.language.value.Value;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -41,6 +42,7 @@ final class EscapesTest {
     assertEquals(text, of("password").hide(text));
   }
 
+  @Gate
   @Test
   void manyBackslashesAreNoProblem() {
     assertEquals("<hidden>", of("\\".repeat(100) + "x").hide("\\".repeat(200) + "x"));

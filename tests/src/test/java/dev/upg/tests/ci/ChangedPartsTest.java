@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.tests.check.Programs;
 import dev.upg.tests.ci.ProjectCopy.Result;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which parts {@code .ci/sweep --changed} picks: {@code .ci/parts} on this repository, and the changes of a small one. */
+@Gate
 final class ChangedPartsTest {
   private static final ProjectCopy REPOSITORY = new ProjectCopy(Programs.ROOT);
   private static final String LIBRARY = "stdlib/src/main/resources/upg/";

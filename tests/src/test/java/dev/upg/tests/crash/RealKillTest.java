@@ -3,6 +3,7 @@ package dev.upg.tests.crash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.Sample;
 import dev.upg.Sampled;
 import dev.upg.Thorough;
@@ -35,6 +36,7 @@ final class RealKillTest {
     return Sample.of(1, IntStream.iterate(4, entry -> entry < 80, entry -> entry + 11).boxed().toList());
   }
 
+  @Gate
   @Sampled
   @ParameterizedTest
   @MethodSource("entries")

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.upg.Gate;
 import dev.upg.Seed;
 import dev.upg.cli.Session;
 import dev.upg.tests.check.Programs;
@@ -54,6 +55,7 @@ final class RehearsalsTest {
     }
   }
 
+  @Gate
   @Tag("rehearsals")
   @Execution(ExecutionMode.CONCURRENT)
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)

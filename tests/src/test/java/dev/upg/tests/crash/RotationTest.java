@@ -3,6 +3,7 @@ package dev.upg.tests.crash;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.cli.Session;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
@@ -26,6 +27,7 @@ final class RotationTest {
   @TempDir
   private Path folder;
 
+  @Gate
   @Test
   void consecutiveSeedsReachEveryDisasterOnEveryNode() throws IOException {
     Files.writeString(folder.resolve("a.upg"), """

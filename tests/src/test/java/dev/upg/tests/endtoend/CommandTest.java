@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -57,6 +58,7 @@ class CommandTest {
     }
   }
 
+  @Gate
   @Test
   void forMachinesEachLineIsOneObject() throws Exception {
     var upg = run("--practice", "--limit", "collector-1", "--format", "json", "-vv");

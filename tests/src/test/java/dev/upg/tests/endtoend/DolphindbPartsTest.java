@@ -3,6 +3,7 @@ package dev.upg.tests.endtoend;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent.Outcome;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,7 @@ class DolphindbPartsTest {
     }
   }
 
+  @Gate
   @Test
   void aSingleNodeAskedDirectlyThenThroughSsh() throws IOException {
     try (var upgrade = new DolphindbUpgrade(1)) {

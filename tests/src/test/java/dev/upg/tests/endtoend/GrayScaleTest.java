@@ -3,7 +3,7 @@ package dev.upg.tests.endtoend;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import dev.upg.practice.dolphindb.DolphindbSnapshot;
 import dev.upg.practice.dolphindb.DolphindbSnapshot.NodeState;
 import dev.upg.run.event.RunEvent;
@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 
 /** One host, back again, then all, then none left to do: four runs on one practice DolphinDB cluster that is written to. */
-@Thorough
+@Gate
 @TestInstance(Lifecycle.PER_CLASS)
 @Timeout(900)
 @Execution(ExecutionMode.CONCURRENT)

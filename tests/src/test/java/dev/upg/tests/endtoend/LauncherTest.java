@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.Thorough;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ class LauncherTest {
   @TempDir
   private Path folder;
 
+  @Gate
   @Test
   void buildsOnceThenUpgradesAPracticeServer() throws Exception {
     var seen = buildThenRun("playbooks/pegasus/collector.upg");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.upg.Gate;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,6 +58,7 @@ class LiveTerminalTest {
     assertTrue(folder.resolve("upg").toFile().setExecutable(true));
   }
 
+  @Gate
   @Test
   void aPersonGoesAlong() throws Exception {
     var frames = new StringBuilder();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
 import dev.upg.practice.PracticeShape;
@@ -41,6 +42,7 @@ final class PegasusJobsTest extends PegasusAdvice {
         "not healthy: .*34801 is (not responding|UNALIVE).*collector-1 is not running");
   }
 
+  @Gate
   @Test
   void anUpgradeIsShortToReadAndARollbackRestoresTheFiles() throws IOException {
     cluster = new Upgrade();

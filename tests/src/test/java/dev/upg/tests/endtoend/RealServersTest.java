@@ -12,7 +12,6 @@ import dev.upg.practice.PracticeShape;
 import dev.upg.practice.folder.ScriptedCluster;
 import dev.upg.tests.check.Programs;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,30 +21,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs the playbooks of {@code servers.txt} on real servers under a live writer. The cluster belongs to the test, so it outlives upg.
+ * Runs the playbooks of {@code servers.txt} on real servers under a live writer.
  * {@code -Dservers=etcd,kafka/upgrade.upg} and {@code -Dscenarios=killed} select cases.
  */
 @Tag("servers")
 @Isolated
 class RealServersTest {
-  private static final Duration LIMIT = Duration.ofMinutes(20);
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   @TempDir
   private Path folder;
 
@@ -93,17 +86,14 @@ class RealServersTest {
   void noAcknowledgedWriteIsLost(Case test) throws Exception {
     try (var cluster = start(test)) {
       var parameters = parameters(test, cluster);
-      var run = new ArrayList<>(
-          List.of("run", test.playbook().toString(), "--yes", "-i", cluster.inventory().toString(),
-              "--ssh-config", cluster.sshConfig().toString()));
-      parameters.forEach((name, value) -> run.addAll(List.of("--set", name + "=" + value)));
+      var run = UpgOverSsh.run(test.playbook(), cluster, parameters);
       long start = System.nanoTime();
       var output = switch (test.scenario()) {
         case "undisturbed", "withstood" -> upg(0, run);
         case "down" -> repair(run, cluster);
         case "refused" -> refuseAndFix(run, cluster, test.option("says").orElseThrow()) + upg(0, run);
-        case "never-starts" -> failAndFix(run, cluster) + upg(0, List.of("resume", "--yes"));
-        case "killed" -> kill(run, test.option("kill-at")) + upg(0, List.of("resume", "--yes"));
+        case "never-starts" -> failAndFix(run, cluster) + upg(0, UpgOverSsh.RESUME);
+        case "killed" -> kill(run, test.option("kill-at")) + upg(0, UpgOverSsh.RESUME);
         default -> throw new AssertionError("unknown scenario: " + test);
       };
       double seconds = (System.nanoTime() - start) / 1e9;
@@ -129,19 +119,11 @@ class RealServersTest {
     var plan = PracticeClusters
         .in(test.playbook().resolveSibling("practice").resolve(test.option("shape").orElse("")), context)
         .plan(new PracticeOptions(Clock.system(), faults, shape));
-    try {
-      return (ScriptedCluster) plan.start();
-    } catch (IOException e) {
-      // A download may fail, or another process may take a port. The run itself is never retried: that could hide a lost write.
-      System.out.println("Setting up " + test + " again after:\n" + e.getMessage());
-      return (ScriptedCluster) plan.start();
-    }
+    return (ScriptedCluster) UpgOverSsh.start(plan);
   }
 
   private static Map<String, String> parameters(Case test, ScriptedCluster cluster) {
-    var parameters = new TreeMap<>(cluster.parameters());
-    parameters.keySet()
-        .retainAll(Programs.compile(test.playbook()).program().orElseThrow().declaredParameters().keySet());
+    var parameters = UpgOverSsh.parameters(test.playbook(), cluster);
     parameters.putAll(test.options());
     parameters.keySet().removeAll(Set.of("from", "to", "kill-at", "shape", "fault", "says"));
     return parameters;
@@ -150,7 +132,7 @@ class RealServersTest {
   /** The run must stop at the broken server, with all others still serving. */
   private String failAndFix(List<String> run, ScriptedCluster cluster) throws Exception {
     var output = upg(3, run);
-    var failed = Pattern.compile("✗ (\\S+) +failed").matcher(output).results().map(match -> match.group(1)).toList();
+    var failed = UpgOverSsh.failedNodes(output);
     assertEquals(1, failed.size(), output);
     for (var host : cluster.homes().keySet()) {
       if (!failed.contains(host)) {
@@ -177,37 +159,10 @@ class RealServersTest {
   }
 
   private String kill(List<String> run, Optional<String> step) throws Exception {
-    var title = Pattern.compile(step.orElse("stop|shut down|restart"));
-    var nodes = new HashSet<String>();
-    var changes = new HashSet<String>();
-    try (var upg = launch(Stream.concat(run.stream(), Stream.of("--format", "json")).toList())) {
-      for (var line = upg.readLine(); line.isPresent(); line = upg.readLine()) {
-        var event = JSON.readTree(line.filter(text -> text.startsWith("{")).orElse("{}"));
-        var kind = event.path("event").asText();
-        if (kind.equals("step-started") && title.matcher(event.path("title").asText()).find()) {
-          nodes.add(event.path("node").asText());
-        } else if (event.path("changes").asBoolean() && nodes.size() >= (step.isPresent() ? 1 : 2)) {
-          changes.add(event.path("id").asText());
-        } else if (kind.equals("command-ended") && changes.contains(event.path("id").asText())) {
-          assertEquals(128 + 9, upg.signal("KILL").end());
-          return "killed after " + event + "\n";
-        }
-      }
-      throw new AssertionError("upg exited before it could be killed in a step `" + title + "`:\n" + upg.seen());
-    }
+    return new UpgOverSsh(folder).kill(run, step.orElse(UpgOverSsh.STOP), step.isPresent() ? 1 : 2);
   }
 
   private String upg(int status, List<String> arguments) throws Exception {
-    try (var upg = launch(arguments)) {
-      assertEquals(status, upg.end(), upg::seen);
-      return upg.seen();
-    }
-  }
-
-  /** JUnit's timeout can't interrupt a read from a pipe. */
-  private UpgProcess launch(List<String> arguments) throws IOException {
-    var upg = UpgProcess.start(folder, arguments.toArray(String[]::new));
-    CompletableFuture.delayedExecutor(LIMIT.toSeconds(), TimeUnit.SECONDS).execute(upg::close);
-    return upg;
+    return new UpgOverSsh(folder).expect(status, arguments);
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.upg.Gate;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
@@ -37,6 +38,7 @@ final class RehearseCommandTest {
     Files.writeString(folder.resolve("a.upg"), PLAYBOOK);
   }
 
+  @Gate
   @Test
   void thePrintedCommandRepeatsOnlyThatViolation() throws Exception {
     Files.writeString(folder.resolve("it's mine.upg"), PLAYBOOK);

@@ -2,7 +2,7 @@ package dev.upg.tests.endtoend;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,8 +29,8 @@ class ReleasedLibraryTest {
     assertEquals("started\n", Files.readString(folder.resolve("history")));
   }
 
+  @Gate
   @Test
-  @Thorough
   void aPlanRunsAndItsRunResumesWithTheStoredLibrary() throws Exception {
     copy(folder, "restart.upg", "hosts.ini", "restart.upgplan");
     Files.createFile(folder.resolve("up"));

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.cases.ListJournal;
-import dev.upg.Thorough;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.state.Recording;
@@ -20,7 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * A Pegasus server gets its secondaries back once the settings that kept it drained are restored. On a real cluster, a resume that trusted the earlier
  * drain closed those live replicas, and partitions stopped taking writes.
  */
-@Thorough
+@Gate
 @Timeout(600)
 final class UndoneDrainTest {
   private static final String DRAINED = "replica-2";

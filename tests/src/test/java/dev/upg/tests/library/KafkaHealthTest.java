@@ -4,6 +4,7 @@ import static dev.upg.tests.library.KafkaStandIns.assertContains;
 import static dev.upg.tests.library.KafkaStandIns.recorded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.Gate;
 import dev.upg.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,6 +100,7 @@ class KafkaHealthTest {
         kafka.findings("kafka.Cluster(members.where(one -> one.node not in [n1, n6]), true).unready(n4)"));
   }
 
+  @Gate
   @Test
   void aServerThatIsOutOfSyncMayStillBeNeeded() throws IOException {
     stopBroker6();
@@ -110,6 +112,7 @@ class KafkaHealthTest {
     assertEquals("stopped", kafka.run("cluster.stop(n2, rollout: repair([n2, n6])); say \"stopped\""));
   }
 
+  @Gate
   @Test
   void aStaleReplicaDoesNotStartBeforeTheLastCompleteOneIfItCouldBeElected() throws IOException {
     kafka.prints("log-dirs", recorded("log-dirs-empty-3.9.1"));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.cases.ListJournal;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.ssh.MachineConnector;
@@ -114,6 +115,7 @@ class ServiceTest {
         run(String.join("\n", statements.toList())));
   }
 
+  @Gate
   @Test
   void aDeadServerFailsTheWaitAndResumeStartsItAgain() throws IOException {
     var statements = """
@@ -190,6 +192,7 @@ class ServiceTest {
     assertTrue(Files.exists(home.resolve("next")));
   }
 
+  @Gate
   @Test
   void aServerThatExitsDuringTheSoakStopsTheRunUntilItIsRepaired() throws IOException {
     // Each check of the soak counts, and the third one kills the server.

@@ -4,7 +4,7 @@ import static dev.upg.tests.rehearse.ToyRehearsal.ROLL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import dev.upg.rehearse.RehearsalResult;
 import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.Violation;
@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each invariant catches a wrong playbook, and lets a similar right one pass. */
+@Gate
 final class InvariantsTest {
   private static final String UNSCOPED = "remote kv[0] \"./kv balancer off\"\n" + ROLL
       + "\nremote kv[0] \"./kv balancer on\"";
@@ -166,7 +167,6 @@ final class InvariantsTest {
         remote kv[0] "echo ${name}\"""", 1, "kill:25").trials().getFirst().verdict());
   }
 
-  @Thorough
   @Test
   void aLoopRestartsAnotherNodeThanItsOwn() throws IOException {
     toy.limit("kv-1");
@@ -178,7 +178,6 @@ final class InvariantsTest {
         Invariant.LIMIT, "a loop took down kv-2, which is outside --limit");
   }
 
-  @Thorough
   @Test
   void aSecretThatAKillLeavesOnANode() throws IOException {
     Files.writeString(toy.file("cluster.yml"),
@@ -187,7 +186,6 @@ final class InvariantsTest {
     afterDisaster(result, Invariant.SECRETS, "a file in ~/.upg on kv-1 contained a secret");
   }
 
-  @Thorough
   @Test
   void aLeaderThatIsLookedUpOnlyOnce() throws IOException {
     Files.writeString(toy.file("install"), "echo kv-3 > ../leader\n", StandardOpenOption.APPEND);
@@ -276,7 +274,6 @@ final class InvariantsTest {
         Invariant.TRUE_SUMMARY, "\"kv-2: not touched\", but the run stopped or restarted kv-2");
   }
 
-  @Thorough
   @Test
   void theSummarySaysDoneAfterASwallowedFailure() throws IOException {
     afterDisaster(toy.run("""

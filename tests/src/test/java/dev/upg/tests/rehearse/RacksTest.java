@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.Violation;
 import dev.upg.rehearse.Violation.Invariant;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Six toy servers in three racks: kv-1 and kv-4 are in the first. Servers of different racks share replicas. */
+@Gate
 final class RacksTest {
   private static final String ROLL = """
       fun number(node: node) -> int { return node.name.after("-").int() - 1 }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import dev.upg.language.source.Span;
 import dev.upg.practice.PracticeException;
 import dev.upg.practice.script.Processes;
@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Gate
 final class RehearserTest {
   @TempDir
   private Path directory;
@@ -49,7 +50,6 @@ final class RehearserTest {
     toy = new ToyRehearsal(directory);
   }
 
-  @Thorough
   @Test
   void aCarefulPlaybookSurvivesEachKind() throws IOException {
     Files.writeString(toy.file("faults/disk-full"),
@@ -63,7 +63,6 @@ final class RehearserTest {
   }
 
   /** The postcondition fails in every trial with a resume, so that its run is kept. */
-  @Thorough
   @Test
   void aKilledRunDoesNothingMoreWhileItsJobGoesOn() throws IOException {
     var log = directory.resolve("log");
@@ -120,7 +119,6 @@ final class RehearserTest {
     assertTrue(result.rest().isPositive());
   }
 
-  @Thorough
   @Test
   void aRunWithManyStrikesHitsTheirStatements() throws IOException {
     var statements = "remote kv[0] \"true\"\nremote kv[1] \"true\"";

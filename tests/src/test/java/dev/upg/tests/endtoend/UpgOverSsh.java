@@ -1,0 +1,103 @@
+package dev.upg.tests.endtoend;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.upg.practice.PracticeCluster;
+import dev.upg.practice.PracticePlan;
+import dev.upg.tests.check.Programs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Real upg processes that work on a practice cluster over SSH. The cluster belongs to the test, so it outlives them. */
+final class UpgOverSsh {
+  /** Matches the title of the step that stops a server, in every ready-made playbook. */
+  static final String STOP = "stop|shut down|restart";
+  static final List<String> RESUME = List.of("resume", "--yes");
+  private static final Duration LIMIT = Duration.ofMinutes(20);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Path folder;
+
+  /** @param folder where the runs are stored */
+  UpgOverSsh(Path folder) {
+    this.folder = folder;
+  }
+
+  /** A download may fail, or another process may take a port. A run is never retried: that could hide a lost write. */
+  static PracticeCluster start(PracticePlan plan) throws IOException {
+    try {
+      return plan.start();
+    } catch (IOException e) {
+      System.out.println("Setting up the cluster again after:\n" + e.getMessage());
+      return plan.start();
+    }
+  }
+
+  /** The cluster's values for the parameters that the playbook has. */
+  static Map<String, String> parameters(Path playbook, PracticeCluster cluster) {
+    var parameters = new TreeMap<>(cluster.parameters());
+    parameters.keySet().retainAll(Programs.compile(playbook).program().orElseThrow().declaredParameters().keySet());
+    return parameters;
+  }
+
+  /** The arguments that start a run. */
+  static List<String> run(Path playbook, PracticeCluster cluster, Map<String, String> parameters) {
+    var run = new ArrayList<>(List.of("run", playbook.toString(), "--yes", "-i", cluster.inventory().toString(),
+        "--ssh-config", cluster.sshConfig().toString()));
+    parameters.forEach((name, value) -> run.addAll(List.of("--set", name + "=" + value)));
+    return run;
+  }
+
+  /** The nodes that a run's output lists as failed. */
+  static List<String> failedNodes(String output) {
+    return Pattern.compile("✗ (\\S+) +failed").matcher(output).results().map(match -> match.group(1)).toList();
+  }
+
+  /** Runs upg to its end, and returns its output. */
+  String expect(int status, List<String> arguments) throws Exception {
+    try (var upg = launch(arguments)) {
+      assertEquals(status, upg.end(), upg::seen);
+      return upg.seen();
+    }
+  }
+
+  /** Sends SIGKILL after the next change, once this many nodes have started a step whose title matches. */
+  String kill(List<String> arguments, String step, int nodeCount) throws Exception {
+    var title = Pattern.compile(step);
+    var nodes = new HashSet<String>();
+    var changes = new HashSet<String>();
+    try (var upg = launch(Stream.concat(arguments.stream(), Stream.of("--format", "json")).toList())) {
+      for (var line = upg.readLine(); line.isPresent(); line = upg.readLine()) {
+        var event = JSON.readTree(line.filter(text -> text.startsWith("{")).orElse("{}"));
+        var kind = event.path("event").asText();
+        if (kind.equals("step-started") && title.matcher(event.path("title").asText()).find()) {
+          nodes.add(event.path("node").asText());
+        } else if (event.path("changes").asBoolean() && nodes.size() >= nodeCount) {
+          changes.add(event.path("id").asText());
+        } else if (kind.equals("command-ended") && changes.contains(event.path("id").asText())) {
+          assertEquals(128 + 9, upg.signal("KILL").end());
+          return "killed after " + event + "\n";
+        }
+      }
+      throw new AssertionError("upg exited before it could be killed in a step `" + title + "`:\n" + upg.seen());
+    }
+  }
+
+  /** JUnit's timeout can't interrupt a read from a pipe. */
+  private UpgProcess launch(List<String> arguments) throws IOException {
+    var upg = UpgProcess.start(folder, arguments.toArray(String[]::new));
+    CompletableFuture.delayedExecutor(LIMIT.toSeconds(), TimeUnit.SECONDS).execute(upg::close);
+    return upg;
+  }
+}
