@@ -96,14 +96,6 @@ public final class CommandText {
     return span(one.start(), one.end());
   }
 
-  /** As a person would write it in a message: values as they stand in the playbook. */
-  public String shown(String part) {
-    var shown = new StringBuilder();
-    part.chars().forEach(c -> hole((char) c).ifPresentOrElse(hole -> shown.append(hole.span().text()),
-        () -> shown.append((char) c)));
-    return shown.toString();
-  }
-
   /** Where each character of a piece of text stands: escapes are one, and the indentation of a raw string isn't there. */
   private static final class TextPlaces {
     private TextPlaces() {}

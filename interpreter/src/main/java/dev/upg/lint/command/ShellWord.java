@@ -12,11 +12,6 @@ public record ShellWord(String text, String raw, int start) {
     return start + raw.length();
   }
 
-  /** Whether any of it stands in quotes. */
-  public boolean isQuoted() {
-    return raw.indexOf('\'') >= 0 || raw.indexOf('"') >= 0;
-  }
-
   /** The program of a path: {@code run.sh} of {@code ./bin/run.sh}. */
   public String base() {
     return text.substring(text.lastIndexOf('/') + 1);

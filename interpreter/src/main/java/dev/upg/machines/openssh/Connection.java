@@ -40,10 +40,6 @@ final class Connection implements SessionSource {
     return socket;
   }
 
-  long process() {
-    return process;
-  }
-
   boolean isAlive() {
     return link.isAlive();
   }

@@ -46,11 +46,6 @@ public final class EarlierRuns {
   public record Found(RunFiles folder, Optional<RunRecord> record, String word, String damage,
       Optional<RunRecord> before) {}
 
-  /** Without those that never got the cluster. */
-  public List<Found> all() throws IOException {
-    return first(Integer.MAX_VALUE, store.list(""));
-  }
-
   /** The latest run of the playbook with this title that succeeded. It reads only the journals that may be that run's. */
   public Optional<RunRecord> lastSuccess(String title) throws IOException {
     Predicate<RunSummary> isWanted = run -> run.state().equals("succeeded") && run.title().equals(title);

@@ -57,10 +57,6 @@ final class Axis {
     return Duration.between(process.began(), process.last()).toMillis();
   }
 
-  List<Stretch> stretches() {
-    return stretches;
-  }
-
   /** Where a time of a process is; what lies outside of its stretch is at its edge. */
   double at(int process, Instant time) {
     return stretches.get(process).at(time);

@@ -125,9 +125,4 @@ public final class Member {
   public boolean isAlive() {
     return state == State.UP || state == State.STARTING;
   }
-
-  /** Whether a process is there, whatever it is at. */
-  public boolean isRunning() {
-    return state != State.DOWN;
-  }
 }

@@ -72,10 +72,6 @@ public final class ServerState {
         : Optional.empty();
   }
 
-  Instant stoppedAt() {
-    return stoppedAt;
-  }
-
   boolean downFor(Duration time, Instant now) {
     return !running && !stoppedAt.plus(time).isAfter(now);
   }
