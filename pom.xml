@@ -168,6 +168,9 @@
             </statelessTestsetReporter>
             <!-- As above. -->
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+            <!-- Java takes the encoding of file names from the locale, and a login may have none. -->
+            <environmentVariables><LANG>C.UTF-8</LANG></environmentVariables>
+            <excludedEnvironmentVariables>LC_ALL,LC_CTYPE</excludedEnvironmentVariables>
             <groups>${tests.wanted}</groups>
             <excludedGroups>${tests.left.out}</excludedGroups>
             <systemPropertyVariables>
