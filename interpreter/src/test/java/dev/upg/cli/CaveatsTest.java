@@ -32,7 +32,7 @@ final class CaveatsTest extends CommandsInFolder {
 
       foreach node in web batch 2 {
         with drained(node) {
-          step "install" { remote node in folder "test ! -e dead-${node.name} -a ! -e full-${node.name} && echo old" }
+          step "install" { remote node in folder "sh begin ${node.name} && test ! -e dead-${node.name} -a ! -e full-${node.name} && echo old" }
         }
       }
       """;
@@ -43,6 +43,8 @@ final class CaveatsTest extends CommandsInFolder {
     write("hosts.ini", "[web]\nweb-[1:3] ansible_connection=local\n");
     write("a.upg", PLAYBOOK);
     write("dead-web-2", "");
+    // A node that has changed nothing yet stops when its batch fails, so web-2 waits for web-1.
+    write("begin", "touch begun-$1; until [ -e begun-web-1 ]; do sleep 0.05; done\n");
     assertEquals(Exit.STOPPED, run("run", "a.upg", "-i", "hosts.ini", "--set", "folder=" + folder).code());
   }
 
