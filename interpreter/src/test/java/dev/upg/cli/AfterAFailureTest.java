@@ -3,6 +3,7 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The world changes between a failure and {@code upg resume}: a cause is mended, or a person has done the work. The server is a file,
  * {@code up}; its start script ends well whatever happens, and tells each start.
  */
+@Gate
 final class AfterAFailureTest extends CommandsInFolder {
   private static final String HEAD = """
       playbook "Start"

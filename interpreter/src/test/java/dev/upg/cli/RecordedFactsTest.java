@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a begun change depended on is the same after a resume, however the cluster has changed. */
+@Gate
 final class RecordedFactsTest extends ServersInFolders {
   private static final String MENDED = "remote node in node.home timeout 5s \"test ! -e broken-2\"";
 

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.HostFailure;
@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands on runs in PostgreSQL, from several directories. */
 @Timeout(300)
+@Gate
 final class StoredRunsTest {
   private static final String RUN = "run a.upg -i hosts.ini";
 
@@ -102,7 +103,6 @@ final class StoredRunsTest {
     assertTrue(cluster.changes().endsWith("set edited restore"), cluster.changes());
   }
 
-  @Thorough
   @Test
   void aLiveRunCanBeFollowedButNotResumed() throws Exception {
     var first = cluster.startAndWait(0, cluster.checkout("first"), RUN + " --cluster a");
@@ -119,7 +119,6 @@ final class StoredRunsTest {
     assertEquals("set stop start restore", cluster.changes());
   }
 
-  @Thorough
   @Test
   void aRunAndItsFollowerWorkBehindAPooler() throws Exception {
     try (var pooler = PgBouncer.before(database)) {
@@ -143,7 +142,6 @@ final class StoredRunsTest {
     }
   }
 
-  @Thorough
   @Test
   void aPlanShowsTheLastSuccessInTheStore() throws IOException {
     var plan = "plan a.upg -i hosts.ini";

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Gate;
 import dev.upg.Golden;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.library.Library;
@@ -82,6 +83,7 @@ final class HygieneTest {
         () -> assertEquals("", Programs.rendered(Programs.compile(file).diagnostics()))));
   }
 
+  @Gate
   @Test
   void everyFileOfTheLibraryIsListedAndChecks() {
     var modules = Golden.read(LIBRARY.resolve("modules.txt")).lines().filter(line -> !line.isBlank()).toList();

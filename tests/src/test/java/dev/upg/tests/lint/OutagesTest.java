@@ -2,6 +2,7 @@ package dev.upg.tests.lint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.Gate;
 import dev.upg.lint.Profile;
 import dev.upg.Golden;
 import dev.upg.tests.check.Programs;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The mistakes in {@code lint/outages.txt} are found, and their correct neighbors pass. That file describes its format. */
+@Gate
 final class OutagesTest {
   @Test
   void drainingIsNoHealthCheck() {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.Thorough;
+import dev.upg.Gate;
 import dev.upg.Waiting;
 import dev.upg.machines.clock.Clock;
 import dev.upg.practice.PracticeClusters;
@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 
+@Gate
 class PegasusPracticeTest {
   private final Clock clock = Clock.leaping();
   private static final String METAS = "127.0.0.1:34601,127.0.0.1:34602,127.0.0.1:34603";
@@ -96,7 +97,6 @@ class PegasusPracticeTest {
         .contains("succeed: Pegasus Server 2.4.0 (8bdca79a7f871e91283bd0270e5bd7913d8c295e) Release, Started at"));
   }
 
-  @Thorough
   @Test
   void manyShellsAtOnceAreAllAnswered() throws Exception {
     start();
@@ -142,7 +142,6 @@ class PegasusPracticeTest {
         run("replica-1", "./run.sh stop replica"));
   }
 
-  @Thorough
   @Test
   void killedProcessIsNoticed() throws Exception {
     start();
@@ -233,7 +232,6 @@ class PegasusPracticeTest {
     }
   }
 
-  @Thorough
   @Test
   void stuckPartitionStaysAtTwoReplicas() throws Exception {
     start("stuck-partition=1.0");
