@@ -55,7 +55,8 @@ final class LockTest {
     show("run", "b.upg", "-i", "hosts.ini");
     assertEquals(Exit.FINE, run("abort").code());
     assertEquals(Exit.FINE, run("run", "b.upg", "-i", "hosts.ini").code(), "an abort gives the cluster back");
-    Golden.compare(EXPECTED, String.join("\n", shown));
+    Golden.compare(EXPECTED,
+        String.join("\n", shown).replace("contact " + System.getProperty("user.name") + ".", "contact USER."));
   }
 
   @Test
