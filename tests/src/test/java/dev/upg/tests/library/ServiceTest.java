@@ -110,7 +110,9 @@ class ServiceTest {
     var second = sleep(home.resolve("old/1"), "601").pid();
     var statements = Stream
         .of("regex: \"^sleep 6(01|02) $\"", "except: [\"* 601 \"]", "folders: [\"bin\"]", "below: [\"old\"]")
-        .map(field -> "say \"${service.Service(host[0], \"kv\", host[0].home, [\"sleep\"], " + field + ").pids()}\"");
+        // Without a pattern, another user's `sleep` would fail the search.
+        .map(field -> "say \"${service.Service(host[0], \"kv\", host[0].home, [\"sleep\"], pattern: \"sleep 60? \", "
+            + field + ").pids()}\"");
     assertEquals(Stream.of(second, first, first, second).map(pid -> "[" + pid + "]").toList(),
         run(String.join("\n", statements.toList())));
   }
