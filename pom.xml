@@ -43,6 +43,8 @@
     <tests.named/>
     <!-- Whether tests of many things of one kind try them all. -->
     <tests.whole>false</tests.whole>
+    <!-- With 4, the JVM of the tests also uses its second compiler. -->
+    <tests.jit.level>1</tests.jit.level>
     <!-- The seed of all random test input, of the order of the long tests, and of the rehearsed points. -->
     <seed>1</seed>
   </properties>
@@ -166,8 +168,8 @@
             <statelessTestsetReporter implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
               <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
             </statelessTestsetReporter>
-            <!-- As above. -->
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+            <!-- As above, unless the tests run for long. -->
+            <argLine>-XX:TieredStopAtLevel=${tests.jit.level} -XX:+UseSerialGC</argLine>
             <!-- Java takes the encoding of file names from the locale, and a login may have none. -->
             <environmentVariables><LANG>C.UTF-8</LANG></environmentVariables>
             <excludedEnvironmentVariables>LC_ALL,LC_CTYPE</excludedEnvironmentVariables>
