@@ -97,7 +97,7 @@ final class CommandLineRun {
     return switch (session.execute()) {
       case SUCCEEDED, ABORTED -> Exit.FINE;
       case FAILED -> target.practice().isPresent() ? Exit.PROBLEMS : Exit.STOPPED;
-      case STOPPED -> Exit.STOPPED;
+      case STOPPED, PARTLY_RESTORED -> Exit.STOPPED;
       case REFUSED -> Exit.REFUSED;
       case HELD -> Exit.HELD;
     };

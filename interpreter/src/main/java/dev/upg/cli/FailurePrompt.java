@@ -1,5 +1,6 @@
 package dev.upg.cli;
 
+import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.value.Value;
 import dev.upg.run.execute.FailurePolicy;
 import java.util.ArrayList;
@@ -88,6 +89,11 @@ final class FailurePrompt implements FailurePolicy {
 
   private void explain(Matter matter) {
     tell.accept("");
+    if (!matter.stillSet().isEmpty()) {
+      tell.accept("Still set while you decide:");
+      matter.stillSet().forEach(setting -> tell.accept("  " + Cells.oneLine(setting)));
+      tell.accept("");
+    }
     tell.accept("  retry  run this statement again; completed commands are not repeated");
     if (matter.canSkip()) {
       tell.accept("  skip   skip and continue (asks for a reason)");

@@ -5,7 +5,7 @@ import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Settings;
-import dev.upg.lint.command.CommandTable;
+import dev.upg.language.command.CommandTable;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

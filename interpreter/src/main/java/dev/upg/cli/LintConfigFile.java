@@ -9,8 +9,8 @@ import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandTable;
-import dev.upg.lint.command.CommandTable.Trait;
+import dev.upg.language.command.CommandTable;
+import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.lint.rule.Rules;
 import dev.upg.machines.inventory.Values;
 import dev.upg.machines.inventory.YamlDocument;
@@ -79,7 +79,7 @@ final class LintConfigFile {
   }
 
   private CommandTable commands(Node node) {
-    var traits = List.of(Trait.values());
+    var traits = Trait.configurable();
     var names = traits.stream().map(Trait::word).toList();
     var patterns = new HashMap<Trait, List<String>>();
     mapping(node, names).forEach((name, value) -> {

@@ -7,8 +7,8 @@ import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.lint.Finding;
 import dev.upg.lint.Functions;
-import dev.upg.lint.command.CommandText;
-import dev.upg.lint.command.Placeholder;
+import dev.upg.language.command.CommandText;
+import dev.upg.language.command.Placeholder;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

@@ -7,7 +7,6 @@ import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
-import dev.upg.lint.flow.Draining;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Undoing;
 
@@ -77,7 +76,7 @@ final class AllowedCauses {
   /** Whether an exception that covers these places matters to a caller. If so it isn't unused, even with no finding in its file. */
   boolean reachesCallers(Code rule, Predicate<Span> covered, CheckedModule module) {
     return module.functions().values().stream().filter(function -> anywhere(function, covered))
-        .anyMatch(function -> rule == Code.BACK_WHILE_DOWN && new Draining(functions).isDoneBy(function)
+        .anyMatch(function -> rule == Code.BACK_WHILE_DOWN && functions.commands().drains(function)
             || hazards(rule, function).stream().anyMatch(hazard -> causes(hazard, function, covered)));
   }
 

@@ -2,26 +2,26 @@ package dev.upg.lint;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Mark;
+import dev.upg.language.check.Marks;
+import dev.upg.language.command.CommandTable;
+import dev.upg.language.command.CommandText;
+import dev.upg.language.meaning.Bodies;
+import dev.upg.language.meaning.Gate;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.language.type.Effect;
-import dev.upg.lint.command.CommandTable;
-import dev.upg.lint.command.CommandText;
-import dev.upg.lint.flow.Bodies;
 import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.FunctionFacts;
-import dev.upg.lint.flow.Gate;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Health;
 import dev.upg.lint.flow.HealthPaths;
 import dev.upg.lint.flow.Looking;
-import dev.upg.lint.flow.Marks;
 import dev.upg.lint.flow.Paths;
 import dev.upg.lint.flow.Summary;
 import dev.upg.lint.flow.Undoing;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -34,9 +34,7 @@ import java.util.TreeSet;
 /** What is known of functions and commands: found out when first asked for, then kept. Not thread-safe. */
 public final class Functions implements FunctionFacts {
   private final LibraryFacts library;
-  private final Map<Declaration, Marks> marks = new IdentityHashMap<>();
   private final Map<Declaration, Summary> summaries = new IdentityHashMap<>();
-  private final Map<CheckedModule, Boolean> markingGates = new IdentityHashMap<>();
   private final Map<Node, List<Expression>> changes = new IdentityHashMap<>();
   private final Map<Expression, Effect> effects = new IdentityHashMap<>();
   private final Commands commands;
@@ -67,17 +65,6 @@ public final class Functions implements FunctionFacts {
       changes.put(step, known);
     }
     return known;
-  }
-
-  @Override
-  public Marks marks(CheckedFunction function) {
-    return marks.computeIfAbsent(function.declaration(), any -> Marks.of(function));
-  }
-
-  @Override
-  public boolean marksGates(CheckedModule module) {
-    return markingGates.computeIfAbsent(module,
-        any -> module.functions().values().stream().anyMatch(function -> marks(function).has("gate")));
   }
 
   @Override
@@ -138,19 +125,18 @@ public final class Functions implements FunctionFacts {
     undone.normal().ifPresent(open::putAll);
     undone.returned().ifPresent(open::putAll);
 
-    var marked = marks(function);
-    boolean within = marked.has("disrupts") || new Hazard.TakesDown().inBody(function, this, any -> true);
-    boolean disrupts = marked.has("disrupts") || clean.map(known -> known.down() != null).orElse(false);
+    var marked = function.marks();
+    boolean within = marked.has(Mark.Kind.DISRUPTS) || new Hazard.TakesDown().inBody(function, this, any -> true);
+    boolean disrupts = marked.has(Mark.Kind.DISRUPTS) || clean.map(known -> known.down() != null).orElse(false);
     return new Summary(disrupts, within, gate(marked, dirty), firstGate(dirtyPaths, dirty, within),
         statements.isEmpty() ? false : looked.normal().orElse(true) && looked.returned().orElse(true),
-        marked.has("disrupts") && statements.isEmpty() || !looking.unlooked().isEmpty(),
+        marked.has(Mark.Kind.DISRUPTS) && statements.isEmpty() || !looking.unlooked().isEmpty(),
         body instanceof Declaration.Scope ? new TreeSet<>() : new TreeSet<>(open.keySet()), undoing.closed());
   }
 
   private static Gate gate(Marks marked, Optional<Health> dirty) {
-    var mark = marked.get("gate");
-    if (mark.isPresent()) {
-      return mark.get().rest().startsWith("node") ? Gate.NODE : Gate.CLUSTER;
+    if (marked.has(Mark.Kind.GATE)) {
+      return marked.isNodeGate() ? Gate.NODE : Gate.CLUSTER;
     }
     return dirty.map(known -> known.earlier() != null
         ? Gate.NONE

@@ -2,11 +2,10 @@ package dev.upg.lint;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.meaning.Gate;
 import dev.upg.language.source.SourceFile;
 import dev.upg.lint.flow.FunctionFacts;
-import dev.upg.lint.flow.Gate;
 import dev.upg.lint.flow.Summary;
-
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

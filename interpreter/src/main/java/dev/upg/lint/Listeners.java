@@ -1,8 +1,7 @@
 package dev.upg.lint;
 
+import dev.upg.language.command.CommandText;
 import dev.upg.language.tree.Node;
-import dev.upg.lint.command.CommandText;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -6,13 +6,12 @@ import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.check.Resolution;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.meaning.Bodies;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
-import dev.upg.lint.flow.Bodies;
 import dev.upg.lint.flow.Hazard;
-import dev.upg.lint.flow.Term;
-
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;

@@ -1,9 +1,8 @@
 package dev.upg.lint;
 
+import dev.upg.language.command.CommandTable;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Severity;
-import dev.upg.lint.command.CommandTable;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package dev.upg.lsp;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.parse.Lexeme;
 import dev.upg.language.source.SourceFile;
@@ -14,9 +15,7 @@ import dev.upg.language.type.Type;
 import dev.upg.lint.Edit;
 import dev.upg.lint.Functions;
 import dev.upg.lint.LibraryFacts;
-import dev.upg.lint.flow.Marks;
 import dev.upg.lint.flow.Undoing;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +74,7 @@ final class ScopeRewrite {
     var reset = following.stream().filter(next -> next instanceof Statement.Evaluate(var span, Expression.Call other)
         && setting(other).equals(setting(call))).findFirst();
     var name = member.name().span();
-    return module.called(call).flatMap(function -> Marks.of(function).get("scope")).map(mark -> wrap(
+    return module.called(call).flatMap(function -> function.marks().get(Mark.Kind.SCOPE)).map(mark -> wrap(
         file.text().substring(call.span().start(), name.start()) + mark.rest()
             + file.text().substring(name.end(), call.span().end()),
         reset));

@@ -194,7 +194,7 @@ final class AfterAFailureTest extends CommandsInFolder {
     failing("let up = (remote node in node.home \"./start.sh; cat up || true\").stdout.trim().int()\n  say \"${up}\"");
     mended();
     write("start.sh", "#!/bin/sh\necho started >> starts; echo 1 > up\n");
-    assertEquals(Exit.FINE, run("resume").code());
+    assertEquals(Exit.FINE, run("resume", "--rerun").code());
     assertEquals(2, starts());
   }
 

@@ -31,7 +31,7 @@ final class GivenUpTest extends ServersInFolders {
     failing(LOOP.formatted("batch 1"));
     assertTrue(
         run("resume", "--give-up", "a", "--reason", "disk failed").out().contains("a given-up node counts as down"));
-    assertEquals(Exit.FINE, run("abort").code());
+    assertEquals(Exit.STOPPED, run("abort").code());
     assertEquals("0 1", read("a/weight") + " " + read("b/version"));
   }
 
@@ -45,7 +45,7 @@ final class GivenUpTest extends ServersInFolders {
         with both() { remote db[0] "false" }
         """);
     var aborted = run("abort", "--give-up", "a", "--reason", "disk failed");
-    assertEquals(Exit.FINE, aborted.code(), aborted.toString());
+    assertEquals(Exit.STOPPED, aborted.code(), aborted.toString());
     assertEquals("off on", log("b"));
     assertFalse(Files.exists(folder.resolve("a/log")));
   }

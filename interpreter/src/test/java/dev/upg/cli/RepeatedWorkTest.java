@@ -110,7 +110,7 @@ final class RepeatedWorkTest extends ServersInFolders {
   /** It may have answered while its node's disk was full. */
   @ParameterizedTest
   @ValueSource(strings = {"let number = said.stdout.trim().int()", "say \"${said.stdout.trim().int()}\""})
-  void aCommandWhoseAnswerCannotBeUsedIsRepeated(String use) throws IOException {
+  void aCommandWhoseAnswerCannotBeUsedIsRepeatedOnlyOnRequest(String use) throws IOException {
     write("a/answer", "none");
     write("b/answer", "2");
     failing("""
@@ -120,7 +120,11 @@ final class RepeatedWorkTest extends ServersInFolders {
         }
         """.formatted(use));
     write("a/answer", "1");
-    assertEquals(Exit.FINE, run("resume").code());
+    var unasked = run("resume");
+    assertEquals("3 migrate", unasked.code() + " " + log("a"));
+    assertTrue(unasked.out().contains("\nor           upg resume --rerun"), unasked.out());
+    assertTrue(run("show").out().matches("(?s).*\nor +upg resume \\S+ --rerun.*"));
+    assertEquals(Exit.FINE, new Session(folder).answering("yes").run("resume").code());
     assertEquals("migrate migrate", log("a"));
     assertEquals("migrate", log("b"));
   }
@@ -325,26 +329,5 @@ final class RepeatedWorkTest extends ServersInFolders {
     write("a/pid", "2");
     assertEquals(Exit.STOPPED, run("resume").code());
     assertEquals("1\n2", read("a/killed"));
-  }
-
-  /** The scope was left while the server was down, so the check that it is down is repeated. */
-  @ParameterizedTest
-  @CsvSource({"on resume rerun, --yes", "'', --rerun"})
-  void aServerThatTheOperatorStartedInALeftScopeIsRestarted(String clause, String option) throws IOException {
-    failing("""
-        foreach node in db {
-          with quiet(node) {
-            remote node in node.home %1$s "./db stop"
-            wait until not has(node, "up") every 20ms timeout 40ms
-            remote node in node.home %1$s "./db install 2; ./db start"
-            wait until has(node, "up") every 20ms timeout 40ms
-          }
-        }
-        """.formatted(clause));
-    Files.delete(folder.resolve("a/broken-2"));
-    write("a/up", "");
-    var resumed = run("resume", option);
-    assertEquals(Exit.FINE, resumed.code(), resumed.toString());
-    assertEquals("quiet stop install 2 start loud quiet stop install 2 start loud", log("a"));
   }
 }

@@ -21,15 +21,10 @@ final class RollbackTest extends ServersInFolders {
       "INSTALL\n if not has(node, \"up\") { BACK\n fail \"back on 1\" }",
       "INSTALL\n if not has(node, \"up\") { back(node) }",
       "INSTALL\n if has(node, \"up\") { say \"up\" } else { step \"roll back\" { back(node) } }",
-      "let fine = upgraded(node)\n if not fine { BACK }\n require fine",
       "try { INSTALL\n require has(node, \"up\") } rescue problem { BACK\n fail \"back on 1: ${problem}\" }",
       "try { with drained(node) { INSTALL\n require has(node, \"up\") } } rescue problem { BACK\n fail problem }"})
   void whatWentBackIsUpgradedAgain(String body) throws IOException {
     failing("""
-        action upgraded(node: node { home: path }) -> bool {
-          INSTALL
-          return has(node, "up")
-        }
         action back(node: node { home: path }) { BACK
           fail "back on 1" }
         foreach node in db {
@@ -43,6 +38,25 @@ final class RollbackTest extends ServersInFolders {
     assertEquals("2 2", read("a/version") + " " + read("b/version"));
     assertEquals("install 2 start", log("b"), "only once");
     assertEquals("100", read("a/weight"));
+  }
+
+  /** Its `if` doesn't end in a failure, so it is no rollback, and its commands have exited with 0. */
+  @Test
+  void whatWentBackBeforeALaterFailureIsUpgradedAgainOnRequest() throws IOException {
+    failing("""
+        action upgraded(node: node { home: path }) -> bool {
+          INSTALL
+          return has(node, "up")
+        }
+        foreach node in db {
+          let fine = upgraded(node)
+          if not fine { BACK }
+          require fine
+        }
+        """);
+    Files.delete(folder.resolve("a/broken-2"));
+    assertEquals("3 1", run("resume").code() + " " + read("a/version"));
+    assertEquals("0 2", run("resume", "--rerun").code() + " " + read("a/version"));
   }
 
   /** It was looked up before the work, and the rollback stopped half-way. */

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the summary says of the cluster's health and of each node is a fact. A node is down while the file {@code NAME.down} exists. */
 @Gate
@@ -356,6 +358,25 @@ class StatusWordsTest extends CommandsInFolder {
           fail "enough"
         }
         """), "kv-2, kv-3: may be down", "kv-1: unfinished");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"not running(node)", "running(node) == false", "false == running(node)",
+      "running(node) != true",
+      "not (running(node) or running(node))"})
+  void aCheckThatAServerIsStoppedLeavesItDownInEverySpelling(String condition) throws IOException {
+    assertHas(play("""
+        probe running(node: node) -> bool { return healthy(node) }
+        foreach node in kv { lose(node, node.name); wait until %s timeout 1s }
+        foreach node in kv { fail "enough" }
+        """.formatted(condition)), "kv-1, kv-2, kv-3: may be down");
+  }
+
+  @Test
+  void aStoppedExporterTakesNoNodeDown() throws IOException {
+    var out = play("foreach node in kv { remote node timeout 10s \"PATH=DIR systemctl stop node_exporter\" }\n");
+    assertHas(out, "kv-1: unfinished");
+    assertLacks(out, "may be down");
   }
 
   @Test

@@ -24,7 +24,7 @@ class WindowTest extends CommandsInFolder {
   private static final String HEAD = """
       playbook "Upgrade"
       inventory { group kv { nodes 4.. } }
-      action sh(node: node, verb: string) { remote node timeout 1h "true ${verb}" }
+      action sh(node: node, verb: string) { remote node timeout 1h "false ${verb} || true" }
       action work(node: node) { remote node timeout 1h "cd DIR; test ! -e broken-${node.name} && echo ${node.name} >> work" }
       probe ok(node: node) -> bool { return (probe node timeout 1h "true").code == 0 }
       scope quiet() {

@@ -17,6 +17,10 @@ public record CheckedFunction(Signature signature, Declaration declaration, Chec
     return parametersOf(declaration);
   }
 
+  public Marks marks() {
+    return module.marks(this);
+  }
+
   /** There is one of each: to compare what is in it would read the bodies of a library's functions. */
   @Override
   public boolean equals(Object other) {

@@ -6,16 +6,19 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
-
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A file that was checked: what it declares and what its calls mean. Filled while it is checked, only read after; where bodies
@@ -27,6 +30,7 @@ public final class CheckedModule {
   private final boolean isLibrary;
   private final Map<String, CheckedModule> uses = new LinkedHashMap<>();
   private final Map<String, CheckedFunction> functions = new LinkedHashMap<>();
+  private final Map<CheckedFunction, Marks> marks = new ConcurrentHashMap<>();
   private final Map<String, Type> aliases = new LinkedHashMap<>();
   private final Set<String> missing = new HashSet<>();
   private final Map<Expression.Call, Resolution> calls = new IdentityHashMap<>();
@@ -76,6 +80,25 @@ public final class CheckedModule {
   /** Functions, scopes and records, in the order declared. */
   public Map<String, CheckedFunction> functions() {
     return functions;
+  }
+
+  Marks marks(CheckedFunction function) {
+    return marks.computeIfAbsent(function, Marks::parse);
+  }
+
+  /** Its functions, and those of the modules that it uses, directly or not. */
+  public Stream<CheckedFunction> reachableFunctions() {
+    var modules = new ArrayList<>(List.of(this));
+    for (int i = 0; i < modules.size(); i++) {
+      modules.get(i).uses.values().stream().distinct().filter(used -> !modules.contains(used)).toList()
+          .forEach(modules::add);
+    }
+    return modules.stream().flatMap(module -> module.functions.values().stream());
+  }
+
+  /** Whether one of its functions has this mark. */
+  public boolean marks(Mark.Kind kind) {
+    return functions.values().stream().anyMatch(function -> function.marks().has(kind));
   }
 
   /** The types that {@code type} declarations name. */

@@ -1,11 +1,12 @@
 package dev.upg.lint.flow;
 
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.Invocation;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.type.Type;
-import dev.upg.lint.command.CommandTable.Trait;
-import dev.upg.lint.command.Invocation;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

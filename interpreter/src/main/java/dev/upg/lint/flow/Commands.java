@@ -1,5 +1,14 @@
 package dev.upg.lint.flow;
 
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.Mark;
+import dev.upg.language.command.CommandTable;
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.CommandText;
+import dev.upg.language.command.Invocation;
+import dev.upg.language.meaning.Bodies;
+import dev.upg.language.meaning.Changes;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -10,11 +19,6 @@ import dev.upg.language.tree.TemplatePart;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Types;
-import dev.upg.lint.command.CommandTable;
-import dev.upg.lint.command.CommandTable.Trait;
-import dev.upg.lint.command.CommandText;
-import dev.upg.lint.command.Invocation;
-
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -72,7 +76,7 @@ public final class Commands {
 
   /** The function that a call runs, unless a mark says what it does. */
   Optional<Term> unmarkedCallee(Term call) {
-    return call.called().map(functions::marks).filter(marks -> !marks.has("disrupts") && !marks.has("gate"))
+    return call.called().filter(function -> Changes.of(function).isEmpty() && !function.marks().has(Mark.Kind.GATE))
         .flatMap(any -> call.callee());
   }
 
@@ -117,6 +121,23 @@ public final class Commands {
   public List<Term> disruptions(Term term) {
     return changes(term).stream().filter(change -> has(Trait.DISRUPTS, change)
         || change.called().filter(function -> functions.summary(function).disruptsWithin()).isPresent()).toList();
+  }
+
+  /** Whether the {@code enter} of a scope takes a server out of service while it runs. */
+  public boolean drains(CheckedFunction scope) {
+    return scope.declaration() instanceof Declaration.Scope declared && (scope.marks().has(Mark.Kind.DRAINS)
+        || changes(Term.of(declared.enter(), scope.module())).stream()
+            .anyMatch(change -> isMarked(change, Mark.Kind.DRAINS)
+                || of(change).stream().anyMatch(program -> Changes.drains(program, table))));
+  }
+
+  /** Whether a change commits the cluster to its new version. */
+  public boolean finalizes(Term change) {
+    return isMarked(change, Mark.Kind.FINALIZES) || has(Trait.FINALIZES, change);
+  }
+
+  private static boolean isMarked(Term call, Mark.Kind kind) {
+    return call.called().filter(function -> function.marks().has(kind)).isPresent();
   }
 
   /** Whether nothing says what a command does. A setting with a known way back is a matter for other rules. */

@@ -1,5 +1,6 @@
 package dev.upg.lint.flow;
 
+import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
@@ -9,7 +10,6 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
-
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -81,8 +81,8 @@ final class Conditions {
           || term.parts(part -> Nodes.around(part).isEmpty()).stream()
               .noneMatch(part -> part.calls("any", "count", "where"));
       inside = body(term.callee().orElseThrow(), wanted, settled, depth + 1);
-    } else if (term.calls("all", "any") && probes(Nodes.body(term.arguments().getLast()))) {
-      inside = flaw(Nodes.body(term.arguments().getLast()), wanted, true, depth + 1);
+    } else if (term.calls("all", "any") && probes(term.arguments().getLast().lambdaBody())) {
+      inside = flaw(term.arguments().getLast().lambdaBody(), wanted, true, depth + 1);
     } else {
       inside = answers.flaw(term, wanted);
     }

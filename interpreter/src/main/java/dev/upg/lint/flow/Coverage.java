@@ -1,6 +1,11 @@
 package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Marks;
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.Invocation;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -8,9 +13,6 @@ import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.TemplatePart;
-import dev.upg.lint.command.CommandTable.Trait;
-import dev.upg.lint.command.Invocation;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -113,10 +115,11 @@ final class Coverage {
     // The rest of the probe may pick one server's field from an answer about the cluster, or the other way round.
     var words = parts.stream()
         .map(part -> part.node() instanceof TemplatePart.Text text ? text.text() : part.calledName()).toList();
-    boolean wide = isMarked(parts, "")
-        || (!isMarked(parts, "node") && (seen.isEmpty() ? Stream.of(List.of("")) : seen.stream().map(Invocation::words))
-            .anyMatch(start -> commands.table().is(Trait.CLUSTER_WIDE,
-                new Invocation(Stream.concat(start.stream(), words.stream()).toList()))));
+    boolean wide = isMarked(parts, Marks::isClusterGate)
+        || (!isMarked(parts, Marks::isNodeGate)
+            && (seen.isEmpty() ? Stream.of(List.of("")) : seen.stream().map(Invocation::words))
+                .anyMatch(start -> commands.table().is(Trait.CLUSTER_WIDE,
+                    new Invocation(Stream.concat(start.stream(), words.stream()).toList()))));
     return wide
         ? Optional.empty()
         : Flaw.of(check, reason, "After the change, check `" + loop.variable().text()
@@ -126,9 +129,10 @@ final class Coverage {
 
   private boolean seesOneServer(Term check) {
     var parts = ownParts(check);
-    return isMarked(parts, "node") || parts.stream().anyMatch(part -> functions.commands().has(Trait.ONE_SERVER, part)
-        || functions.commands().has(Trait.SHALLOW, part)
-        || (Vocabulary.UP.names(part.calledName()) && isAskedOfEachNode(part)));
+    return isMarked(parts, Marks::isNodeGate) || parts.stream()
+        .anyMatch(part -> functions.commands().has(Trait.ONE_SERVER, part)
+            || functions.commands().has(Trait.SHALLOW, part)
+            || (Vocabulary.UP.names(part.calledName()) && isAskedOfEachNode(part)));
   }
 
   /** A probe that the playbook asks of every node in turn knows only about that node. */
@@ -137,9 +141,7 @@ final class Coverage {
         && call.at(lambda.body()).called().equals(call.called()));
   }
 
-  private boolean isMarked(List<Term> parts, String gate) {
-    return parts.stream().flatMap(part -> part.called().stream())
-        .anyMatch(
-            function -> functions.marks(function).get("gate").filter(mark -> mark.rest().equals(gate)).isPresent());
+  private static boolean isMarked(List<Term> parts, Predicate<Marks> mark) {
+    return parts.stream().flatMap(part -> part.called().stream()).anyMatch(function -> mark.test(function.marks()));
   }
 }

@@ -1,7 +1,7 @@
 package dev.upg.lint.flow;
 
+import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
-
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;

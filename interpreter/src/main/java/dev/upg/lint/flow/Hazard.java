@@ -1,9 +1,10 @@
 package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.meaning.Bodies;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
-
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -1,5 +1,6 @@
 package dev.upg.lint.flow;
 
+import dev.upg.language.meaning.Gate;
 import dev.upg.language.tree.Expression;
 
 /**

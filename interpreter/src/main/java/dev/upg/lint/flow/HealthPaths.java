@@ -1,6 +1,12 @@
 package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.Invocation;
+import dev.upg.language.meaning.Bodies;
+import dev.upg.language.meaning.Checks;
+import dev.upg.language.meaning.Gate;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Declaration;
@@ -9,9 +15,6 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
-import dev.upg.lint.command.CommandTable.Trait;
-import dev.upg.lint.command.Invocation;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,7 +29,6 @@ import java.util.stream.Stream;
 public final class HealthPaths implements Paths.Meaning<Health> {
   private final FunctionFacts functions;
   private final Commands commands;
-  private final Gates gates;
   private final Predicate<Expression> counts;
   private final Optional<Rounds> rounds;
   private final Map<Expression, Expression> clashes = new LinkedHashMap<>();
@@ -48,7 +50,6 @@ public final class HealthPaths implements Paths.Meaning<Health> {
   HealthPaths(FunctionFacts functions, CheckedModule module, Predicate<Expression> counts, Optional<Rounds> rounds) {
     this.functions = functions;
     this.commands = functions.commands();
-    this.gates = new Gates(functions);
     this.counts = counts;
     this.rounds = rounds;
     this.function = Term.of(module.unit(), module);
@@ -107,7 +108,7 @@ public final class HealthPaths implements Paths.Meaning<Health> {
     }
     var other = (holds ? branch.otherwise() : Optional.of(branch.then())).map(Block::statements).orElse(List.of());
     boolean isCheck = other.stream().anyMatch(Statement.Fail.class::isInstance)
-        || gates.of(function.at(condition), !holds) == Gate.NONE;
+        || Checks.gate(function.at(condition), !holds) == Gate.NONE;
     return Optional.of(isUsers() && isCheck ? checked(condition, holds, before) : before);
   }
 
@@ -138,7 +139,7 @@ public final class HealthPaths implements Paths.Meaning<Health> {
 
   Health checked(Expression condition, boolean wanted, Health before) {
     var check = function.at(condition);
-    return before.equals(Health.WHOLE) ? before : passed(gates.of(check, wanted), check, wanted, before);
+    return before.equals(Health.WHOLE) ? before : passed(Checks.gate(check, wanted), check, wanted, before);
   }
 
   private Health passed(Gate gate, Term check, boolean wanted, Health before) {
@@ -171,7 +172,7 @@ public final class HealthPaths implements Paths.Meaning<Health> {
       boolean completes = !Commands.isChange(term)
           && term.called().filter(called -> called.declaration() instanceof Declaration.Function probe
               && probe.result().isEmpty()).isPresent();
-      now = now.passed(completes ? gates.of(term, true) : summary.gate());
+      now = now.passed(completes ? Checks.gate(term, true) : summary.gate());
     }
     onFailure = now;
     return now;

@@ -2,6 +2,9 @@ package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.meaning.Gate;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -9,7 +12,6 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +65,7 @@ public final class Looking implements Paths.Meaning<Boolean> {
   private boolean looks(Expression condition) {
     var term = Term.of(condition, module);
     if (term.calls("any") && Nodes.of(term.arguments().getFirst()).isPresent()
-        && Vocabulary.UP.names(Nodes.body(term.arguments().getLast()).calledName())) {
+        && Vocabulary.UP.names(term.arguments().getLast().lambdaBody().calledName())) {
       return false;
     }
     return functions.effect(condition, module) != Effect.PURE || Children.any(condition,
@@ -96,8 +98,7 @@ public final class Looking implements Paths.Meaning<Boolean> {
   private boolean checksOnlyItsSetting(CheckedFunction function) {
     return !module.isLibrary() && function.module().isLibrary() && function.declaration() instanceof Declaration.Scope
         && functions.summary(function).gate() == Gate.NONE
-        && function.module().functions().values().stream().flatMap(other -> functions.marks(other).get("gate").stream())
-            .noneMatch(gate -> gate.rest().isEmpty());
+        && function.module().functions().values().stream().noneMatch(other -> other.marks().isClusterGate());
   }
 
   private boolean disrupts(Expression change) {

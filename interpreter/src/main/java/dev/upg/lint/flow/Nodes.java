@@ -1,10 +1,11 @@
 package dev.upg.lint.flow;
 
+import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Foreach;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -35,7 +36,7 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
           : Optional.empty();
     }
     if (value.calls("where")) {
-      return of(value.arguments().getFirst()).map(nodes -> nodes.where(body(value.arguments().getLast())));
+      return of(value.arguments().getFirst()).map(nodes -> nodes.where(value.arguments().getLast().lambdaBody()));
     }
     return value.calls("sort_by", "distinct") ? of(value.arguments().getFirst()) : Optional.empty();
   }
@@ -51,12 +52,6 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
       return of(node.at(index.target()));
     }
     return node.calls("first", "last") ? of(node.arguments().getFirst()) : Optional.empty();
-  }
-
-  /** The expression of a lambda. */
-  public static Term body(Term function) {
-    var value = function.value();
-    return value.node() instanceof Expression.Lambda lambda ? value.at(lambda.body()) : value;
   }
 
   private Nodes where(Term condition) {

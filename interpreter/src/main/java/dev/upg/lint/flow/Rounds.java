@@ -1,14 +1,14 @@
 package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.command.Invocation;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
-import dev.upg.lint.command.Invocation;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

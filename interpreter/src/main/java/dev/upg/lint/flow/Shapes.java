@@ -1,7 +1,6 @@
 package dev.upg.lint.flow;
 
-import dev.upg.lint.command.Invocation;
-
+import dev.upg.language.command.Invocation;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;

@@ -2,12 +2,13 @@ package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Mark;
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.Invocation;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
-import dev.upg.lint.command.CommandTable.Trait;
-import dev.upg.lint.command.Invocation;
-
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -104,7 +105,7 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
       functions.summary(function).closes().forEach(closes);
       opensOf(function, functions).forEach(opens);
     });
-    if (called.filter(function -> functions.marks(function).has("undo")).isPresent()) {
+    if (called.filter(function -> function.marks().has(Mark.Kind.UNDO)).isPresent()) {
       return;
     }
     // The arguments may decide what a function sets, and its summary doesn't know them.
@@ -142,7 +143,7 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
 
   /** The keys of what a call of the function leaves set. */
   public static Set<String> opensOf(CheckedFunction function, FunctionFacts functions) {
-    return functions.marks(function).get("undo").map(mark -> Set.of(function.module().name() + "." + mark.rest()))
+    return function.marks().get(Mark.Kind.UNDO).map(mark -> Set.of(function.module().name() + "." + mark.rest()))
         .orElseGet(() -> functions.summary(function).opens());
   }
 }

@@ -10,7 +10,6 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.flow.Draining;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Health;
 import dev.upg.lint.flow.HealthPaths;
@@ -38,7 +37,7 @@ final class BackWhileDown extends Rule {
       // The library's own scopes are looked at in the library.
       at.called(call).filter(called -> called.module() == at.module() || !called.module().isLibrary())
           .filter(called -> called.declaration() instanceof Declaration.Scope declared
-              && !declared.staysOnFailure() && !looks(declared) && new Draining(at.functions()).isDoneBy(called))
+              && !declared.staysOnFailure() && !looks(declared) && at.functions().commands().drains(called))
           .filter(called -> !at.isAllowedInScope(code(), called))
           .ifPresent(called -> at.report(
               finding("A drained server may go back into service while it is down", call.span(),

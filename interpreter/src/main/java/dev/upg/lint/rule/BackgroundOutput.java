@@ -1,12 +1,12 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandText;
+import dev.upg.language.command.ShellCommand;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandText;
-import dev.upg.lint.command.ShellCommand;
 
 /** A process sent to the background with its output still open: the command isn't over before it is. */
 final class BackgroundOutput extends Rule {

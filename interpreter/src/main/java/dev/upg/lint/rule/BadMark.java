@@ -1,6 +1,8 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.Mark;
+import dev.upg.language.check.Marks;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.source.SourceFile;
@@ -11,9 +13,6 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.flow.Marks;
-import dev.upg.lint.flow.Marks.Mark;
-
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -34,7 +33,7 @@ final class BadMark extends Rule {
   public void listen(Listeners on) {
     on.file(at -> {
       at.module().functions().values()
-          .forEach(function -> Marks.written(function).forEach(mark -> check(mark, function, at)));
+          .forEach(function -> function.marks().mistakes().forEach(mistake -> report(mistake, function, at)));
       files(at).forEach(file -> elsewhere(file, at));
     });
   }
@@ -55,7 +54,7 @@ final class BadMark extends Rule {
     INTERNAL.matcher(file.text()).results().forEach(mark -> read.add(file.line(mark.start())));
     for (int line = 1; line <= file.lineCount(); line++) {
       var found = COMMENT.matcher(file.lineText(line));
-      if (!read.contains(line) && found.find() && Marks.isOne(found.group(3))) {
+      if (!read.contains(line) && found.find() && Mark.Kind.named(found.group(3)).isPresent()) {
         int start = file.lineStart(line) + found.start(2);
         var span = new Span(file, start, start + found.group(2).length());
         if (!isInText(span, at)) {
@@ -90,14 +89,13 @@ final class BadMark extends Rule {
         && text.span().contains(span));
   }
 
-  private void check(Mark mark, CheckedFunction function, Place at) {
-    Marks.mistake(mark, function).ifPresent(mistake -> at.report(
-        finding(mistake.title(), place(mistake.word(), mark, function), mistake.label())
-            .help("`upg explain bad-mark` lists the marks and their arguments.")));
+  private void report(Marks.Mistake mistake, CheckedFunction function, Place at) {
+    at.report(finding(mistake.title(), place(mistake.word(), mistake, function), mistake.label())
+        .help("`upg explain bad-mark` lists the marks and their arguments."));
   }
 
   /** A word of the mark in the comment above the function. */
-  private static Span place(String word, Mark mark, CheckedFunction function) {
+  private static Span place(String word, Marks.Mistake mark, CheckedFunction function) {
     var span = function.declaration().span();
     var file = span.file();
     for (int line = span.line() - 1; isDoc(file, line); line--) {

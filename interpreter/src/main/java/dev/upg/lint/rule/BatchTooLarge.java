@@ -1,7 +1,10 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.Invocation;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Severity;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
@@ -13,12 +16,8 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandTable.Trait;
-import dev.upg.lint.command.Invocation;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Nodes;
-import dev.upg.lint.flow.Term;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

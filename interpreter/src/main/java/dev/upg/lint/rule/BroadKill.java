@@ -1,11 +1,11 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandText;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandText;
 
 /** Processes ended by a name: those of the other nodes of the host, and of other people, have it too. */
 final class BroadKill extends Rule {

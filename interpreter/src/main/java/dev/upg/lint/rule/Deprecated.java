@@ -1,6 +1,7 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Expression;
 import dev.upg.lint.Edit;
@@ -8,7 +9,6 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ final class Deprecated extends Rule {
   }
 
   private void call(Expression.Call call, Place at) {
-    at.called(call).ifPresent(function -> at.functions().marks(function).get("deprecated").ifPresent(mark -> {
+    at.called(call).ifPresent(function -> function.marks().get(Mark.Kind.DEPRECATED).ifPresent(mark -> {
       var words = mark.words();
       var instead = words.size() > 1 && words.getFirst().equals("use")
           ? function.module().function(words.get(1))

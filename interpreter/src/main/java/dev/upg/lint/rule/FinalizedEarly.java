@@ -1,15 +1,13 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Bodies;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandTable.Trait;
-import dev.upg.lint.flow.Bodies;
-
 import java.util.ArrayList;
 
 /** A cluster is committed to the new version while some of its servers may still run the old one. */
@@ -24,7 +22,7 @@ final class FinalizedEarly extends Rule {
       var commands = at.functions().commands();
       // Under an `if`, it may be for the last node only, or finish the upgrade before this one.
       if (at.declaration().isPresent() || at.isInside(Statement.If.class::isInstance)
-          || commands.changes(at.term(step)).stream().noneMatch(change -> commands.has(Trait.FINALIZES, change))) {
+          || commands.changes(at.term(step)).stream().noneMatch(commands::finalizes)) {
         return;
       }
       var loops = new ArrayList<Foreach>();

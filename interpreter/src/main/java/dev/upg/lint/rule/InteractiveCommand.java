@@ -1,13 +1,12 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandText;
+import dev.upg.language.command.ShellCommand;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandText;
-import dev.upg.lint.command.ShellCommand;
-
 import java.util.Set;
 
 /** A program that waits for a person, who isn't there: until the command's time is over. */

@@ -1,14 +1,13 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandText;
+import dev.upg.language.command.ShellCommand;
+import dev.upg.language.command.ShellWord;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandText;
-import dev.upg.lint.command.ShellCommand;
-import dev.upg.lint.command.ShellWord;
-
 import java.util.Set;
 import java.util.stream.Stream;
 

@@ -1,6 +1,9 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
@@ -15,10 +18,6 @@ import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Commands;
-import dev.upg.lint.flow.Nodes;
-import dev.upg.lint.flow.Term;
-import dev.upg.lint.flow.Vocabulary;
-
 import java.util.Optional;
 import java.util.function.ToIntFunction;
 
@@ -39,7 +38,7 @@ final class LeaderNotLast extends Rule {
   private void loop(Foreach loop, Place at) {
     var items = at.term(loop.items()).byDefault();
     var key = loop.orderBy().map(at::term)
-        .or(() -> items.calls("sort_by") ? Optional.of(Nodes.body(items.arguments().getLast())) : Optional.empty());
+        .or(() -> items.calls("sort_by") ? Optional.of(items.arguments().getLast().lambdaBody()) : Optional.empty());
     int order = key.map(LeaderNotLast::role).orElseGet(() -> items.node() instanceof Expression.Binary sum
         ? role(items.at(sum.right())) - role(items.at(sum.left()))
         : 0);
@@ -48,7 +47,7 @@ final class LeaderNotLast extends Rule {
           .help("Reverse the order. In `order by`, `false` sorts before `true`."));
     } else if (order == 0 && role(at.term(loop)) == 0) {
       Children.walk(loop.body(),
-          node -> at.term(node).called().flatMap(function -> at.functions().marks(function).get("leader-last"))
+          node -> at.term(node).called().flatMap(function -> function.marks().get(Mark.Kind.LEADER_LAST))
               .ifPresent(mark -> unordered(loop, at.term(node), mark.rest(), at)));
     }
   }
@@ -95,7 +94,7 @@ final class LeaderNotLast extends Rule {
         of.applyAsInt(choice.condition()) * Long.signum(then.value() - otherwise.value());
       case Expression.ListLiteral list when list.items().size() == 1 -> of.applyAsInt(list.items().getFirst());
       case Expression.Index index -> of.applyAsInt(index.target());
-      case Expression.Call ignored when term.calls("where") -> role(Nodes.body(term.arguments().getLast()));
+      case Expression.Call ignored when term.calls("where") -> role(term.arguments().getLast().lambdaBody());
       case Expression.Call ignored when term.calls("first", "last") -> role(term.arguments().getFirst());
       case Expression.Call call when term.called().filter(function -> function.signature().result() != Type.Simple.INT).isPresent() -> named(call.callee());
       case Foreach loop -> Integer.signum(loop.where().map(of::applyAsInt).orElse(0) * 2 + of.applyAsInt(loop.items()));

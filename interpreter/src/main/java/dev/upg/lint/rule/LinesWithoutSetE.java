@@ -1,5 +1,7 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandText;
+import dev.upg.language.command.ShellCommand;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.source.Span;
 import dev.upg.lint.Edit;
@@ -7,9 +9,6 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandText;
-import dev.upg.lint.command.ShellCommand;
-
 import java.util.List;
 import java.util.Set;
 

@@ -1,21 +1,20 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.meaning.Bodies;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.lint.Place;
-import dev.upg.lint.command.CommandTable.Trait;
-import dev.upg.lint.flow.Bodies;
 import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.Flaw;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Nodes;
 import dev.upg.lint.flow.Rounds;
-import dev.upg.lint.flow.Term;
-import dev.upg.lint.flow.Vocabulary;
-
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,6 +1,8 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.Invocation;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Bodies;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
@@ -9,13 +11,10 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.Invocation;
-import dev.upg.lint.flow.Bodies;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Paths;
 import dev.upg.lint.flow.Shapes;
 import dev.upg.lint.flow.Undoing;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

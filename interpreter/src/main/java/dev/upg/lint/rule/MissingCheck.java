@@ -1,6 +1,9 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
@@ -13,11 +16,7 @@ import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Commands;
-import dev.upg.lint.flow.Marks;
 import dev.upg.lint.flow.Nodes;
-import dev.upg.lint.flow.Term;
-import dev.upg.lint.flow.Vocabulary;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,8 +38,8 @@ final class MissingCheck extends Rule {
       var earlier = new ArrayList<Term>();
       var reported = new HashSet<String>();
       playbook.statements().forEach(statement -> calls(at.term(statement), Optional.empty(), (call, site) -> {
-        for (var mark : at.functions().marks(call.called().orElseThrow()).all()) {
-          if (mark.name().equals("needs") && applies(mark, call)
+        for (var mark : call.called().orElseThrow().marks().all()) {
+          if (mark.kind() == Mark.Kind.NEEDS && applies(mark, call)
               && earlier.stream().noneMatch(check -> mark.words().contains(check.calledName()) && fits(check, call))
               && reported.add(mark.rest())) {
             var name = mark.words().getFirst();
@@ -61,7 +60,7 @@ final class MissingCheck extends Rule {
     var found = new ArrayList<Name>();
     playbook.statements().forEach(statement -> Children.walk(statement, node -> {
       if (node instanceof Statement.Let let && !let.name().text().startsWith("_")
-          && Children.any(let.value(), part -> isCheck(at.term(part), at))
+          && Children.any(let.value(), part -> isCheck(at.term(part)))
           && !Children.any(playbook, part -> part instanceof Expression.NameUse use
               && use.name().equals(let.name().text()) && at.term(use).declaration().span().equals(let.span()))
           && playbook.statements().stream().anyMatch(later -> Children.any(later,
@@ -72,12 +71,12 @@ final class MissingCheck extends Rule {
     return found;
   }
 
-  private static boolean isCheck(Term call, Place at) {
+  private static boolean isCheck(Term call) {
     return call.called().filter(probe -> !Commands.isChange(call)
-        && (at.functions().marks(probe).has("gate") || Vocabulary.FINDINGS.names(call.calledName()))).isPresent();
+        && (probe.marks().has(Mark.Kind.GATE) || Vocabulary.FINDINGS.names(call.calledName()))).isPresent();
   }
 
-  private static boolean applies(Marks.Mark mark, Term step) {
+  private static boolean applies(Mark mark, Term step) {
     return mark.groups().isEmpty() || Commands.node(step)
         .flatMap(node -> node.declaration() instanceof Foreach loop ? Nodes.of(loop, node) : Nodes.around(node))
         .filter(nodes -> mark.groups().contains(nodes.group().name().text())).isPresent();

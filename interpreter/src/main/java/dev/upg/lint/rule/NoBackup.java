@@ -1,5 +1,8 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.check.Mark;
+import dev.upg.language.command.CommandText;
+import dev.upg.language.command.ShellCommand;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Expression;
 import dev.upg.lint.Constants;
@@ -7,8 +10,6 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandText;
-import dev.upg.lint.command.ShellCommand;
 
 /** Something is overwritten, and the way back is lost. */
 final class NoBackup extends Rule {
@@ -52,7 +53,7 @@ final class NoBackup extends Rule {
   }
 
   private void call(Expression.Call call, Place at) {
-    at.called(call).flatMap(function -> at.functions().marks(function).get("keeps"))
+    at.called(call).flatMap(function -> function.marks().get(Mark.Kind.KEEPS))
         .ifPresent(mark -> Arguments.of(call, mark.rest(), at)
             .filter(value -> new Constants(at, at.lets()).number(value).filter(kept -> kept < 1).isPresent())
             .ifPresent(value -> at.report(finding("The old version isn't kept", value.span(),

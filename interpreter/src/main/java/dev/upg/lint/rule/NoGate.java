@@ -2,6 +2,7 @@ package dev.upg.lint.rule;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Severity;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.SourceUnit;
@@ -17,8 +18,6 @@ import dev.upg.lint.flow.HealthPaths;
 import dev.upg.lint.flow.Nodes;
 import dev.upg.lint.flow.Paths;
 import dev.upg.lint.flow.Rounds;
-import dev.upg.lint.flow.Term;
-
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Foreach;
 import dev.upg.lint.Listeners;
@@ -9,7 +10,6 @@ import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Rounds;
-
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -44,8 +44,8 @@ final class NodeGateOnly extends Rule {
     // A gate that covers some of the nodes may be for another role.
     return at.module().uses().values().stream().flatMap(module -> module.functions().values().stream())
         .filter(
-            function -> at.functions().marks(function).get("gate").filter(mark -> mark.rest().isEmpty()).isPresent())
-        .min(Comparator.comparing(function -> at.functions().marks(function).get("covers")
+            function -> function.marks().isClusterGate())
+        .min(Comparator.comparing(function -> function.marks().get(Mark.Kind.COVERS)
             .filter(mark -> !mark.rest().equals("none")).isPresent()))
         .map(CheckedFunction::qualifiedName);
   }

@@ -1,12 +1,12 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandText;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Statement;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandText;
 
 /** A change that can't be made twice, and nothing says what `upg resume` shall do when it was cut. */
 final class NotRepeatable extends Rule {

@@ -1,5 +1,6 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.Placeholder;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.source.Span;
@@ -16,8 +17,6 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.Placeholder;
-
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,7 @@
 package dev.upg.lint.rule;
 
-import dev.upg.lint.command.CommandText;
-import dev.upg.lint.command.ShellCommand;
-
+import dev.upg.language.command.CommandText;
+import dev.upg.language.command.ShellCommand;
 import java.util.List;
 import java.util.Optional;
 

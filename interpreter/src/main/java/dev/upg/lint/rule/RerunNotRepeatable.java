@@ -1,5 +1,6 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandText;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.tree.OnResume;
@@ -7,7 +8,6 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandText;
 
 /** {@code on resume rerun} of what can't be done twice. */
 final class RerunNotRepeatable extends Rule {

@@ -1,6 +1,7 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
@@ -10,7 +11,6 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-
 import java.util.LinkedHashMap;
 
 /** Servers of several roles in another order than the one that the database's documentation gives. */
@@ -32,7 +32,7 @@ final class RolesUnordered extends Rule {
             .ifPresent(function -> calls.putIfAbsent(function, call));
       }
     }));
-    calls.forEach((function, call) -> at.functions().marks(function).get("after")
+    calls.forEach((function, call) -> function.marks().get(Mark.Kind.AFTER)
         .ifPresent(mark -> calls.forEach((other, later) -> {
           if (other.module() == function.module() && mark.words().contains(other.signature().name())
               && later.span().start() > call.span().start()) {

@@ -1,13 +1,13 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Bodies;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Statement;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.flow.Bodies;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Health;
 import dev.upg.lint.flow.HealthPaths;

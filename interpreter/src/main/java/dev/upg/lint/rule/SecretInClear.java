@@ -1,5 +1,6 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandText;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.source.Span;
@@ -12,8 +13,6 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandText;
-
 import java.util.regex.Pattern;
 
 /** A password or token written down in a playbook. */

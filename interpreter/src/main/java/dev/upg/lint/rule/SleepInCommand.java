@@ -1,11 +1,11 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandText;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandText;
 
 /** A pause on the node, in the hope that something is ready behind it. */
 final class SleepInCommand extends Rule {

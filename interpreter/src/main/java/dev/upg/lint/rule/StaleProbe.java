@@ -1,6 +1,7 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Bodies;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.SourceUnit;
@@ -9,9 +10,7 @@ import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Ages;
-import dev.upg.lint.flow.Bodies;
 import dev.upg.lint.flow.Paths;
-
 import java.util.Map;
 
 /** A decision on what was found out before a change. */

@@ -1,5 +1,6 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
@@ -30,7 +31,7 @@ final class TimeoutTooShort extends Rule {
     }
     Children.walk(wait.condition(), node -> {
       if (node instanceof Expression.Call call) {
-        at.called(call).flatMap(function -> at.functions().marks(function).get("takes")).ifPresent(mark -> {
+        at.called(call).flatMap(function -> function.marks().get(Mark.Kind.TAKES)).ifPresent(mark -> {
           var least = Quantities.duration(mark.words().getFirst());
           if (least.filter(time -> limit.get().compareTo(time) < 0).isPresent()) {
             report(wait.timeout().orElseThrow(), call, mark.words().getFirst(), at);
@@ -45,8 +46,8 @@ final class TimeoutTooShort extends Rule {
     if (called.isEmpty()) {
       return;
     }
-    for (var mark : at.functions().marks(called.get()).all()) {
-      if (!mark.name().equals("least") || mark.words().size() < 2) {
+    for (var mark : called.get().marks().all()) {
+      if (mark.kind() != Mark.Kind.LEAST || mark.words().size() < 2) {
         continue;
       }
       var argument = Arguments.of(call, mark.words().get(0), at);

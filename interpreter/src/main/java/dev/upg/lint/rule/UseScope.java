@@ -1,5 +1,6 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -23,7 +24,7 @@ final class UseScope extends Rule {
     // In a scope it is put back; the module itself keeps what its scopes hold.
     at.called(call).filter(function -> function.module() != at.module())
         .filter(function -> at.declaration().filter(Declaration.Scope.class::isInstance).isEmpty())
-        .ifPresent(function -> at.functions().marks(function).get("scope").ifPresent(mark -> at.report(
+        .ifPresent(function -> function.marks().get(Mark.Kind.SCOPE).ifPresent(mark -> at.report(
             finding("This setting isn't restored automatically", call.span(),
                 "`" + function.qualifiedName() + "` only sets it")
                 .help("Use the scope: `with " + (function.signature().module().isEmpty()

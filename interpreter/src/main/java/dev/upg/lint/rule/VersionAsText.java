@@ -1,6 +1,7 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
@@ -12,9 +13,6 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.flow.Nodes;
-import dev.upg.lint.flow.Term;
-
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,8 +37,8 @@ final class VersionAsText extends Rule {
       var term = at.term(call);
       var keys = term.calls("min", "max") ? term.arguments().getFirst().value() : term;
       if (keys.calls(term.calls("min", "max") ? "map" : "sort_by")
-          && isText(Nodes.body(keys.arguments().getLast()), at)) {
-        check(Nodes.body(keys.arguments().getLast()), at);
+          && isText(keys.arguments().getLast().lambdaBody(), at)) {
+        check(keys.arguments().getLast().lambdaBody(), at);
       }
     });
   }

@@ -1,5 +1,6 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.value.Version;
@@ -8,7 +9,6 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-
 import java.util.Optional;
 
 /** A version that the library's functions weren't written for. */
@@ -23,7 +23,7 @@ final class VersionUnsupported extends Rule {
   }
 
   private void call(Expression.Call call, Place at) {
-    at.called(call).flatMap(function -> at.functions().marks(function).get("versions")).ifPresent(mark -> {
+    at.called(call).flatMap(function -> function.marks().get(Mark.Kind.VERSIONS)).ifPresent(mark -> {
       var words = mark.words();
       Arguments.of(call, words.getFirst(), at).ifPresent(argument -> version(argument, at).ifPresent(version -> {
         boolean below = words.size() > 1 && version.compareTo(Version.parse(words.get(1))) < 0;

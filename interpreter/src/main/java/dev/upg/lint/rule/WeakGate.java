@@ -1,6 +1,9 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.check.Mark;
+import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
@@ -12,12 +15,9 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.command.CommandTable.Trait;
 import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.Nodes;
 import dev.upg.lint.flow.Rounds;
-import dev.upg.lint.flow.Term;
-
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -63,7 +63,7 @@ final class WeakGate extends Rule {
             loop -> !at.module().isLibrary() && !at.term(condition).isAbout(loop) && Loops.disrupts(code(), loop, at))
         .ifPresent(loop -> Children.walk(condition, part -> Optional.of(at.term(part))
             .filter(call -> call.arguments().size() > 1 && call.called().filter(probe -> probe.module().isLibrary()
-                && probe.signature().kind() == Signature.Kind.PROBE && !at.functions().marks(probe).has("gate"))
+                && probe.signature().kind() == Signature.Kind.PROBE && !probe.marks().has(Mark.Kind.GATE))
                 .isPresent())
             .filter(call -> !isNeeded(call, loop, at))
             .flatMap(Commands::node).filter(node -> isPickedFrom(loop, node, at))
@@ -75,7 +75,7 @@ final class WeakGate extends Rule {
   /** If so, {@link MissingCheck} reports it. */
   private static boolean isNeeded(Term check, Foreach loop, Place at) {
     return Children.any(loop,
-        step -> at.term(step).called().flatMap(function -> at.functions().marks(function).get("needs"))
+        step -> at.term(step).called().flatMap(function -> function.marks().get(Mark.Kind.NEEDS))
             .filter(mark -> mark.words().contains(check.calledName())).isPresent());
   }
 

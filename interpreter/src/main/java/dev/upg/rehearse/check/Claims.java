@@ -73,7 +73,7 @@ public record Claims(Map<String, String> nodes, Baseline baseline, PracticeState
       return Optional.of("none of its changes succeeded");
     }
     if (node.state() == State.MAY_BE_DOWN && sent.stream().noneMatch(
-        change -> isFor(name, change) && !change.impact().equals(Optional.of(Entry.Intent.Impact.HARMLESS)))) {
+        change -> isFor(name, change) && change.meaning().mayTakeDown())) {
       return Optional.of("nothing disruptive was sent to it");
     }
     return Optional.empty();

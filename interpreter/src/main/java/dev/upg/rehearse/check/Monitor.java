@@ -1,5 +1,7 @@
 package dev.upg.rehearse.check;
 
+import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
 import dev.upg.practice.ClusterControl;
@@ -35,7 +37,7 @@ public final class Monitor {
   private final ClusterControl cluster;
   private final Bound bound;
   private final SourceMap sources;
-  private final Marks marks;
+  private final MarkedFunctions marks;
   private final boolean simulated;
   private final Map<String, String> nodes;
   private final Map<String, PracticeState.Server> servers = new LinkedHashMap<>();
@@ -61,7 +63,7 @@ public final class Monitor {
   private boolean stale;
 
   /** @param checksAll whether to check every server after each change, to see what it does to other nodes */
-  public Monitor(ClusterControl cluster, Bound bound, SourceMap sources, Marks marks, PracticeState before,
+  public Monitor(ClusterControl cluster, Bound bound, SourceMap sources, MarkedFunctions marks, PracticeState before,
       boolean checksAll) {
     this.cluster = cluster;
     this.bound = bound;
@@ -147,7 +149,7 @@ public final class Monitor {
   private void afterGate(Entry.Gate gate) throws IOException {
     observe(node -> false);
     var concerned = batch.isEmpty() ? down() : batch;
-    if (Marks.isNegated(gate)) {
+    if (gate.meaning() == CheckMeaning.STOPPED || gate.meaning() == CheckMeaning.ABSENT) {
       concerned.forEach(node -> retired.put(node, lastChange.get(node)));
     } else {
       // Without a change that could have started the node, this check is about the rest of the cluster.
@@ -190,7 +192,7 @@ public final class Monitor {
       up.removeAll(down());
       takedowns.add(new Takedown(node, lastChange.get(node), others, up, Set.copyOf(batch)));
       // A simulation knows when a server is back, so it needs no marks.
-      if (!simulated && marks.isDisruptive(lastChange.get(node))) {
+      if (!simulated && lastChange.get(node).meaning().equals(ChangeMeaning.DISRUPTS)) {
         unchecked.add(node);
       }
       // A quick restart is over by now, but it added to the servers that were down.

@@ -10,7 +10,7 @@ import dev.upg.practice.PracticeException;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.RehearsalRequest;
-import dev.upg.rehearse.check.Marks;
+import dev.upg.rehearse.check.MarkedFunctions;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.FolderStore;
@@ -29,7 +29,7 @@ final class Stage implements AutoCloseable {
   private final Clock clock;
   private final RunStore store;
   private final Map<RehearsalRequest.Playbook, Bound> bound = new IdentityHashMap<>();
-  private final Map<RehearsalRequest.Playbook, Marks> marks = new IdentityHashMap<>();
+  private final Map<RehearsalRequest.Playbook, MarkedFunctions> marks = new IdentityHashMap<>();
 
   Stage(RehearsalRequest request) throws IOException {
     isModel = request.database().isModel();
@@ -98,8 +98,8 @@ final class Stage implements AutoCloseable {
     return bound.get(playbook);
   }
 
-  Marks marks(RehearsalRequest.Playbook playbook) {
-    return marks.computeIfAbsent(playbook, any -> new Marks(playbook.program()));
+  MarkedFunctions marks(RehearsalRequest.Playbook playbook) {
+    return marks.computeIfAbsent(playbook, any -> new MarkedFunctions(playbook.program()));
   }
 
   @Override

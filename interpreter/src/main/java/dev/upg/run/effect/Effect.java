@@ -1,5 +1,6 @@
 package dev.upg.run.effect;
 
+import dev.upg.language.command.Invocation;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -19,6 +21,8 @@ import java.util.stream.Collectors;
 public abstract sealed class Effect<X extends Exception> permits CommandEffect, NativeEffect {
   /** What is typed into an admin shell is the change itself, so this much of it is shown. */
   private static final int TYPED = 200;
+  /** So many characters of a script, and of its input, are classified. */
+  private static final int CLASSIFIED = 16_384;
 
   private final Class<X> failure;
 
@@ -57,6 +61,14 @@ public abstract sealed class Effect<X extends Exception> permits CommandEffect, 
 
   /** Sends it and waits for the answer. Of a change that fails, the attempt is told how far it got. */
   abstract Answer send(Dispatch dispatch) throws X, InterruptedException;
+
+  /** What it runs, for the table of commands. A native request counts as the command {@code http}. */
+  public List<Invocation> programs() {
+    UnaryOperator<String> start = whole -> whole.substring(0, Math.min(whole.length(), CLASSIFIED));
+    return this instanceof CommandEffect
+        ? Invocation.in(start.apply(text()), word -> word, input().map(start).orElse(""))
+        : List.of(new Invocation(List.of(("http " + start.apply(text())).split(" ", 4))));
+  }
 
   public Request request(RunServices run) {
     var typed = input().map(stdin -> run.reporter().hideSecrets(stdin).lines().map(Lines::oneLine)

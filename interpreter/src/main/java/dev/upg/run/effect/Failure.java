@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Label;
 import dev.upg.language.source.Span;
+import dev.upg.run.event.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,8 @@ public final class Failure extends RuntimeException {
     record Guard(Site.Guard guarding) implements Kind {}
 
     record Gone(String node) implements Kind {}
+
+    record Resumable(ClusterStatus.Option option) implements Kind {}
 
     record Unanswered(String confirm) implements Kind {}
   }
@@ -78,6 +81,15 @@ public final class Failure extends RuntimeException {
   /** Nobody could be asked the {@code confirm} with this name. The run stops there, but nothing went wrong. */
   public static Failure ofUnanswered(Diagnostic diagnostic, String confirm) {
     return new Failure(diagnostic, List.of(), new Kind.Unanswered(confirm)).decided();
+  }
+
+  /** The same, with the option of {@code upg resume} that leads past it. */
+  public Failure resumable(ClusterStatus.Option option) {
+    return new Failure(diagnostic, calls, new Kind.Resumable(option), decided, judged);
+  }
+
+  public Optional<ClusterStatus.Option> resumeOption() {
+    return kind instanceof Kind.Resumable(var option) ? Optional.of(option) : Optional.empty();
   }
 
   public Optional<String> unanswered() {

@@ -18,7 +18,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Carries effects out: check for a stop, ask the journal, write the intent, report, send, write the result. */
@@ -28,18 +27,16 @@ public final class LiveEffects implements Effects {
   private final Reporter reporter;
   private final Ledger ledger;
   private final BiConsumer<Value.NodeRef, Span> beforeChange;
-  private final BiFunction<Place, Span, Optional<Entry.Intent.Impact>> impact;
   private final Function<Place, Optional<String>> target;
 
   /** @param beforeChange throws a {@link Failure} when the node must not be changed */
   public LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> beforeChange,
-      BiFunction<Place, Span, Optional<Entry.Intent.Impact>> impact, Function<Place, Optional<String>> target) {
+      Function<Place, Optional<String>> target) {
     this.run = run;
     this.stopping = run.stopping();
     this.reporter = run.reporter();
     this.ledger = run.ledger();
     this.beforeChange = beforeChange;
-    this.impact = impact;
     this.target = target;
   }
 
@@ -47,7 +44,7 @@ public final class LiveEffects implements Effects {
   public static Effects readOnly(RunServices run) {
     return new LiveEffects(run, (node, at) -> {
       throw new IllegalStateException("a change of " + node.name() + " where only probes may run");
-    }, (key, at) -> Optional.empty(), key -> Optional.empty());
+    }, key -> Optional.empty());
   }
 
   @Override
@@ -95,7 +92,7 @@ public final class LiveEffects implements Effects {
           at.file().name() + ":" + at.line(),
           job, accept, effect.timeout().toMillis(), onResume.name().toLowerCase(Locale.ROOT), site.position().within(),
           Lines.openingComment(reporter.hideSecrets(effect.text())), Optional.of(request.fingerprint()),
-          impact.apply(key, at), target.apply(key)),
+          site.meaning(at, effect::programs), target.apply(key)),
           key, node, site, at);
     });
     try {

@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.source.Span;
+import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
@@ -59,6 +60,6 @@ record RecordedChange(Ledger ledger, Place key, Request request, Span at) {
         .with(new Note("now", request.node() + ": " + request.what()))
         .help(
             "Run `upg resume --edited rerun` to run the new command, or `upg resume --edited skip` to count the completed one."))
-        .decided();
+        .decided().resumable(ClusterStatus.Option.RERUN_EDITED);
   }
 }

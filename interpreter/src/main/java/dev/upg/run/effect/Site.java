@@ -1,5 +1,8 @@
 package dev.upg.run.effect;
 
+import dev.upg.language.command.Invocation;
+import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.source.Span;
 import dev.upg.run.journal.Place;
 import dev.upg.run.state.Position;
 import java.time.Duration;
@@ -7,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Where in a run an effect is asked for. */
 public interface Site {
@@ -25,6 +29,9 @@ public interface Site {
   default Place place() {
     return position().place();
   }
+
+  /** What a change here does to its server. */
+  ChangeMeaning meaning(Span at, Supplier<List<Invocation>> programs);
 
   /** The node of the innermost loop over nodes. */
   Optional<String> node();

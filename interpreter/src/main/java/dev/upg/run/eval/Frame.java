@@ -1,7 +1,14 @@
 package dev.upg.run.eval;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.command.Invocation;
 import dev.upg.language.library.Library;
+import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.meaning.CheckMeaning;
+import dev.upg.language.meaning.Checks;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.source.Lines;
+import dev.upg.language.source.Span;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
@@ -16,15 +23,18 @@ import dev.upg.run.effect.Asking;
 import dev.upg.run.effect.Site;
 import dev.upg.run.effect.Stopping;
 import dev.upg.run.event.Reporter;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Where a thread of the run stands: all that the evaluator is given. {@link Site} explains the components that effects see.
@@ -230,6 +240,22 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   public Optional<Value> run(List<Statement> statements) {
     return context.interpreter().run(statements, this);
+  }
+
+  @Override
+  public ChangeMeaning meaning(Span at, Supplier<List<Invocation>> programs) {
+    return program().changes().of(place().calls(), at, programs);
+  }
+
+  /** Records the verdict of the check that is here. */
+  public void verdict(Expression condition, Entry.Gate.Verdict verdict) {
+    ledger().verdicts().gate(position, Lines.oneLine(condition.span().text()), meaning(condition, true), verdict);
+  }
+
+  /** What a condition shows by having this value. */
+  public CheckMeaning meaning(Expression condition, boolean value) {
+    return program().checks().computeIfAbsent(Map.entry(condition.span(), value),
+        any -> Checks.meaning(Term.of(condition, module), value));
   }
 
   /** Whether this is in the playbook itself, not in a module. */

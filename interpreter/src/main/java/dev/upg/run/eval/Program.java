@@ -1,8 +1,11 @@
 package dev.upg.run.eval;
 
+import dev.upg.language.meaning.Changes;
+import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.source.Span;
 import dev.upg.run.bind.Bound;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -10,9 +13,10 @@ import java.util.concurrent.Semaphore;
  *
  * @param natives the Java behind {@code native} declarations, by qualified name
  * @param globals parameters and groups; {@link Globals} evaluates them
+ * @param checks the conditions that have been classified, each with the value with which it passes
  */
 public record Program(Bound bound, Map<String, NativeFunction> natives, Environment globals, HomeFolders homes,
-    SideBySide sideBySide) {
+    SideBySide sideBySide, Changes changes, Map<Map.Entry<Span, Boolean>, CheckMeaning> checks) {
   /** So many nodes are probed at the same time for the items of a list: as many as log in at once. */
   public static final int AT_ONCE = 32;
 
@@ -21,11 +25,12 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
   }
 
   public Program(Bound bound, Map<String, NativeFunction> natives, int atOnce) {
-    this(bound, natives, new Environment(), new HomeFolders(bound.program()), new SideBySide(atOnce));
+    this(bound, natives, new Environment(), new HomeFolders(bound.program()), new SideBySide(atOnce),
+        new Changes(bound.program().module()), new ConcurrentHashMap<>());
   }
 
   public Program oneAtATime() {
-    return new Program(bound, natives, globals, homes, new SideBySide(1));
+    return new Program(bound, natives, globals, homes, new SideBySide(1), changes, checks);
   }
 
   /** Where a failure of the whole run points. */

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * How a run leaves its cluster, or has it now: what a person needs to know before going to bed.
@@ -76,17 +78,42 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     /** Of a practice run: its cluster has ended with it. */
     public static final Command AGAIN = new Command("continue", "run the same command again", "");
 
-    /** The same command, so that it answers this {@code confirm}. */
-    public Command approving(String confirm) {
-      var option = "--approve " + ShellQuote.word(confirm);
-      return new Command(purpose, text + (equals(AGAIN) ? " with " : " ") + option, "answers yes to this question");
+    /** This command with the option that it needs, if any, and then with each option that is a choice. */
+    public List<Command> with(List<Option> options) {
+      BiFunction<String, Option, Command> adding = (title, option) -> new Command(title,
+          text + (equals(AGAIN) ? " with " : " ") + option.text(), option.remark());
+      return Stream.concat(
+          Stream.of(options.stream().filter(Option::isNeeded).findFirst().map(option -> adding.apply(purpose, option))
+              .orElse(this)),
+          options.stream().filter(option -> !option.isNeeded()).map(option -> adding.apply("or", option))).toList();
     }
 
     /** Of a run that can be resumed. */
-    public static List<Command> toContinue(String resume, String remark, String abort, Optional<String> waitingFor) {
-      var again = new Command("continue", resume, remark);
-      return List.of(waitingFor.map(again::approving).orElse(again),
-          new Command("restore", abort, "restores settings and abandons the run"));
+    public static List<Command> toContinue(String resume, String remark, String abort, List<Option> options) {
+      return Stream.concat(new Command("continue", resume, remark).with(options).stream(),
+          Stream.of(new Command("restore", abort, "restores settings and abandons the run"))).toList();
+    }
+  }
+
+  /**
+   * An option that leads past the failure that ended a run.
+   *
+   * @param isNeeded whether the command would fail the same way without it
+   */
+  public record Option(String text, String remark, boolean isNeeded) {
+    public static final Option RERUN = new Option("--rerun", "repeats the commands before the failure", false);
+    public static final Option RERUN_EDITED = new Option("--edited rerun",
+        "runs the new command; `--edited skip` doesn't", true);
+
+    /** The answer to the {@code confirm} that a run has stopped at, if it has, and else these. */
+    public static List<Option> of(Optional<String> waitingFor, List<Option> others) {
+      return waitingFor.map(
+          confirm -> List.of(new Option("--approve " + ShellQuote.word(confirm), "answers yes to this question", true)))
+          .orElse(others);
+    }
+
+    public static Option givingUp(String node) {
+      return new Option("--give-up " + ShellQuote.word(node) + " --reason TEXT", "if it is dead for good", false);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
-import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.EnterNames;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.library.Library;
@@ -26,7 +25,6 @@ import dev.upg.run.journal.OpenScope;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
-
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -51,7 +49,10 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   static Optional<ActiveScope> recorded(Entry.ScopeEntered entered, Frame top) {
     var frame = entered.node().map(top::onNode).orElse(top).at(top.position().at(entered.place()));
     var scope = saved(entered, top)
-        .flatMap(saved -> scopes(top.module()).filter(function -> name(function).equals(saved.type())).findFirst()
+        .flatMap(saved -> top.module().reachableFunctions()
+            .filter(
+                function -> function.declaration() instanceof Declaration.Scope && name(function).equals(saved.type()))
+            .findFirst()
             .map(function -> new ActiveScope(function, entered.shown(), function.declaration().span(),
                 Calls.insideScope(function, saved.values(), frame))));
     scope.map(EnterValues::new).ifPresent(EnterValues::recall);
@@ -61,12 +62,6 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   private static Optional<Value.Fields> saved(Entry.ScopeEntered entered, Frame frame) {
     return entered.saved().flatMap(frame.context().run().ledger().results()::value)
         .map(value -> (Value.Fields) Globals.current(value, frame));
-  }
-
-  private static Stream<CheckedFunction> scopes(CheckedModule module) {
-    return Stream.concat(
-        module.functions().values().stream().filter(function -> function.declaration() instanceof Declaration.Scope),
-        module.uses().values().stream().flatMap(ActiveScope::scopes));
   }
 
   private static String name(CheckedFunction function) {
@@ -187,7 +182,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   private void left(boolean completed, Optional<String> why) {
     var ledger = ledger();
     var gone = ledger.progress().leftOut(place()).stream().filter(ledger::isGivenUp).toList();
-    gone.forEach(node -> ledger.notRestored(node, open().text()));
+    gone.forEach(node -> ledger.notRestored(node, open().whole()));
     ledger.unfinished(place(), why.isPresent());
     if (why.isPresent()) {
       ledger.progress().notPutBack(place(), open(), why.get());

@@ -75,7 +75,7 @@ final class CheckOverrides {
       declined.put(check.place(), changes);
       return false;
     }
-    ledger.verdicts().gate(check.position(), shown, Verdict.OVERRIDDEN);
+    check.verdict(condition, Verdict.OVERRIDDEN);
     return true;
   }
 

@@ -16,11 +16,13 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.History;
+import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
@@ -31,7 +33,7 @@ import java.util.function.Supplier;
  *
  * <p>Nobody is asked where the playbook has said what is to happen: in a {@code try} with a {@code rescue}, in a loop that
  * goes on after failures, by {@code confirm}; nor while something is put back. A {@code fail} is asked about with what is
- * around it, which may look again.
+ * around it, which may look again. A failed guard first ends every {@code with} around it.
  */
 final class Decisions {
   /** Trying again can't help. */
@@ -92,7 +94,8 @@ final class Decisions {
         && frame.isInPlaybook();
     boolean isOpen = !failure.isDecided() && !FINAL.contains(failure.bare().code())
         && frame.guards().stream().noneMatch(failure::isOf)
-        && (!failure.isGuard() || statement instanceof Statement.Guard);
+        && (!failure.isGuard() || ((statement instanceof Statement.Guard || statement instanceof Statement.With)
+            && !frame.place().isIn(Step.Part.BODY)));
     boolean saysItself = statement instanceof Statement.Fail || statement instanceof Statement.Confirm;
     return isOwn && isOpen && !saysItself && policy.isPresent() && !stopping.isStopAsked()
         && failure.goneNode().isEmpty()
@@ -109,7 +112,7 @@ final class Decisions {
     var matter = new FailurePolicy.Matter(diagnostic, node.flatMap(this::node),
         canSkip(statement) && !failure.isGuard(),
         node.flatMap(this::node).filter(lost -> ledger.jobs().isLost(bound.address(lost))).isPresent(),
-        ledger.resumeOptions());
+        ledger.resumeOptions(), ledger.status().status(true, Map.of()).briefSettings());
     var decision = askPolicy(matter, frame.node());
     var shown = Lines.oneLine(statement.span().text());
     if (decision.choice() == FailurePolicy.Choice.GIVE_UP) {

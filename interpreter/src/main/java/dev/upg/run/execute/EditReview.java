@@ -6,6 +6,7 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.eval.Frame;
+import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Entry.Edited.Choice;
 import dev.upg.run.journal.History;
@@ -125,7 +126,8 @@ final class EditReview {
               top.context().program().title(), "nothing was changed")
           .with(new Note("finished", nodes)).with(new Note("completed", was)).with(new Note("now", now))
           .help(
-              "Run `upg resume --edited rerun` to run the new commands there too, or `upg resume --edited skip` to leave them as they are."));
+              "Run `upg resume --edited rerun` to run the new commands there too, or `upg resume --edited skip` to leave them as they are."))
+          .resumable(ClusterStatus.Option.RERUN_EDITED);
     }
     var at = top.context().run().clock().now();
     var entries = new ArrayList<Entry>();

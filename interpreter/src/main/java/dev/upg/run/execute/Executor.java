@@ -22,6 +22,7 @@ import dev.upg.run.eval.Environment;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Failures;
 import dev.upg.run.eval.Frame;
+import dev.upg.run.eval.Globals;
 import dev.upg.run.eval.Interpreter;
 import dev.upg.run.eval.LookingParts;
 import dev.upg.run.eval.Program;
@@ -87,7 +88,7 @@ final class Executor implements Interpreter {
     var loops = new Loops(run, new NodeFailures(), new Pause(run),
         new WindowCheck(run, new Pause(run), Schedule.none()));
     return new Context(program, run, LiveEffects.readOnly(run),
-        new Executor(program, run, questions, new HealthGates(run, Marks.NONE), loops, Optional.empty()));
+        new Executor(program, run, questions, new HealthGates(run), loops, Optional.empty()));
   }
 
   /** @see Undo#run */
@@ -193,19 +194,25 @@ final class Executor implements Interpreter {
       case Statement.Try attempt -> !frame.looks();
       default -> false;
     };
-    if (!hasEnd) {
-      return run(statement, frame);
+    // The journal has none of the probes with which these two reach their end.
+    boolean polls = frame.position().recorded()
+        && (statement instanceof WaitUntil || statement instanceof Statement.Guard);
+    var recorded = polls ? ledger.results().outcome(frame.position()) : Optional.<List<Value>>empty();
+    if (recorded.isPresent()) {
+      return recorded.get().stream().findFirst().map(value -> Globals.current(value, frame));
     }
     boolean isOver = !(statement instanceof Statement.Pause) || !ledger.needsPauseAgain(frame.position());
-    if (ledger.isDone(frame.position()) && isOver) {
+    if (hasEnd && ledger.isDone(frame.position()) && isOver) {
       if (statement instanceof WaitUntil wait) {
         gates.asked(wait.condition(), true, frame);
       }
       return Optional.empty();
     }
     var returned = run(statement, frame);
-    if (returned.isEmpty()) {
+    if (hasEnd && returned.isEmpty()) {
       ledger.done(frame.position());
+    } else if (polls && ledger.isComplete(frame.position())) {
+      ledger.results().ended(frame.position(), returned);
     }
     return returned;
   }
@@ -267,7 +274,7 @@ final class Executor implements Interpreter {
       return take(branch, !failsIfTrue, frame);
     }
     if (Purposes.endsInFailure(block(branch, !holds.get()), frame.module())) {
-      confirmed(branch.condition(), frame);
+      confirmed(branch.condition(), holds.get(), frame);
     }
     if (!Purposes.endsInFailure(block(branch, holds.get()), frame.module())) {
       return take(branch, holds.get(), frame);
@@ -294,9 +301,9 @@ final class Executor implements Interpreter {
   }
 
   /** A condition on which the run goes on speaks for the changes before it, if it looks at the cluster. */
-  private void confirmed(Expression condition, Frame frame) {
+  private void confirmed(Expression condition, boolean value, Frame frame) {
     if (!frame.looks() && LookingParts.looks(condition, frame.module())) {
-      ledger.verdicts().met(frame.position(), Lines.oneLine(condition.span().text()));
+      ledger.verdicts().met(frame.position(), Lines.oneLine(condition.span().text()), frame.meaning(condition, value));
     }
   }
 
@@ -308,7 +315,7 @@ final class Executor implements Interpreter {
     }
     gates.asked(require.condition(), holds.get(), frame);
     if (holds.get()) {
-      confirmed(require.condition(), frame);
+      confirmed(require.condition(), true, frame);
       return Optional.empty();
     }
     ledger.requireScopes(frame.position());
@@ -321,14 +328,13 @@ final class Executor implements Interpreter {
   }
 
   private Optional<Value> ensure(Statement.Ensure ensure, Frame frame) {
-    var condition = Lines.oneLine(ensure.condition().span().text());
     if (ledger.verdicts().hasFailed(frame.position())) {
       // Its block was carried out in vain: it begins anew.
       ledger.forget(frame.position());
     }
     if (Evaluator.truth(ensure.condition(), frame)) {
       gates.asked(ensure.condition(), true, frame);
-      ledger.verdicts().gate(frame.position(), condition, Entry.Gate.Verdict.HELD);
+      frame.verdict(ensure.condition(), Entry.Gate.Verdict.HELD);
       return Optional.empty();
     }
     ledger.requireScopes(frame.position());
@@ -351,7 +357,7 @@ final class Executor implements Interpreter {
       }
       stopping.sleep(left.compareTo(ENSURE_INTERVAL) < 0 ? left : ENSURE_INTERVAL, frame);
     }
-    ledger.verdicts().gate(frame.position(), condition, Entry.Gate.Verdict.HELD);
+    frame.verdict(ensure.condition(), Entry.Gate.Verdict.HELD);
     gates.asked(ensure.condition(), true, frame);
     return Optional.empty();
   }

@@ -7,6 +7,7 @@ import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
+import dev.upg.run.event.ClusterStatus.Option;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.OpenScope;
 import dev.upg.run.state.Ledger;
@@ -26,9 +27,10 @@ import java.util.stream.Stream;
  * @param isReal whether the cluster lives on after the run
  * @param clusterLost whether a change was refused, as another run may hold the cluster
  * @param waitingFor the {@code confirm} that it stopped at
+ * @param options what else leads past the failure
  */
 record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isReal, boolean clusterLost,
-    Optional<String> waitingFor) {
+    Optional<String> waitingFor, List<Option> options) {
   ClusterStatus status(Code code) {
     var known = bound.groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name).collect(Collectors
         .toSet());
@@ -38,7 +40,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
 
   private List<Command> commands(Code code) {
     if (!canResume()) {
-      return List.of(waitingFor.map(Command.AGAIN::approving).orElse(Command.AGAIN));
+      return Command.AGAIN.with(Option.of(waitingFor, List.of()));
     }
     var resume = "upg resume" + recording.resumeOptions();
     var abort = "upg abort" + recording.resumeOptions();
@@ -52,14 +54,14 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
       default -> Command.FIX_FIRST;
     };
     if (recording.aborting()) {
-      var again = new Command("restore", abort, remark);
-      return List.of(waitingFor.map(again::approving).orElse(again));
+      return new Command("restore", abort, remark)
+          .with(Option.of(waitingFor, options.stream().filter(option -> !option.equals(Option.RERUN)).toList()));
     }
     return ledger.progress().notPutBack().isEmpty()
-        ? Command.toContinue(resume, remark, abort, waitingFor)
-        : List.of(new Command("restore", abort, "tries again to restore the settings; or restore them manually"),
-            new Command("continue",
-                resume, remark));
+        ? Command.toContinue(resume, remark, abort, Option.of(waitingFor, options))
+        : Stream.concat(
+            Stream.of(new Command("restore", abort, "tries again to restore the settings; or restore them manually")),
+            new Command("continue", resume, remark).with(options).stream()).toList();
   }
 
   private boolean canResume() {

@@ -65,7 +65,7 @@ sealed interface HealthCheck {
       Frame frame) implements HealthCheck {
     /** A lambda belongs to the run that made it, so a call with one can't be repeated. */
     static boolean isCallable(CheckedFunction function, List<Value> arguments) {
-      return function.signature().kind() == Signature.Kind.PROBE && Marks.has(function, Marks.GATE)
+      return function.signature().kind() == Signature.Kind.PROBE && function.marks().isClusterGate()
           && function.declaration() instanceof Declaration.Function declared
           && declared.result().map(type -> type.span().text()).orElse("bool").matches("bool|list<.*>")
           && arguments.stream().noneMatch(Value.Function.class::isInstance);
@@ -106,9 +106,9 @@ sealed interface HealthCheck {
      * If those span several groups, nothing says which roles it checks, so only the probed nodes count.
      */
     Set<String> covered(Set<String> probed) {
-      var declared = Marks.covered(function, arguments);
+      var declared = function.marks().covered();
       if (declared.isPresent()) {
-        return declared.get().stream().flatMap(value -> nodes(value).stream()).collect(Collectors.toSet());
+        return declared.get().stream().flatMap(name -> nodes(argument(name)).stream()).collect(Collectors.toSet());
       }
       var bound = frame.context().program().bound();
       var given = group().isEmpty() ? bound.addresses().keySet() : group();
@@ -118,6 +118,16 @@ sealed interface HealthCheck {
       var apart = setApart();
       return Stream.concat(given.stream().filter(node -> groups == 1 && !alone.contains(node)), probed.stream())
           .filter(node -> !apart.contains(node)).collect(Collectors.toSet());
+    }
+
+    /** The value of {@code PARAMETER[.FIELD]}. */
+    private Value argument(String name) {
+      var path = name.split("\\.", 2);
+      var value = arguments
+          .get(function.parameters().stream().map(parameter -> parameter.name().text()).toList().indexOf(path[0]));
+      return path.length > 1 && value instanceof Value.Fields fields
+          ? fields.values().getOrDefault(path[1], Value.NONE)
+          : value;
     }
 
     /** The nodes of a list that has only some of another argument's. It may excuse them, even if they are probed. */

@@ -1,8 +1,10 @@
 package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.Mark;
+import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
-import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.RunServices;
@@ -11,18 +13,23 @@ import dev.upg.run.eval.LookingParts;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Collects the health checks that a run makes, so that they can be repeated at its end, and records which nodes they find up again. Thread-safe. */
 final class HealthGates {
   private final RunServices run;
-  private final Marks marks;
+  /** By statement, the one node that a {@code @disrupts} function in progress was given. */
+  private final Map<Place, String> targets = new ConcurrentHashMap<>();
   /** The last call of each marked probe for each set of nodes. */
   private final Map<List<Object>, HealthCheck.Gate> gates = new LinkedHashMap<>();
   /** The last time that each of the playbook's own conditions was checked. */
@@ -35,19 +42,26 @@ final class HealthGates {
   private record Asked(Expression condition, Frame frame, boolean holds, boolean isWide, boolean isPreflight,
       Instant at) {}
 
-  HealthGates(RunServices run, Marks marks) {
+  HealthGates(RunServices run) {
     this.run = run;
-    this.marks = marks;
   }
 
-  Marks marks() {
-    return marks;
+  /** The node that the innermost marked call around this change was given. */
+  Optional<String> target(Place key) {
+    return targets.entrySet().stream().filter(call -> key.isUnder(call.getKey()))
+        .max(Comparator.comparingInt(call -> call.getKey().depth())).map(Map.Entry::getValue);
   }
 
   /** Runs the body of a function, and notes the call if it is a health check of the cluster. */
   Value call(CheckedFunction function, List<Value> arguments, Expression.Call call, Frame frame, Supplier<Value> body) {
-    if (Marks.has(function, Marks.DISRUPTS)) {
-      return marks.disrupting(frame.place(), new HealthCheck.Gate(function, arguments, call, frame).singledOut(), body);
+    if (function.marks().has(Mark.Kind.DISRUPTS)) {
+      var given = new HealthCheck.Gate(function, arguments, call, frame).singledOut();
+      given.stream().filter(any -> given.size() == 1).forEach(node -> targets.put(frame.place(), node));
+      try {
+        return body.get();
+      } finally {
+        targets.remove(frame.place());
+      }
     }
     if (!HealthCheck.Gate.isCallable(function, arguments)) {
       return body.get();
@@ -60,28 +74,26 @@ final class HealthGates {
     if (HealthCheck.Gate.problem(result).isEmpty() && gate.arguments().equals(arguments)) {
       var checked = new HashSet<>(HealthCheck.probed(frame));
       frame.node().filter(gate.singledOut()::contains).ifPresent(checked::add);
-      isUp(frame, gate.covered(checked), false);
+      isUp(frame, gate.covered(checked), false, true);
     }
     return result;
   }
 
   /** The result of a {@code wait until}, {@code require}, {@code ensure} or {@code guard}. */
   void asked(Expression condition, boolean holds, Frame frame) {
-    // A wait for a server to be down isn't a health check.
-    if (!LookingParts.looks(condition, frame.module()) || isNegated(condition)) {
+    if (!LookingParts.looks(condition, frame.module()) || !frame.meaning(condition, true).suggestsUp()) {
       return;
     }
     var probed = HealthCheck.probed(frame);
     boolean isWide = probed.size() > 1 || frame.context().program().bound().addresses().size() == 1;
     boolean isOwn = frame.isInPlaybook();
-    boolean isMarked = !Children.any(condition, HealthGates::isNegated)
-        && Marks.reaches(condition, frame.module(), Marks.NODE_GATE);
+    var term = Term.of(condition, frame.module());
+    boolean isMarked = term.reaches(function -> function.marks().isNodeGate());
     // The library marks its checks, and the call of a cluster gate records which nodes it covers.
-    boolean isUnmarked = !Marks.isInLibrary(condition.span().file())
-        && !isMarked && !Marks.reaches(condition, frame.module(), Marks.GATE);
-    if (holds && ((isMarked && Marks.checksNode(condition, frame.module()))
-        || (isUnmarked && !marks.isDisrupting(frame.place(), condition.span())))) {
-      isUp(frame, probed, true);
+    boolean isUnmarked = !frame.isInLibrary() && !term.reaches(HealthGates::isGate);
+    if (holds && (term.reaches(function -> function.marks().isNodeGate() && function.marks().covered().isEmpty())
+        || (isUnmarked && !frame.meaning(condition.span(), List::of).equals(ChangeMeaning.DISRUPTS)))) {
+      isUp(frame, probed, true, isMarked);
     }
     if (frame.shielded() || LookingParts.usesLambdas(condition, frame.environment())) {
       return;
@@ -105,21 +117,25 @@ final class HealthGates {
    * counts for another only if the same work disrupted it.
    *
    * @param isOfItem whether it counts for the loop's node, wherever it has probed
+   * @param isMarked whether a mark says that it checks health. Only then does it count after an unmarked stop, for the nodes that it has checked
    */
-  private void isUp(Frame frame, Set<String> checked, boolean isOfItem) {
+  private void isUp(Frame frame, Set<String> checked, boolean isOfItem, boolean isMarked) {
     Place check = frame.place();
     var status = run.ledger().status();
-    var ofThisWork = status
-        .disrupted(key -> frame.node().stream().allMatch(node -> key.itemNames().anyMatch(node::equals)));
-    status.disrupted(key -> key.isBefore(check) || key.isUnder(check)).stream()
+    var ofThisWork = status.down(key -> frame.node().stream().allMatch(node -> key.itemNames().anyMatch(node::equals)));
+    Predicate<Place> isEarlier = key -> key.isBefore(check) || key.isUnder(check);
+    Stream
+        .concat(status.disrupted(isEarlier).stream(),
+            status.down(isEarlier).stream().filter(node -> isMarked && checked.contains(node)))
+        .distinct()
         .filter(node -> frame.node().equals(Optional.of(node))
             ? isOfItem || checked.contains(node)
             : checked.contains(node) && ofThisWork.contains(node))
         .forEach(node -> run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.UP, node)));
   }
 
-  private static boolean isNegated(Object condition) {
-    return condition instanceof Expression.Unary unary && unary.operator() == Expression.UnaryOperator.NOT;
+  private static boolean isGate(CheckedFunction function) {
+    return function.marks().has(Mark.Kind.GATE);
   }
 
   /** A check from before a change says nothing of the node after it, such as of a server that is stopped for good. */
@@ -146,7 +162,8 @@ final class HealthGates {
   synchronized List<HealthCheck> ofCluster() {
     // A gate that calls another one is a preflight, which checks more than health.
     var inner = gates.values().stream().filter(
-        gate -> !Marks.reaches(gate.function().declaration(), gate.function().module(), Marks.GATE)).toList();
+        gate -> !Term.of(gate.function().declaration(), gate.function().module()).reaches(HealthGates::isGate))
+        .toList();
     var whole = inner.stream().filter(gate -> gate.singledOut().isEmpty()).toList();
     return inner.isEmpty()
         ? conditions.values().stream().filter(Asked::isWide)

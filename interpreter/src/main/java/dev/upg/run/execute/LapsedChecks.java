@@ -9,18 +9,16 @@ import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.NotKnown;
 import dev.upg.run.eval.Watch;
-import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Entry.Gate.Verdict;
 import dev.upg.run.journal.History;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the checks in an unfinished {@code with} have confirmed, such as a drain, may undo itself once a scope is left. A check that the block's
- * own later changes have made false, such as that a server is stopped, has served its purpose and isn't repeated.
+ * own later changes have made false has served its purpose and isn't repeated. Nor is one that a server is stopped, once a change has relied on it.
  */
 final class LapsedChecks {
   private final Statement.With with;
@@ -41,15 +39,15 @@ final class LapsedChecks {
       var place = gate.place();
       var finished = place.items().stream().filter(item -> item.isUnder(body.place()) && history.isDone(item))
           .findFirst();
+      boolean canLapse = !history.provesStopped(gate);
       boolean isReliedOn = finished.isEmpty()
-          ? !history.isActedOn(place) || holds(history, place, end)
-          : retrace(history).isFollowed(finished.get().parent())
+          ? !history.isActedOn(place) || (canLapse && holds(history, place, end))
+          : canLapse && retrace(history).isFollowed(finished.get().parent())
               && retrace(history).check(place)
                   .filter(check -> check.frame().environment().dependsOnItem(check.condition())).isPresent()
               && holds(history, place, end);
       if (isReliedOn) {
-        run.ledger().write(now -> new Entry.Gate(now, place, gate.condition(),
-            finished.isEmpty() ? Verdict.LAPSED : Verdict.UNSURE, List.of()));
+        run.ledger().write(now -> gate.revised(now, finished.isEmpty() ? Verdict.LAPSED : Verdict.UNSURE));
       }
     }));
   }
@@ -59,7 +57,7 @@ final class LapsedChecks {
     var history = run.ledger().history();
     for (var gate : history.unsure(body.place())) {
       retrace(history).check(gate.place()).filter(this::hasLapsed).ifPresent(check -> run.ledger()
-          .settle(now -> new Entry.Gate(now, gate.place(), gate.condition(), Verdict.LAPSED, List.of())));
+          .settle(now -> gate.revised(now, Verdict.LAPSED)));
     }
   }
 

@@ -3,6 +3,8 @@ package dev.upg.run.execute;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.library.Library;
+import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
@@ -18,6 +20,7 @@ import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
 import dev.upg.run.eval.Watch;
+import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
@@ -44,8 +47,8 @@ import java.util.function.Supplier;
  *
  * <p>The journal says what was sent, not what is: a start script ends well, and the server dies a second later. So when a gate failed
  * before the run was resumed, or a person chose retry, and it still fails, the changes that no gate has confirmed are made again: those
- * that say {@code on resume rerun} at once, of the others a person is asked. A change whose own answer was found wanting counts as one that
- * failed, and is always made again. What this process did itself is never made again without a person's retry.
+ * that say {@code on resume rerun} at once, of the others a person is asked. The same goes for a change whose own answer was
+ * rejected, unless its exit status or the library says that it failed. What this process did itself is never made again without a person's retry.
  */
 final class RepeatPolicy {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
@@ -75,7 +78,9 @@ final class RepeatPolicy {
         throw failure;
       }
 
-      rerun(inReach(withLater(causesOf(statement, frame), frame)));
+      rerun(decide(inReach(withLater(causesOf(statement, frame), frame)),
+          "The run fails on a result: " + failure.getMessage(),
+          change -> isRepeatable(change) || !isOwnSuccess(change)));
       var seen = seen(frame, Purposes.condition(statement));
       boolean isOthers = isAboutOthers(frame, seen);
       if (isGate(statement, frame)) {
@@ -84,12 +89,16 @@ final class RepeatPolicy {
         }
         if (!(statement instanceof WaitUntil)) {
           ledger.verdicts().gate(frame.position(), condition(statement),
+              Purposes.condition(statement).map(condition -> frame.meaning(condition, true)).orElse(CheckMeaning.NONE),
               Entry.Gate.Verdict.FAILED);
         }
       }
-      throw failure.judged(isOthers
+      var judged = failure.judged(isOthers
           ? failure.bare().help("Fix the nodes listed above, then run `upg resume`.")
           : overrides.explain(failure.bare(), frame.place()).orElseGet(() -> withKept(failure.bare(), frame, seen)));
+      throw isOthers || ledger.verdicts().kept(frame.position()).isEmpty()
+          ? judged
+          : judged.resumable(ClusterStatus.Option.RERUN);
     }
   }
 
@@ -188,7 +197,7 @@ final class RepeatPolicy {
     }
     if (ledger.instructions().rerun()
         || doubtful.stream().anyMatch(change -> !gate.place().isBefore(change.intent().key()))) {
-      rerun(decide(doubtful, "This check still fails: " + condition, change -> false));
+      rerun(decide(doubtful, "This check still fails: " + condition, RepeatPolicy::isRepeatable));
     }
   }
 
@@ -197,7 +206,7 @@ final class RepeatPolicy {
     var doubtful = ledger.verdicts().cleanedUp(frame.position());
     // A confirmed restart isn't repeated unasked: another server may be down by now.
     var again = decide(doubtful, "An `always` block has run since, and may have undone it.",
-        change -> ledger.verdicts().made().isConfirmedInPlace(change));
+        change -> isRepeatable(change) && !ledger.verdicts().made().isConfirmedInPlace(change.intent().key()));
     var unanswered = doubtful.stream().filter(ledger.verdicts().kept(frame.position())::contains).toList();
     if (!unanswered.isEmpty()) {
       var diagnostic = Diagnostic.failed(Code.UNSETTLED,
@@ -205,14 +214,15 @@ final class RepeatPolicy {
           "this ran after the failure");
       throw Failure.of(unanswered.stream().map(change -> new Note("completed", shown(change)))
           .reduce(diagnostic, Diagnostic::with, (a, b) -> b)
-          .help("Run `upg resume --rerun` to repeat it, or `upg resume` in a terminal to choose.")).decided();
+          .help("Run `upg resume --rerun` to repeat it, or `upg resume` in a terminal to choose.")).decided()
+          .resumable(ClusterStatus.Option.RERUN);
     }
     rerun(again);
   }
 
   /** @return those that are to run again */
   private List<Unconfirmed.Change> decide(List<Unconfirmed.Change> doubtful, String why,
-      Predicate<Place> needsOperator) {
+      Predicate<Unconfirmed.Change> isAutomatic) {
     var verdicts = ledger.verdicts();
     var again = new ArrayList<Unconfirmed.Change>();
     var left = new HashSet<String>();
@@ -225,7 +235,7 @@ final class RepeatPolicy {
         if (!verdicts.kept(Position.START.at(change.intent().key())).isEmpty()) {
           verdicts.kept(change);
         }
-      } else if (decideRepeat(change, why, needsOperator.test(change.intent().key()))) {
+      } else if (decideRepeat(change, why, isAutomatic.test(change))) {
         again.addFirst(change);
       } else if (!change.intent().onResume().equals("skip")) {
         left.add(node);
@@ -272,8 +282,8 @@ final class RepeatPolicy {
     throw new Rerun(changes.stream().map(Unconfirmed.Change::again).distinct().toList());
   }
 
-  private boolean decideRepeat(Unconfirmed.Change change, String why, boolean needsOperator) {
-    if (ledger.instructions().rerun() || change.intent().onResume().equals("rerun") && !needsOperator) {
+  private boolean decideRepeat(Unconfirmed.Change change, String why, boolean isAutomatic) {
+    if (ledger.instructions().rerun() || isAutomatic) {
       return true;
     }
     boolean again = false;
@@ -291,16 +301,26 @@ final class RepeatPolicy {
     return again;
   }
 
+  private static boolean isRepeatable(Unconfirmed.Change change) {
+    return change.intent().onResume().equals("rerun");
+  }
+
+  /** Whether it is a command of the user that exited with 0. The library knows which of its commands report a failure only in their output. */
+  private static boolean isOwnSuccess(Unconfirmed.Change change) {
+    return !change.intent().where().startsWith(Library.PREFIX) && exitStatus(change).equals(Optional.of(0));
+  }
+
+  private static Optional<Integer> exitStatus(Unconfirmed.Change change) {
+    var answer = change.answer() instanceof Answer.Masked masked ? masked.shown() : change.answer();
+    return answer instanceof Answer.OfCommand command ? Optional.of(command.code()) : Optional.empty();
+  }
+
   /** {@code kv-2: ./start.sh ended with exit status 0 at 02:13}. */
   private static String shown(Unconfirmed.Change change) {
     var at = change.ended().atZone(ZoneId.systemDefault());
     var today = at.toLocalDate().equals(LocalDate.now(ZoneId.systemDefault()));
     return change.intent().node().map(node -> node + ": ").orElse("") + change.intent().title()
-        + ((change.answer() instanceof Answer.Masked masked
-            ? masked.shown()
-            : change.answer()) instanceof Answer.OfCommand command
-                ? " exited with status " + command.code()
-                : " completed")
+        + exitStatus(change).map(code -> " exited with status " + code).orElse(" completed")
         + " at " + (today ? TIME : DAY).format(at);
   }
 

@@ -18,6 +18,7 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Globals;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.Cause;
+import dev.upg.run.event.ClusterStatus.Option;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
@@ -32,6 +33,8 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -61,6 +64,7 @@ public final class Run implements Stoppable {
   private final NodeFailures nodeFailures = new NodeFailures();
   private volatile Optional<Diagnostic> failure = Optional.empty();
   private volatile Optional<String> waitingFor = Optional.empty();
+  private volatile List<Option> options = List.of();
   private Optional<InterruptedChanges> interruptedChanges = Optional.empty();
   private volatile Optional<FinalHealthCheck> lastCheck = Optional.empty();
 
@@ -84,12 +88,12 @@ public final class Run implements Stoppable {
     this.questions = new Questions(run, operator);
     this.pause = new Pause(run);
     this.window = new WindowCheck(run, pause, schedule);
-    this.gates = new HealthGates(run, new Marks(program.bound().program().module()));
+    this.gates = new HealthGates(run);
     this.permit = new ChangePermit(cluster.permission(), gates);
     this.executor = new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause, window),
         operator.onFailure());
     this.context = new Context(program, run,
-        new LiveEffects(run, permit::mayChange, gates.marks()::impact, gates.marks()::target), executor);
+        new LiveEffects(run, permit::mayChange, gates::target), executor);
   }
 
   /** Runs to the end; failures are told as events. Never throws for what a playbook or a host does. */
@@ -138,6 +142,13 @@ public final class Run implements Stoppable {
       return recording.aborting() ? Outcome.ABORTED : Outcome.SUCCEEDED;
     } catch (Failure failure) {
       waitingFor = failure.unanswered().filter(any -> isAllElseWell(failure));
+      var lost = program.bound().addresses().entrySet().stream()
+          .filter(node -> ledger.jobs().isLost(node.getValue()) && !ledger.isGivenUp(node.getKey()))
+          .map(Map.Entry::getKey).toList();
+      // Several nodes that are unreachable at once are more likely cut off than dead.
+      options = Stream
+          .concat(failure.resumeOption().stream(), lost.stream().filter(any -> lost.size() == 1).map(Option::givingUp))
+          .toList();
       failed(nodeFailures.beside(failure.diagnostic()));
       return Outcome.FAILED;
     } catch (Stopped stopped) {
@@ -238,14 +249,16 @@ public final class Run implements Stoppable {
     return reporter.hideSecrets(text);
   }
 
-  /** What ended the run, with secrets masked; empty when it succeeded. */
-  public Optional<Cause> cause() {
-    return failure.map(diagnostic -> Cause.of(diagnostic).masked(reporter::hideSecrets));
+  /** The last entry of this process, with secrets masked. */
+  public Entry.Ended ended(Outcome outcome) {
+    var cause = failure.map(diagnostic -> Cause.of(diagnostic).masked(reporter::hideSecrets));
+    return new Entry.Ended(clock.now(), outcome.name().toLowerCase(Locale.ROOT), cause.map(Cause::title).orElse(""),
+        cause, waitingFor, options);
   }
 
-  /** The name of the {@code confirm} that the run stopped at, if nothing else went wrong. */
-  public Optional<String> waitingFor() {
-    return waitingFor;
+  /** Whether a setting stays as the run has set it, because a node was given up. */
+  public boolean hasAbandonedSettings() {
+    return ledger.history().givenUp().values().stream().anyMatch(node -> !node.notRestored().isEmpty());
   }
 
   private void failed(Diagnostic diagnostic) {
@@ -266,7 +279,7 @@ public final class Run implements Stoppable {
 
   private FinalReport report() {
     return new FinalReport(program.bound(), ledger, recording, cluster.practice().isEmpty(), permit.clusterLost(),
-        waitingFor);
+        waitingFor, options);
   }
 
   private Outcome end(Outcome outcome, Instant start) {

@@ -4,8 +4,8 @@ import dev.upg.language.value.Quantities;
 import dev.upg.machines.clock.DailyWindow;
 import dev.upg.machines.clock.TimeText;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.StatusReader;
 import dev.upg.run.state.Ledger;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -75,7 +75,7 @@ public final class Schedule {
 
   /** What precedes the first loop may already take servers down, so {@code --node-time} applies to it too. */
   Optional<String> lackOfTime(Instant now, List<Entry> earlier) {
-    return window.filter(any -> !DownNodes.any(earlier)).flatMap(hours -> {
+    return window.filter(any -> !StatusReader.of(earlier).isAnyDown()).flatMap(hours -> {
       var name = "The maintenance window (" + hours + ") ";
       var left = hours.closes(now).map(end -> Duration.between(now, end));
       return left.isEmpty()

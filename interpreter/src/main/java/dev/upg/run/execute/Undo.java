@@ -120,7 +120,7 @@ final class Undo {
     var where = OpenScope.of(scope).node().map(node -> " on " + node).orElse("");
     var name = scope.enterText().isEmpty() ? scope.shown() : scope.enterText();
     var givenUp = scope.node().filter(ledger::isGivenUp);
-    givenUp.ifPresent(node -> ledger.notRestored(node, OpenScope.of(scope).text()));
+    givenUp.ifPresent(node -> ledger.notRestored(node, OpenScope.of(scope).whole()));
     if (givenUp.isEmpty() && !questions.answer("`" + name + "`" + where
         + " was set earlier in this run and can't be restored automatically.\nWas it restored manually, or is it no longer needed?")
         .orElse(false)) {

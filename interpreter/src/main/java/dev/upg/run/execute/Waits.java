@@ -40,8 +40,7 @@ final class Waits {
     if (polling.returned().isPresent()) {
       return polling.returned();
     }
-    ledger.verdicts().gate(frame.position(), polling.condition(),
-        held ? Entry.Gate.Verdict.HELD : Entry.Gate.Verdict.FAILED);
+    frame.verdict(wait.condition(), held ? Entry.Gate.Verdict.HELD : Entry.Gate.Verdict.FAILED);
     if (held) {
       return Optional.empty();
     }
@@ -81,7 +80,7 @@ final class Waits {
       return polling.run();
     } catch (Failure failure) {
       if (failure.isJudgement() && wait.repeating().isEmpty()) {
-        ledger.verdicts().gate(frame.position(), polling.condition(), Entry.Gate.Verdict.FAILED);
+        frame.verdict(wait.condition(), Entry.Gate.Verdict.FAILED);
       }
       throw failure;
     }

@@ -151,7 +151,7 @@ final class WindowCheck {
         .anyMatch(branch -> history.verdict(branch.parent()).isPresent())) {
       return Optional.of("this loop handles a failure");
     }
-    var down = DownNodes.of(history, ledger.status(),
+    var down = ledger.status().down(
         key -> key.items().stream().allMatch(item -> loop.isUnder(item) || history.isFinished(item)));
     return down.isEmpty() ? Optional.empty() : Optional.of(Names.of(down) + " may be down");
   }

@@ -1,6 +1,9 @@
 package dev.upg.run.journal;
 
+import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.run.event.Cause;
+import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.json.JsonField;
 import java.time.Instant;
 import java.util.Collections;
@@ -70,25 +73,23 @@ public sealed interface Entry {
    * @param within the place of the innermost wait or ensure, which settles it by running again
    * @param comment the script's opening comment. {@code what} is one line, so it doesn't show where the comment ends
    * @param request the fingerprint of what is sent; formats 1 and 2 have none
-   * @param impact what the {@code @disrupts} marks say of it; empty if they say nothing
+   * @param meaning what it does to its server
    * @param target the node that the marked function was called for, which needn't be the loop's
    */
   record Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
       List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
-      Optional<String> request, Optional<Impact> impact, Optional<String> target) implements Entry {
-    public enum Impact { DISRUPTIVE, HARMLESS }
-
+      Optional<String> request, ChangeMeaning meaning, Optional<String> target) implements Entry {
     public Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
         List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
         Optional<String> request) {
       this(at, key, node, what, where, job, accept, timeoutMillis, onResume, within, comment, request,
-          Optional.empty(), Optional.empty());
+          ChangeMeaning.UNKNOWN, Optional.empty());
     }
 
     /** The same change at another place. */
     public Intent moved(Place to, Optional<Place> settledBy) {
       return new Intent(at, to, node, what, where, job, accept, timeoutMillis, onResume, settledBy, comment, request,
-          impact, target);
+          meaning, target);
     }
 
     /** In one line: the comment that a script begins with, else all of it. */
@@ -225,6 +226,10 @@ public sealed interface Entry {
     /** The edited playbook has the command at another place. */
     public static final String MOVED = "moved";
 
+    boolean neverRan() {
+      return is(NEVER_TOLD) || is(NEVER_STARTED);
+    }
+
     boolean is(String reason) {
       return why.equals(reason);
     }
@@ -234,9 +239,21 @@ public sealed interface Entry {
    * A check ({@code wait until}, {@code require} or {@code ensure}) gave its verdict on the changes before it.
    *
    * @param condition as written, for people
+   * @param meaning what it shows if it holds
    * @param probes the fingerprints of the probes on which it failed
    */
-  record Gate(Instant at, Place place, String condition, Verdict verdict, List<String> probes) implements Entry {
+  record Gate(Instant at, Place place, String condition, CheckMeaning meaning, Verdict verdict,
+      List<String> probes) implements Entry {
+    /** The same check with a later verdict. */
+    public Gate revised(Instant now, Verdict later) {
+      return new Gate(now, place, condition, meaning, later, List.of());
+    }
+
+    /** Whether it has found the servers of its work up. The checks of a scope are about its setting. */
+    boolean findsUp() {
+      return verdict == Verdict.HELD && meaning.suggestsUp() && !place.isOfScope();
+    }
+
     public enum Verdict {
       HELD, FAILED,
       /** It held, but a scope around it is left before the end of its block. */
@@ -296,11 +313,13 @@ public sealed interface Entry {
    * @param why the title of the failure; empty when it succeeded
    * @param cause that failure with its facts; older journals have none
    * @param waitingFor the name of the {@code confirm} that nobody could answer, if nothing else went wrong
+   * @param options what else leads past the failure
    */
   record Ended(Instant at, String outcome, String why, Optional<Cause> cause,
-      Optional<String> waitingFor) implements Entry {
+      Optional<String> waitingFor,
+      @JsonField(written = JsonField.Written.IF_SET) List<ClusterStatus.Option> options) implements Entry {
     public Ended(Instant at, String outcome, String why) {
-      this(at, outcome, why, Optional.empty(), Optional.empty());
+      this(at, outcome, why, Optional.empty(), Optional.empty(), List.of());
     }
   }
 }

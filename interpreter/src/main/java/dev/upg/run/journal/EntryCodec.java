@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.upg.run.json.RecordCodec;
 import java.util.List;
@@ -45,7 +46,7 @@ final class EntryCodec {
     if (kind == null) {
       throw new IllegalArgumentException("unknown entry type `" + json.path(KIND).asText() + "`");
     }
-    return CODEC.read(json, kind);
+    return CODEC.read(OlderFormats.withMeaning((ObjectNode) json, kind), kind);
   }
 
   /** The format's version in a first line; empty when it isn't one. */

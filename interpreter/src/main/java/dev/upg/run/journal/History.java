@@ -1,5 +1,7 @@
 package dev.upg.run.journal;
 
+import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.run.journal.Entry.Intent;
 import dev.upg.run.journal.Step.Part;
 import java.util.ArrayList;
@@ -163,6 +165,17 @@ public final class History {
                   .flatMap(item -> item.getValue().stream())
                   .anyMatch(key -> key.isUnder(check) || key.isBefore(check) && answers.containsKey(key));
         }).toList();
+  }
+
+  /** Whether a check waits for a server to be gone: by its own meaning, or because it directly follows a stop and isn't about health. */
+  public synchronized boolean provesStopped(Entry.Gate gate) {
+    return gate.meaning() == CheckMeaning.STOPPED
+        || (gate.meaning() != CheckMeaning.HEALTHY && intents.values().stream()
+            .filter(change -> change.key().branch().equals(gate.place().branch())
+                && (change.key().isBefore(gate.place()) || change.key().isUnder(gate.place())))
+            .reduce((earlier, later) -> later)
+            .filter(change -> change.meaning().kind() == ChangeMeaning.Kind.STOPS && !change.meaning().isMarked())
+            .isPresent());
   }
 
   public synchronized List<Entry.Gate> unsure(Place block) {

@@ -324,6 +324,7 @@ final class HistoryReader {
 
   private void comeBackTo(Place place) {
     history.done.removeIf(place::isUnder);
+    place.around(Step.Statement.class::isInstance).forEach(statement -> history.answers.remove(statement.outcome()));
   }
 
   /** The run has to reach a place again, with the scopes around it in force, and with what was checked in them. */
@@ -349,16 +350,16 @@ final class HistoryReader {
       boolean isConcerned = judged.held() && gate.isUnder(body) && place.isUnder(gate.branch()) && !place.isUnder(gate)
           && !gate.after(body.depth()).isOfScope();
       return isConcerned && (!history.isActedOn(gate)
-          || !place.isBefore(gate) && history.intents.keySet().stream().anyMatch(key -> key.isUnder(gate)))
-              ? lapsed(judged)
-              : judged;
+          || !history.provesStopped(judged.gate()) && !place.isBefore(gate)
+              && history.intents.keySet().stream().anyMatch(key -> key.isUnder(gate)))
+                  ? lapsed(judged)
+                  : judged;
     });
   }
 
   private History.Judged lapsed(History.Judged judged) {
     var gate = judged.gate();
     checkAgain(gate.place());
-    return new History.Judged(
-        new Entry.Gate(gate.at(), gate.place(), gate.condition(), Entry.Gate.Verdict.LAPSED, List.of()), judged.at());
+    return new History.Judged(gate.revised(gate.at(), Entry.Gate.Verdict.LAPSED), judged.at());
   }
 }

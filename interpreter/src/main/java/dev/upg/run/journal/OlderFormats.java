@@ -1,9 +1,13 @@
 package dev.upg.run.journal;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.upg.language.meaning.ChangeMeaning.Kind;
+import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.value.Value;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 
 /**
  * What journals of formats 1 and 2 lack. A resume appends entries of the current format to them.
@@ -15,11 +19,33 @@ import java.util.function.LongSupplier;
  * <li>Loops have no list, and an item is named by its printed form.
  * <li>Scopes have no record for {@code leave}. It is rebuilt from the recorded answers.
  * </ul>
+ *
+ * Up to 0.2.0, changes and checks have no meaning in format 3 either. They get the one that those releases guessed.
  */
 public final class OlderFormats {
   private static final String MASK = "<hidden>";
 
+  private static final Pattern VERB = Pattern
+      .compile("(?i)(?<![a-z])(?:(stop|shutdown|p?kill|killall|down|halt|poweroff)|start|restart|up)(?![a-z])");
+
   private OlderFormats() {}
+
+  static ObjectNode withMeaning(ObjectNode entry, Class<? extends Entry> kind) {
+    if (kind == Entry.Gate.class && !entry.has("meaning")) {
+      entry.put("meaning",
+          (entry.path("condition").asText().startsWith("not ") ? CheckMeaning.ABSENT : CheckMeaning.UNKNOWN).name());
+    } else if (kind == Entry.Intent.class && !entry.has("meaning")) {
+      var meaning = switch (entry.path("impact").asText()) {
+        case "DISRUPTIVE" -> Kind.STOPS;
+        case "HARMLESS" -> Kind.HARMLESS;
+        default -> VERB.matcher(entry.path("what").asText()).results()
+            .map(verb -> verb.group(1) == null ? Kind.STARTS : Kind.STOPS)
+            .reduce(Kind.UNKNOWN, (earlier, later) -> later);
+      };
+      entry.putObject("meaning").put("kind", meaning.name()).put("isMarked", entry.has("impact"));
+    }
+    return entry;
+  }
 
   static List<Entry> current(List<Entry> entries) {
     return format(entries) == JournalFile.FORMAT ? entries : entries.stream().map(OlderFormats::current).toList();

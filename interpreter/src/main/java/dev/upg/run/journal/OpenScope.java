@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A scope that was entered and not put back.
@@ -51,6 +52,13 @@ public record OpenScope(String shown, Optional<String> node, Map<String, String>
   public String brief() {
     var facts = leaveText.isEmpty() ? values(LONGEST) : List.of("restore " + leaveText);
     return line(enterText.isEmpty() ? shown : enterText, facts);
+  }
+
+  /** For a setting that only the operator can restore: its texts, or else the call, with every saved value. */
+  public String whole() {
+    return line(enterText.isEmpty() ? shown : enterText,
+        Stream.concat(Stream.of("restore " + leaveText).filter(any -> !leaveText.isEmpty()),
+            values(Integer.MAX_VALUE).stream()).toList());
   }
 
   private List<String> values(int longest) {

@@ -62,6 +62,11 @@ public record Place(List<Step> steps) implements Comparable<Place> {
     return new Place(all);
   }
 
+  /** The key under which the end of the statement here is recorded. No effect has it, because a block has only statements. */
+  public Place outcome() {
+    return then(Step.Part.ELSE).then(new Step.Effect(0));
+  }
+
   public int depth() {
     return steps.size();
   }
@@ -130,6 +135,12 @@ public record Place(List<Step> steps) implements Comparable<Place> {
   /** The places on the way here that end with such a step, the outermost first. */
   public List<Place> around(Predicate<Step> kind) {
     return IntStream.range(0, depth()).filter(at -> kind.test(steps.get(at))).mapToObj(at -> first(at + 1)).toList();
+  }
+
+  /** The names of the functions on the way here. */
+  public List<String> calls() {
+    return steps.stream().flatMap(step -> step instanceof Step.Call call ? Stream.of(call.function()) : Stream.empty())
+        .toList();
   }
 
   public List<Place> items() {

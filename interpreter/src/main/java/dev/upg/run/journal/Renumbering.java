@@ -153,7 +153,8 @@ public record Renumbering(Map<Place, Place> places, Collection<Place> again, Col
         new Entry.ScopeLeft(e.at(), to.apply(e.place()), e.shown(), e.completed(), e.succeeded());
       case Entry.Rescued e -> new Entry.Rescued(e.at(), to.apply(e.place()), e.text());
       case Entry.Dropped e -> new Entry.Dropped(e.at(), to.apply(e.place()), e.why());
-      case Entry.Gate e -> new Entry.Gate(e.at(), to.apply(e.place()), e.condition(), e.verdict(), e.probes());
+      case Entry.Gate e ->
+        new Entry.Gate(e.at(), to.apply(e.place()), e.condition(), e.meaning(), e.verdict(), e.probes());
       case Entry.Planned e -> new Entry.Planned(e.at(), to.apply(e.place()), e.nodes());
       case Entry.Revised e -> new Entry.Revised(e.at(), e.identity(), e.secrets(), e.places(), e.again(),
           e.unsure().stream().map(to).toList(), e.replacedFiles());

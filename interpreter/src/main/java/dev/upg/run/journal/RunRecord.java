@@ -33,11 +33,13 @@ import java.util.stream.Stream;
  * @param edited completed changes that were edited and not repeated
  * @param cause the failure that ended its last process, if the journal has it
  * @param waitingFor the {@code confirm} that its last process stopped at, if nothing else went wrong
+ * @param options what else leads past its failure
  */
 public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> processes, State state, Instant last,
     String why, List<NodeRecord> nodes, List<OpenScope> scopes, List<Entry.Intent> cut, List<Entry.Skipped> skipped,
     List<GivenAnswer> answers, Optional<String> waits, boolean stopping, boolean isIncomplete, ClusterStatus status,
-    List<Entry.GivenUp> givenUp, List<Entry.Edited> edited, Optional<Cause> cause, Optional<String> waitingFor) {
+    List<Entry.GivenUp> givenUp, List<Entry.Edited> edited, Optional<Cause> cause, Optional<String> waitingFor,
+    List<ClusterStatus.Option> options) {
 
   /** Before the name of a secret parameter among the facts of a run. */
   public static final String SECRET = "secret ";
@@ -132,7 +134,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
         stopping && state == State.RUNNING, isIncomplete, status.status(held, Map.of()),
         List.copyOf(history.givenUp().values()), List.copyOf(history.edited().values()),
         ended.flatMap(Entry.Ended::cause).filter(any -> !held),
-        ended.flatMap(Entry.Ended::waitingFor).filter(any -> !held));
+        ended.flatMap(Entry.Ended::waitingFor).filter(any -> !held), ended.map(Entry.Ended::options).orElse(List.of()));
   }
 
   /** What was entered and not put back: each with its node and its old values, as far as they are known. */
@@ -168,7 +170,8 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
 
   /** What the operator can type to continue it or to end it. */
   public List<Command> commands() {
-    return Command.toContinue(resume(), state == State.FAILED ? Command.FIX_FIRST : "", abort(), waitingFor);
+    return Command.toContinue(resume(), state == State.FAILED ? Command.FIX_FIRST : "", abort(),
+        ClusterStatus.Option.of(waitingFor, options));
   }
 
   /** The state of each node in words, by name. */

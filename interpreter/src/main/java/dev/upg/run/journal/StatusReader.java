@@ -1,6 +1,7 @@
 package dev.upg.run.journal;
 
 import dev.upg.language.diagnostic.Names;
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Health;
 import dev.upg.run.event.ClusterStatus.State;
@@ -29,6 +30,7 @@ public final class StatusReader {
   /** Settings that only a given-up node could have restored. */
   private final Set<String> abandoned = new LinkedHashSet<>();
   private final LoopsLeft loops = new LoopsLeft();
+  private final Stops stops = new Stops();
   private Optional<Health> health = Optional.empty();
 
   /** The keys of the changes that may have reached a node, once for each attempt. */
@@ -45,7 +47,7 @@ public final class StatusReader {
     private boolean isGivenUp;
     /** The changes of its work that were made or cut, by key, once for each attempt. */
     private final List<Place> changes = new ArrayList<>();
-    /** Those of unknown impact that no check has followed. */
+    /** The unmarked ones that may have taken it down, and that no check has followed. */
     private final List<Place> unchecked = new ArrayList<>();
     /** The disruptive ones that no health check has followed, also in loops that came to their end. */
     private final List<Place> disruptions = new ArrayList<>();
@@ -57,17 +59,18 @@ public final class StatusReader {
     private Optional<String> version = Optional.empty();
     private boolean changedSince;
 
-    private State state(boolean isRunning, boolean hasMoreToCome, boolean hasSettings) {
+    private State state(boolean isRunning, boolean hasMoreToCome, boolean hasSettings, boolean isStopped) {
       if (isGivenUp) {
         return State.GIVEN_UP;
       }
-      if (isDone && !hasMoreToCome && ((wasChanged && !isDisruptedSinceDone) || disruptions.isEmpty())) {
+      if (isDone && !hasMoreToCome
+          && ((wasChanged && !isDisruptedSinceDone) || (disruptions.isEmpty() && !isStopped))) {
         return State.DONE;
       }
       if (isRunning && isAtWork) {
         return State.IN_PROGRESS;
       }
-      if (!unchecked.isEmpty() || !disruptions.isEmpty()) {
+      if (!unchecked.isEmpty() || !disruptions.isEmpty() || isStopped) {
         return State.MAY_BE_DOWN;
       }
       if (!changes.isEmpty() || hasSettings) {
@@ -102,6 +105,7 @@ public final class StatusReader {
 
   public synchronized void on(Entry entry) {
     loops.take(entry);
+    stops.take(entry);
     if (entry instanceof Entry.Result result && result.key().isIn(Step.Part.ENTER)) {
       set.add(result.key());
     }
@@ -114,16 +118,13 @@ public final class StatusReader {
         abandoned.addAll(dead.notRestored());
       }
       case Entry.Intent intent -> changed(intent);
-      // A negated condition typically waits for a server to be down.
-      case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD && !gate.place().isOfScope()
-          && !gate.condition().startsWith("not ") ->
+      case Entry.Gate gate when gate.findsUp() ->
         worker(gate.place()).ifPresent(node -> node.unchecked.clear());
       case Entry.Result result when worker(result.key()).isEmpty() -> nodes.values().forEach(node -> {
         node.isChanged |= node.changes.removeIf(result.key()::equals);
         node.unchecked.removeIf(key -> key.equals(result.key()) && key.items().isEmpty());
       });
-      case Entry.Dropped dropped when dropped.is(Entry.Dropped.NEVER_TOLD)
-          || dropped.is(Entry.Dropped.NEVER_STARTED) -> {
+      case Entry.Dropped dropped when dropped.neverRan() -> {
         sent.remove(dropped.place());
         nodes.values().forEach(
             node -> Stream.of(node.changes, node.unchecked, node.disruptions)
@@ -162,7 +163,7 @@ public final class StatusReader {
     var key = intent.key();
     sent.add(key);
     key.itemNames().filter(nodes::containsKey).skip(key.isOfScope() ? 0 : 1).forEach(name -> node(name).hasSent = true);
-    boolean isDisruptive = intent.impact().equals(Optional.of(Entry.Intent.Impact.DISRUPTIVE));
+    boolean isDisruptive = intent.meaning().equals(ChangeMeaning.DISRUPTS);
     // What a scope sets and restores takes no node down, unless it is marked.
     if (key.isOfScope() && !isDisruptive) {
       return;
@@ -174,8 +175,9 @@ public final class StatusReader {
         var target = intent.target().map(nodes::get).orElse(node);
         target.disruptions.add(key);
         target.isDisruptedSinceDone = true;
-      } else if (intent.impact().isEmpty()) {
+      } else if (intent.meaning().mayTakeDown()) {
         node.unchecked.add(key);
+        node.isDisruptedSinceDone |= intent.meaning().takesDown();
       }
       node.changedSince = true;
     });
@@ -229,6 +231,21 @@ public final class StatusReader {
         .map(Map.Entry::getKey).toList();
   }
 
+  /** The same with the servers that unmarked commands have stopped, and without the nodes that were given up. */
+  public synchronized List<String> down(Predicate<Place> by) {
+    return Stream.concat(disrupted(by).stream().filter(name -> !isGivenUp(name)), stops.by(by, this::isGivenUp))
+        .distinct().toList();
+  }
+
+  /** Whether there is one of those, or a node whose work was cut off after an unchecked change. */
+  public synchronized boolean isAnyDown() {
+    return !down(key -> true).isEmpty() || !mayBeDown().stream().allMatch(this::isGivenUp);
+  }
+
+  private boolean isGivenUp(String name) {
+    return state(name, false) == State.GIVEN_UP;
+  }
+
   public synchronized List<String> mayBeDown() {
     return nodes.keySet().stream()
         .filter(name -> Set.of(State.MAY_BE_DOWN, State.GIVEN_UP).contains(state(name, false))).toList();
@@ -252,7 +269,9 @@ public final class StatusReader {
 
   private State state(String name, boolean isRunning) {
     boolean hasSettings = scopes.values().stream().anyMatch(scope -> scope.node().filter(name::equals).isPresent());
-    return nodes.containsKey(name) ? nodes.get(name).state(isRunning, loops.has(name), hasSettings) : State.NOT_TOUCHED;
+    return nodes.containsKey(name)
+        ? nodes.get(name).state(isRunning, loops.has(name), hasSettings, stops.has(name))
+        : State.NOT_TOUCHED;
   }
 
   /** @param isRunning whether a process works on the run */

@@ -48,6 +48,9 @@ final class PlannedEffects implements Effects {
       foresight.tell(new PlanItem.Change(node, text, Optional.empty(), Optional.empty(), Optional.empty(),
           effect.timeout(), foresight.choice()));
     }
+    if (site.meaning(at, effect::programs).takesDown()) {
+      site.node().ifPresent(foresight.restarted()::add);
+    }
     var name = node + ": " + shortened(text);
     foresight.changed(name);
     foresight.report(name);

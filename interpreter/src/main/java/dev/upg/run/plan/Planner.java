@@ -1,6 +1,5 @@
 package dev.upg.run.plan;
 
-import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.EnterNames;
 import dev.upg.language.check.PositionCalls;
 import dev.upg.language.diagnostic.Code;
@@ -34,7 +33,7 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Step;
 import dev.upg.run.plan.PlanItem.Block;
 import dev.upg.run.plan.PlanItem.Remark;
-
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +46,8 @@ import java.util.function.Supplier;
  * can only be foreseen: a wait is taken to come true, a requirement to be met, a way to be taken as things are now.
  */
 final class Planner implements Interpreter {
+  private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+
   private final Program program;
   private final RunServices run;
   private final Reporter reporter;
@@ -77,15 +78,6 @@ final class Planner implements Interpreter {
   @Override
   public <T> Traced<T> traced(Supplier<T> work) {
     return foresight.traced(work);
-  }
-
-  @Override
-  public Value call(CheckedFunction function, List<Value> arguments, Expression.Call call, Frame frame,
-      Supplier<Value> body) {
-    if (function.declaration().doc().lines().anyMatch("@disrupts"::equals)) {
-      frame.node().ifPresent(foresight.restarted()::add);
-    }
-    return body.get();
   }
 
   @Override
@@ -365,7 +357,10 @@ final class Planner implements Interpreter {
         .span().text())).orElse("rerun"))).orElse(Map.of());
   }
 
-  /** In a plan it is asked once, and taken to come true. */
+  /**
+   * It is checked once, and taken to come true, unless it is false before any change. Then the plan waits as the run would, if that is short.
+   * A probe that waits longer returns what it would if nothing changed.
+   */
   private Optional<Value> waitUntil(WaitUntil wait, Frame frame) {
     var polling = foresight.traced(() -> new Polling(wait, frame));
     var looked = foresight.traced(() -> {
@@ -378,7 +373,10 @@ final class Planner implements Interpreter {
     });
     var since = looked.since().or(polling::since);
     boolean isKnown = polling.value().wasAnswered() && looked.value().isPresent();
-    var holds = isKnown ? looked.value() : Optional.<Boolean>empty();
+    boolean isFalse = looked.value().equals(Optional.of(false)) && since.or(foresight::way).isEmpty()
+        && wait.repeating().isEmpty();
+    boolean waits = isFalse && polling.value().timeout().compareTo(LONGEST_WAIT) <= 0;
+    var holds = waits ? Optional.of(polling.value().run()) : looked.value().filter(any -> isKnown);
     foresight.block(
         nudges -> new PlanItem.Wait(reporter.hideSecrets(polling.value().condition()), polling.value().text(),
             frame.isInLibrary(),
@@ -388,6 +386,9 @@ final class Planner implements Interpreter {
             ? Optional.<Value>empty()
             : foresight.onWay(Optional.of(since.orElse("its condition is checked")),
                 () -> frame.run(wait.repeating().get().body())));
-    return Optional.empty();
+    if (waits && !holds.get() && wait.otherwise().isEmpty()) {
+      throw polling.value().timedOut();
+    }
+    return wait.otherwise().filter(any -> waits ? !holds.get() : isFalse && frame.looks()).flatMap(frame::run);
   }
 }

@@ -1,8 +1,6 @@
 package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
-import dev.upg.run.event.Cause;
-import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.GroupLoops;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.History;
@@ -22,7 +20,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -126,13 +123,6 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
   Set<String> changedNodes() throws IOException {
     return file.entries().stream().filter(Entry.Intent.class::isInstance).map(Entry.Intent.class::cast)
         .map(Entry.Intent::node).flatMap(Optional::stream).collect(Collectors.toSet());
-  }
-
-  /** The last entry: how the run ended. */
-  void end(RunEvent.Outcome outcome, Optional<Cause> cause, Optional<String> waitingFor, Instant now)
-      throws IOException {
-    recording.journal().keep(new Entry.Ended(now, outcome.name().toLowerCase(Locale.ROOT),
-        cause.map(Cause::title).orElse(""), cause, waitingFor));
   }
 
   @Override

@@ -250,7 +250,7 @@ public final class RunSession {
     fencing.ifPresent(stored -> stored.attach(run));
     var outcome = observer.execute(run);
     try {
-      journal.end(outcome, run.cause(), run.waitingFor(), clock.now());
+      journal.recording().journal().keep(run.ended(outcome));
     } catch (IOException e) {
       front.error("Can't write the run's result to its journal: " + FileErrors.reason(e)
           + (e instanceof StoreException
@@ -260,7 +260,7 @@ public final class RunSession {
     observer.ended();
     return switch (outcome) {
       case SUCCEEDED -> RunResult.SUCCEEDED;
-      case ABORTED -> RunResult.ABORTED;
+      case ABORTED -> run.hasAbandonedSettings() ? RunResult.PARTLY_RESTORED : RunResult.ABORTED;
       case FAILED -> RunResult.FAILED;
       case STOPPED -> RunResult.STOPPED;
     };

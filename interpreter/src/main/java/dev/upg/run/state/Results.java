@@ -103,6 +103,18 @@ public final class Results {
         Optional.of(purpose.owner()), Optional.of(purpose.use())));
   }
 
+  /** Records how a statement has ended: with what it returned, if anything. A resume keeps that as long as it would keep a probe's answer. */
+  public void ended(Position statement, Optional<Value> returned) {
+    probed(statement.place().outcome(), request("", "outcome", List.of()), statement.purpose(),
+        new Answer.OfValue(new Value.Items(returned.stream().toList())));
+  }
+
+  /** The value that it returned, or no value; empty if the statement is to run. */
+  public Optional<List<Value>> outcome(Position statement) {
+    return ledger.history().answer(statement.place().outcome()).flatMap(this::value)
+        .map(list -> ((Value.Items) list).values());
+  }
+
   /** A completed change with this request, whose statement an edit has removed. */
   public Optional<Entry.Intent> removed(Request request) {
     var history = ledger.history();

@@ -1,5 +1,6 @@
 package dev.upg.run.state;
 
+import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
@@ -43,12 +44,12 @@ public final class Verdicts {
   }
 
   /** What a gate says of the changes before it. One that is only gone through again says nothing new. */
-  public void gate(Position gate, String condition, Entry.Gate.Verdict verdict) {
+  public void gate(Position gate, String condition, CheckMeaning meaning, Entry.Gate.Verdict verdict) {
     if (!gate.recorded()) {
       return;
     }
     var probed = takeProbes(gate.place().branch());
-    ledger.write(now -> new Entry.Gate(now, gate.place(), hideSecrets.apply(condition), verdict,
+    ledger.write(now -> new Entry.Gate(now, gate.place(), hideSecrets.apply(condition), meaning, verdict,
         verdict == Entry.Gate.Verdict.FAILED ? probed : List.of()));
     if (verdict == Entry.Gate.Verdict.FAILED) {
       unmet(gate);
@@ -80,11 +81,11 @@ public final class Verdicts {
   }
 
   /** The same of a {@code require} that holds, which a run that goes on asks again on its way. */
-  public void met(Position gate, String condition) {
+  public void met(Position gate, String condition, CheckMeaning meaning) {
     boolean isKnown = ledger.history().verdict(gate.place()).equals(Optional.of(Entry.Gate.Verdict.HELD))
         && ledger.history().isActedOn(gate.place());
     if (!isKnown && (ledger.history().hasGates() || ledger.mayHaveChangedBeside(gate))) {
-      gate(gate, condition, Entry.Gate.Verdict.HELD);
+      gate(gate, condition, meaning, Entry.Gate.Verdict.HELD);
     }
   }
 

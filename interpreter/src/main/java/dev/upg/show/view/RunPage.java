@@ -174,7 +174,7 @@ public final class RunPage {
                   : ", like Ctrl-C")));
     }
     if (record.state().canGoOn() && !record.isResumable()) {
-      return List.of(record.waitingFor().map(Command.AGAIN::approving).orElse(Command.AGAIN));
+      return Command.AGAIN.with(ClusterStatus.Option.of(record.waitingFor(), List.of()));
     }
     return canGoOn()
         ? record.commands()

@@ -8,7 +8,7 @@ import dev.upg.language.source.Lines;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
-import dev.upg.lint.command.CommandText;
+import dev.upg.language.command.CommandText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

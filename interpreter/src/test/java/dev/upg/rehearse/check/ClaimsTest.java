@@ -2,6 +2,8 @@ package dev.upg.rehearse.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.meaning.ChangeMeaning.Kind;
 import dev.upg.practice.PracticeState;
 import dev.upg.rehearse.Violation;
 import dev.upg.rehearse.plan.Baseline;
@@ -9,7 +11,6 @@ import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.State;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.Entry.Intent.Impact;
 import dev.upg.run.journal.Place;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,9 +22,9 @@ import org.junit.jupiter.api.Test;
 
 /** False statements that only a bug in upg can produce. {@code InvariantsTest} has those that a playbook can cause. */
 final class ClaimsTest {
-  private static final Entry.Intent RESTART = change("0[kv-1]/0#0", "restart", Impact.DISRUPTIVE);
-  private static final Entry.Intent COPY = change("0[kv-1]/1#0", "copy", Impact.HARMLESS);
-  private static final Entry.Intent SET = change("1/scope0/enter/0#0", "set", Impact.HARMLESS);
+  private static final Entry.Intent RESTART = change("0[kv-1]/0#0", "restart", Kind.STOPS);
+  private static final Entry.Intent COPY = change("0[kv-1]/1#0", "copy", Kind.HARMLESS);
+  private static final Entry.Intent SET = change("1/scope0/enter/0#0", "set", Kind.HARMLESS);
   private static final Entry ENTERED = new Entry.ScopeEntered(Instant.EPOCH, Place.parse("1/scope0"), Optional.empty(),
       "paused()", Map.of(), Optional.empty());
 
@@ -83,9 +84,9 @@ final class ClaimsTest {
     return new PracticeState(List.of(new PracticeState.Server("kv-1", "1.0", true, starts)), Map.of(), true, 0);
   }
 
-  private static Entry.Intent change(String key, String what, Impact impact) {
+  private static Entry.Intent change(String key, String what, Kind kind) {
     return new Entry.Intent(Instant.EPOCH, Place.parse(key), Optional.of("kv-1"), what, "a.upg:1", Optional.empty(),
-        List.of(), 0, "ask", Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(impact),
+        List.of(), 0, "ask", Optional.empty(), Optional.empty(), Optional.empty(), new ChangeMeaning(kind, true),
         Optional.empty());
   }
 }

@@ -2,6 +2,7 @@ package dev.upg.run.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.language.meaning.CheckMeaning;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +16,11 @@ final class RefusedWorkTest {
   private static final Place ITEM = Place.parse("1[a]");
   private static final Place STOP = Place.parse("1[a]/3#0");
   private static final Entry PREPARED = intent(Place.parse("1[a]/0#0"));
-  private static final Entry HEALTHY = new Entry.Gate(AT, Place.parse("1[a]/1"), "healthy", Entry.Gate.Verdict.HELD,
+  private static final Entry HEALTHY = new Entry.Gate(AT, Place.parse("1[a]/1"), "healthy", CheckMeaning.HEALTHY,
+      Entry.Gate.Verdict.HELD,
       List.of());
-  private static final Entry LEADS = new Entry.Gate(AT, Place.parse("1[a]/2"), "not leads", Entry.Gate.Verdict.FAILED,
+  private static final Entry LEADS = new Entry.Gate(AT, Place.parse("1[a]/2"), "not leads", CheckMeaning.ABSENT,
+      Entry.Gate.Verdict.FAILED,
       List.of("leader"));
 
   @ParameterizedTest

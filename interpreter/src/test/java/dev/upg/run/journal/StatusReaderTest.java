@@ -2,6 +2,7 @@ package dev.upg.run.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Node;
 import dev.upg.run.event.ClusterStatus.State;
@@ -23,7 +24,8 @@ class StatusReaderTest {
     begin("web-1");
     change("1[web-1]/0#0", "web-1");
     assertEquals(State.MAY_BE_DOWN, state("web-1"));
-    entries.add(new Entry.Gate(AT, Place.parse("1[web-1]/1"), "healthy(node)", Entry.Gate.Verdict.HELD, List.of()));
+    entries.add(new Entry.Gate(AT, Place.parse("1[web-1]/1"), "healthy(node)", CheckMeaning.HEALTHY,
+        Entry.Gate.Verdict.HELD, List.of()));
     assertEquals(State.UNFINISHED, state("web-1"));
     change("1[web-1]/2#0", "web-1");
     assertEquals(State.MAY_BE_DOWN, state("web-1"));
@@ -38,15 +40,17 @@ class StatusReaderTest {
     change("1[web-1]/0/body/0#0", "web-1");
     entries.add(new Entry.Result(AT, Place.parse("1[web-1]/0/body/0#0"), new Answer.OfCommand(0, "", "", false)));
     entries.add(
-        new Entry.Gate(AT, Place.parse("1[web-1]/0/body/1"), "healthy(node)", Entry.Gate.Verdict.FAILED, List.of()));
-    entries.add(new Entry.Gate(AT, Place.parse("1[web-1]/0/scope0/leave/1"), "level() == before",
+        new Entry.Gate(AT, Place.parse("1[web-1]/0/body/1"), "healthy(node)", CheckMeaning.HEALTHY,
+            Entry.Gate.Verdict.FAILED, List.of()));
+    entries.add(new Entry.Gate(AT, Place.parse("1[web-1]/0/scope0/leave/1"), "level() == before", CheckMeaning.HEALTHY,
         Entry.Gate.Verdict.HELD, List.of()));
-    entries.add(new Entry.Gate(AT, Place.parse("1[web-1]/0/scope0/enter/1"), "level() == steady",
+    entries.add(new Entry.Gate(AT, Place.parse("1[web-1]/0/scope0/enter/1"), "level() == steady", CheckMeaning.HEALTHY,
         Entry.Gate.Verdict.HELD, List.of()));
     assertEquals(List.of(State.MAY_BE_DOWN, 1),
         List.of(state("web-1"), Unconfirmed.of(entries).before(Place.parse("1[web-1]/0/body/1")).size()));
     entries
-        .add(new Entry.Gate(AT, Place.parse("1[web-1]/0/body/1"), "healthy(node)", Entry.Gate.Verdict.HELD, List.of()));
+        .add(new Entry.Gate(AT, Place.parse("1[web-1]/0/body/1"), "healthy(node)", CheckMeaning.HEALTHY,
+            Entry.Gate.Verdict.HELD, List.of()));
     assertEquals(List.of(), Unconfirmed.of(entries).before(Place.parse("1[web-1]/0/body/2")));
   }
 

@@ -2,6 +2,7 @@ package dev.upg.run.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.language.meaning.CheckMeaning;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +91,8 @@ final class UnconfirmedTest {
   }
 
   private void held(String gate) {
-    entries.add(new Entry.Gate(AT, Place.parse(gate), "healthy(node)", Entry.Gate.Verdict.HELD, List.of()));
+    entries.add(new Entry.Gate(AT, Place.parse(gate), "healthy(node)", CheckMeaning.HEALTHY, Entry.Gate.Verdict.HELD,
+        List.of()));
   }
 
   private void changed(String key) {

@@ -76,7 +76,7 @@ public final class Recorded {
         settings,
         Optional.of(new ClusterStatus.Health(at(94), Optional.of(false),
             "replica.all(other -> cluster.alive(other)): false for replica-10")),
-        ClusterStatus.Command.toContinue("upg resume", ClusterStatus.Command.FIX_FIRST, "upg abort", Optional.empty()),
+        ClusterStatus.Command.toContinue("upg resume", ClusterStatus.Command.FIX_FIRST, "upg abort", List.of()),
         settings);
   }
 

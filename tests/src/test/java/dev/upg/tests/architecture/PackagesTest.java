@@ -48,10 +48,12 @@ final class PackagesTest {
           type:
           value:
           check: diagnostic source tree type value
+          command: source tree
+          meaning: check command source tree type
           library: check diagnostic parse source tree
           compile: check diagnostic library parse source tree
           format: diagnostic parse source
-          lint: check diagnostic source tree type value
+          lint: check command diagnostic meaning source tree type value
           clock:
           host: clock
           shell: clock host
@@ -69,16 +71,16 @@ final class PackagesTest {
           bind: check diagnostic host inventory source tree type value vault
           json: diagnostic source
           event: clock diagnostic host json source value
-          journal: clock diagnostic event json value
+          journal: clock diagnostic event json meaning value
           store: clock host journal postgres
           lock: clock host
           revision: check journal source tree type
-          state: clock event host journal value
-          effect: clock diagnostic event host journal source state tree value
-          eval: bind check clock diagnostic effect event host journal source state tree type value
+          state: clock event host journal meaning value
+          effect: clock command diagnostic event host journal meaning source state tree value
+          eval: bind check clock command diagnostic effect event host journal meaning source state tree type value
           builtin: dolphindb effect eval host http state value
-          execute: bind check clock diagnostic effect eval event host journal revision source state tree type value
-          plan: bind check clock diagnostic effect eval event host journal source state tree value
+          execute: bind check clock diagnostic effect eval event host journal meaning revision source state tree type value
+          plan: bind check clock diagnostic effect eval event host journal meaning source state tree value
           worstcase: bind check effect eval source tree type value
           session: bind builtin check clock compile diagnostic effect eval event execute host journal library lock plan revision source state store tree value worstcase
           practice: clock diagnostic dolphindb host local parse shell source
@@ -87,7 +89,7 @@ final class PackagesTest {
           report: diagnostic json source
           runreport: clock diagnostic event evidence journal json report
           notify: diagnostic event journal
-          rehearse: bind builtin check clock diagnostic effect eval event evidence execute host inventory journal json local practice report runreport session shell source tree type value view
+          rehearse: bind builtin check clock diagnostic effect eval event evidence execute host inventory journal json local meaning practice report runreport session shell source tree type value view
           cases: ansible bind builtin check clock compile diagnostic eval event evidence execute host inventory journal library report source state tree value vault
           lsp: check compile diagnostic format inventory library lint parse source tree type worstcase
           """);

@@ -27,6 +27,7 @@ import dev.upg.run.journal.RunRecord;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.FrontEnd;
 import dev.upg.run.session.RunRequest;
+import dev.upg.run.session.RunResult;
 import dev.upg.run.session.RunSession;
 import dev.upg.tests.resume.Exit.Status;
 import java.io.ByteArrayOutputStream;
@@ -127,7 +128,8 @@ final class Upg {
         Optional.empty(),
         store);
     var hosts = new Hosts(cluster, store.invocation(), clock);
-    return Status.valueOf(new RunSession(request, NATIVES, () -> hosts, file -> file, clock, front).execute().name());
+    var result = new RunSession(request, NATIVES, () -> hosts, file -> file, clock, front).execute();
+    return result == RunResult.PARTLY_RESTORED ? Status.ABORTED : Status.valueOf(result.name());
   }
 
   /** What {@code upg show} says: the kill may have come after the end of the run. */

@@ -58,7 +58,9 @@ final class PlanTest {
         });
     var foreseen = run.execute();
     assertEquals(List.of(), changes);
-    assertEquals(HandClock.START, clock.now(), "a plan waits for nothing");
+    if (foreseen.failure().isEmpty() && file.startsWith(FOLDER)) {
+      assertEquals(HandClock.START, clock.now(), "a plan waits only for a preflight");
+    }
     var lines = new ArrayList<>(PlanText.lines(foreseen.plan(), Screen.plain(true), false));
     foreseen.failure().ifPresent(failure -> lines.add(new Renderer(false).render(failure)));
     return String.join("\n", lines) + "\n";

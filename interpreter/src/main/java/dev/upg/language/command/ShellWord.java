@@ -1,4 +1,4 @@
-package dev.upg.lint.command;
+package dev.upg.language.command;
 
 /**
  * A word of a command.

@@ -1,4 +1,4 @@
-package dev.upg.lint.flow;
+package dev.upg.language.meaning;
 
 import java.util.regex.Pattern;
 
@@ -6,7 +6,16 @@ import java.util.regex.Pattern;
 public enum Vocabulary {
   /** The server works. */
   UP("healthy|health|ready|up|alive|live|serving|serves|running|runs|active|ok|online|responds|answers|reachable|listening|open|synced|green|pong"),
-  /** The server is stopped. */
+  /** The server's process exists. */
+  RUNNING("running|runs|alive|up|listening|listens|reachable|responds|answers|pids?|process|processes"),
+  /** The same, as a value. */
+  PROCESS("pids?|process|processes"),
+  /** The server's process is gone. */
+  STOPPED("down|stopped|dead|gone|exited|inactive"),
+  /** Something that a running server does or has, and that a drain waits for. */
+  WORK("jobs?|tasks?|quer(y|ies)|requests?|connections?|clients?|sessions?|transactions?|backups?|compactions?|repairs?"
+      + "|(re)?balanc[a-z]*|migrations?|leaders?|primar(y|ies)|shards?|partitions?|pods?|lb|proxy|haproxy|pool|backends?"),
+  /** The server doesn't serve. */
   DOWN("down|stopped|dead|gone|exited|offline|drained|inactive|unhealthy"),
   /** Something is wrong, or not finished. */
   TROUBLE(

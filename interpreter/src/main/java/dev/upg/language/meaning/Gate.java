@@ -1,14 +1,14 @@
-package dev.upg.lint.flow;
+package dev.upg.language.meaning;
 
 /** How much a condition says about health, least first. */
 public enum Gate {
   NONE, NODE, CLUSTER;
 
-  Gate or(Gate other) {
+  public Gate or(Gate other) {
     return compareTo(other) >= 0 ? this : other;
   }
 
-  Gate and(Gate other) {
+  public Gate and(Gate other) {
     return compareTo(other) <= 0 ? this : other;
   }
 }

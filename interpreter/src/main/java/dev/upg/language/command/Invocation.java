@@ -1,4 +1,4 @@
-package dev.upg.lint.command;
+package dev.upg.language.command;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +46,11 @@ public record Invocation(List<String> words, boolean isPolled) {
       echoed = List.of("echo", "printf").contains(command.program())
           ? String.join(" ", words.subList(1, words.size()))
           : "";
+      // What is written to a file can be a setting, as in `echo 0 > weight`.
+      if (!echoed.isEmpty()) {
+        command.redirects().stream().filter(redirect -> redirect.operator().equals(">"))
+            .forEach(redirect -> words.add(fill.apply(redirect.target().text())));
+      }
       if (!input.isBlank()) {
         words.add(input);
       }

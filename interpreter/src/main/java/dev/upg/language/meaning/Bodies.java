@@ -1,4 +1,4 @@
-package dev.upg.lint.flow;
+package dev.upg.language.meaning;
 
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;

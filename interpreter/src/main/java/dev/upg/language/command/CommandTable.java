@@ -1,10 +1,11 @@
-package dev.upg.lint.command;
+package dev.upg.language.command;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,13 +17,18 @@ import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
-/** What lint knows about commands: a project's patterns, then those of {@code lint/commands.txt}. */
+/** What upg knows about commands: a project's patterns for lint, then those of {@code language/commands.txt}. */
 public final class CommandTable {
   public static final CommandTable BUILT_IN = new CommandTable(Map.of());
 
   /** The sections of the table, which describes them. */
   public enum Trait {
-    DISRUPTS, HARMLESS, CHECKS, PRINTS, LISTS, SHALLOW, EXITS_ZERO, CLUSTER_WIDE, ONE_SERVER, INSTALLS, DELAYED, ALL_AT_ONCE, FINALIZES, STATELESS, TEMPORARY, PERMANENT;
+    DISRUPTS, HARMLESS, CHECKS, PRINTS, LISTS, SHALLOW, EXITS_ZERO, CLUSTER_WIDE, ONE_SERVER, INSTALLS, DELAYED, ALL_AT_ONCE, FINALIZES, STATELESS, TEMPORARY, PERMANENT, STOPS, STARTS, DRAINS, DESTROYS, AUXILIARY, LIVENESS;
+
+    /** Those that a project can add patterns to. */
+    public static List<Trait> configurable() {
+      return List.copyOf(EnumSet.range(DISRUPTS, PERMANENT));
+    }
 
     public String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -62,12 +68,12 @@ public final class CommandTable {
 
   public boolean is(Trait trait, Invocation command) {
     var rivals = switch (trait) {
-      case DISRUPTS, HARMLESS -> Set.of(Trait.DISRUPTS, Trait.HARMLESS);
+      case DISRUPTS, HARMLESS, AUXILIARY -> Set.of(Trait.DISRUPTS, Trait.HARMLESS, Trait.AUXILIARY);
       case CLUSTER_WIDE, ONE_SERVER -> Set.of(Trait.CLUSTER_WIDE, Trait.ONE_SERVER);
       default -> Set.of(trait);
     };
-    return matching(command).filter(row -> rivals.contains(row.trait())).findFirst().filter(row -> row.trait() == trait)
-        .isPresent();
+    return matching(command).filter(row -> rivals.contains(row.trait())).findFirst()
+        .filter(row -> row.trait() == trait || (row.trait() == Trait.AUXILIARY && trait == Trait.HARMLESS)).isPresent();
   }
 
   private Stream<Row> matching(Invocation command) {
@@ -122,7 +128,7 @@ public final class CommandTable {
     }
 
     private static String text() {
-      try (var in = Objects.requireNonNull(CommandTable.class.getResourceAsStream("/lint/commands.txt"))) {
+      try (var in = Objects.requireNonNull(CommandTable.class.getResourceAsStream("/language/commands.txt"))) {
         return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r", "");
       } catch (IOException e) {
         throw new UncheckedIOException(e);

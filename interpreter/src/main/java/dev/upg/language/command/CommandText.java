@@ -1,4 +1,4 @@
-package dev.upg.lint.command;
+package dev.upg.language.command;
 
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;

@@ -1,4 +1,4 @@
-package dev.upg.lint.command;
+package dev.upg.language.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

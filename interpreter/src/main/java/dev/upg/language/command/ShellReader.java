@@ -1,7 +1,7 @@
-package dev.upg.lint.command;
+package dev.upg.language.command;
 
-import dev.upg.lint.command.ShellCommand.Joint;
-import dev.upg.lint.command.ShellCommand.Redirect;
+import dev.upg.language.command.ShellCommand.Joint;
+import dev.upg.language.command.ShellCommand.Redirect;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,13 +15,16 @@ import java.util.regex.Pattern;
  * the words of compound commands, as POSIX has them; what it doesn't know it takes for words, so that nothing makes it fail.
  */
 final class ShellReader {
+  /** Substitutions that are nested deeper aren't read. */
+  private static final int DEEPEST = 32;
   private static final Set<String> CONDITIONS = Set.of("if", "elif", "while", "until");
   private static final Pattern ASSIGNMENT = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*\\+?=");
   private static final Set<String> OPENERS = Set.of("then", "else", "do", "{", "}", "fi", "done", "esac");
 
   private final Scanner scanner;
   private final List<ShellCommand> found;
-  private final boolean substituted;
+  /** How many substitutions are around the text. */
+  private final int depth;
   private final Deque<String> cases = new ArrayDeque<>();
   private List<ShellWord> words = new ArrayList<>();
   private List<Redirect> redirects = new ArrayList<>();
@@ -31,13 +34,13 @@ final class ShellReader {
   private int loops;
 
   ShellReader(String text) {
-    this(new Scanner(text, 0, text.length()), new ArrayList<>(), false);
+    this(new Scanner(text, 0, text.length()), new ArrayList<>(), 0);
   }
 
-  private ShellReader(Scanner scanner, List<ShellCommand> found, boolean substituted) {
+  private ShellReader(Scanner scanner, List<ShellCommand> found, int depth) {
     this.scanner = scanner;
     this.found = found;
-    this.substituted = substituted;
+    this.depth = depth;
   }
 
   List<ShellCommand> read() {
@@ -47,7 +50,8 @@ final class ShellReader {
         case Scanner.Redirection(var operator, var target) -> redirects.add(new Redirect(operator, target));
         case Scanner.Word(var word, var inner) -> {
           word(word);
-          inner.forEach(part -> new ShellReader(part, found, true).read());
+          inner.stream().filter(part -> depth < DEEPEST)
+              .forEach(part -> new ShellReader(part, found, depth + 1).read());
         }
       }
     }
@@ -105,7 +109,7 @@ final class ShellReader {
 
   private void end(Joint joint) {
     if (!words.isEmpty()) {
-      found.add(new ShellCommand(words, redirects, before, joint, condition || negated, loops, substituted));
+      found.add(new ShellCommand(words, redirects, before, joint, condition || negated, loops, depth > 0));
     }
     words = new ArrayList<>();
     redirects = new ArrayList<>();

@@ -1,2 +1,2 @@
 /** The texts of commands as a shell reads them, each word with its place in the playbook. */
-package dev.upg.lint.command;
+package dev.upg.language.command;

@@ -1,4 +1,4 @@
-package dev.upg.lint.command;
+package dev.upg.language.command;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A pattern of {@link CommandTable}. The head of {@code lint/commands.txt} has the syntax. */
+/** A pattern of {@link CommandTable}. The head of {@code language/commands.txt} has the syntax. */
 final class CommandPattern {
   private static final Pattern SPACE = Pattern.compile("\\s+");
   private static final Pattern FLAGS = Pattern.compile("-[A-Za-z]{2,}\\d*");

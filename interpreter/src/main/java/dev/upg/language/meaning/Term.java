@@ -1,7 +1,8 @@
-package dev.upg.lint.flow;
+package dev.upg.language.meaning;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.command.Invocation;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -12,8 +13,6 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TemplatePart;
-import dev.upg.lint.command.Invocation;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,7 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A part of a program, with the arguments of the calls that led to it. It lets a rule look through names and into the user's own
+ * A part of a program, with the arguments of the calls that led to it. It sees through names and into the user's own
  * functions. The library's functions stay closed: their marks and summaries describe them.
  */
 public final class Term {
@@ -59,7 +58,7 @@ public final class Term {
     return module;
   }
 
-  boolean hasArguments() {
+  public boolean hasArguments() {
     return !arguments.isEmpty();
   }
 
@@ -140,7 +139,7 @@ public final class Term {
   }
 
   /** What a name stands for, by one {@code let} or argument. */
-  Optional<Term> definition() {
+  public Optional<Term> definition() {
     return !(node instanceof Expression.NameUse use) ? Optional.empty() : switch (declaration()) {
       case Statement.Let let -> Optional.of(at(let.value()));
       case Parameter ignored -> Optional.ofNullable(arguments.get(use.name()));
@@ -167,15 +166,33 @@ public final class Term {
     if (value.declaration() instanceof Declaration.Param param) {
       return param.defaultValue().map(value::at).orElse(value);
     }
-    return value.callee().flatMap(callee -> {
+    return value.result().map(Term::byDefault).orElse(value);
+  }
+
+  /** What this call returns, if the user's function does nothing else. */
+  Optional<Term> result() {
+    return callee().flatMap(callee -> {
       var body = Bodies.statements(callee.node);
       return body.size() == 1 && body.getFirst() instanceof Statement.Return back
           ? back.value().map(callee::at)
           : Optional.empty();
-    }).map(Term::byDefault).orElse(value);
+    });
   }
 
-  Optional<Boolean> truth() {
+  /** The expression of the lambda that this stands for. */
+  public Term lambdaBody() {
+    var value = value();
+    return value.node instanceof Expression.Lambda lambda ? value.at(lambda.body()) : value;
+  }
+
+  /** Whether this calls such a function, directly or not, also through the library. */
+  public boolean reaches(Predicate<CheckedFunction> isWanted) {
+    return Children.any(node, part -> at(part).called()
+        .filter(function -> isWanted.test(function) || of(function.declaration(), function.module()).reaches(isWanted))
+        .isPresent());
+  }
+
+  public Optional<Boolean> truth() {
     return value().node instanceof Expression.BoolLiteral literal ? Optional.of(literal.value()) : Optional.empty();
   }
 
@@ -261,7 +278,7 @@ public final class Term {
   }
 
   /** Whether this compares the item of a loop with that of a lambda or another loop, as in {@code other.name != node.name}. */
-  boolean comparesNodes(BinaryOperator operator, Foreach loop) {
+  public boolean comparesNodes(BinaryOperator operator, Foreach loop) {
     if (!(node instanceof Expression.Binary binary) || binary.operator() != operator) {
       return false;
     }

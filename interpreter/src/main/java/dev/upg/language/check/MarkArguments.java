@@ -1,0 +1,97 @@
+package dev.upg.language.check;
+
+import dev.upg.language.diagnostic.Spelling;
+import dev.upg.language.type.Type.RecordOf;
+import dev.upg.language.value.Quantities;
+import dev.upg.language.value.Version;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Checks the arguments of a function's marks.
+ *
+ * @param written all of its marks, valid or not
+ */
+record MarkArguments(CheckedFunction function, Marks written) {
+  private static final int MANY = Integer.MAX_VALUE;
+
+  private enum Type { NODE, FUNCTION, DURATION, PARAMETER, FIELD, VERSION, TEXT }
+
+  /** @param rest the type of every argument after the first */
+  private record Form(String usage, int least, int most, Type first, Type rest) {}
+
+  private static Form form(Mark.Kind kind) {
+    return switch (kind) {
+      case DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, INTERNAL -> new Form("", 0, 0, Type.TEXT, Type.TEXT);
+      case GATE -> new Form(" [node]", 0, 1, Type.NODE, Type.NODE);
+      case COVERS -> new Form(" PARAMETER[.FIELD], …", 1, MANY, Type.FIELD, Type.FIELD);
+      case UNDO, SCOPE, LEADER_LAST -> new Form(" NAME", 1, 1, Type.FUNCTION, Type.FUNCTION);
+      case TAKES -> new Form(" DURATION", 1, 1, Type.DURATION, Type.DURATION);
+      case LEAST -> new Form(" PARAMETER DURATION", 2, 2, Type.PARAMETER, Type.DURATION);
+      case KEEPS -> new Form(" PARAMETER", 1, 1, Type.PARAMETER, Type.PARAMETER);
+      case AFTER -> new Form(" NAME, …", 1, MANY, Type.FUNCTION, Type.FUNCTION);
+      case NEEDS -> new Form(" NAME, … [for GROUP, …]", 1, MANY, Type.FUNCTION, Type.FUNCTION);
+      case VERSIONS -> new Form(" PARAMETER FROM [TO]", 2, 3, Type.PARAMETER, Type.VERSION);
+      case DEPRECATED -> new Form(" [use NAME] WHY", 1, MANY, Type.TEXT, Type.TEXT);
+    };
+  }
+
+  Optional<Marks.Mistake> mistake(Mark mark) {
+    var form = form(mark.kind());
+    var name = mark.kind().word();
+    var words = mark.words();
+    var title = "Invalid arguments for `@" + name + "`";
+    if (words.size() < form.least() || words.size() > form.most()) {
+      return Optional
+          .of(new Marks.Mistake(name, mark.rest(), title, "@" + name, "expected `@" + name + form.usage() + "`"));
+    }
+    return IntStream.range(0, words.size()).boxed()
+        .flatMap(at -> problem(at == 0 ? form.first() : form.rest(), words.get(at))
+            .map(label -> new Marks.Mistake(name, mark.rest(), title, words.get(at), label)).stream())
+        .findFirst();
+  }
+
+  private Optional<String> problem(Type type, String word) {
+    return switch (type) {
+      case TEXT -> Optional.empty();
+      case NODE -> unless(word.equals("node"), "expected `node` or nothing");
+      case DURATION -> unless(Quantities.duration(word).isPresent(), "expected a duration like `30s`");
+      case VERSION -> unless(isVersion(word), "expected a version like `2.5.0`");
+      case PARAMETER -> among(function.parameters().stream().map(parameter -> parameter.name().text()), word,
+          "not a parameter of `" + function.signature().name() + "`");
+      case FIELD -> written.isClusterGate() || written.isNodeGate()
+          ? among(coverable(), word, "expected `none`, or for a cluster's gate a parameter or its field")
+          : Optional.of("needs `@gate` on the same function");
+      case FUNCTION -> among(Stream.concat(Stream.of(function.module()), function.module().uses().values().stream())
+          .flatMap(module -> module.functions().keySet().stream()), word,
+          "not defined in this module or any module it uses");
+    };
+  }
+
+  private Stream<String> coverable() {
+    return Stream.concat(Stream.of("none"),
+        function.signature().parameters().stream().filter(any -> !written.isNodeGate())
+            .flatMap(parameter -> Stream.concat(Stream.of(parameter.name()), parameter.type() instanceof RecordOf record
+                ? record.fields().stream().map(field -> parameter.name() + "." + field.name())
+                : Stream.empty())));
+  }
+
+  private static Optional<String> unless(boolean isValid, String problem) {
+    return isValid ? Optional.empty() : Optional.of(problem);
+  }
+
+  private static Optional<String> among(Stream<String> names, String word, String problem) {
+    var known = names.distinct().toList();
+    return known.contains(word) ? Optional.empty() : Optional.of(Spelling.label(word, known, problem));
+  }
+
+  private static boolean isVersion(String word) {
+    try {
+      Version.parse(word);
+      return true;
+    } catch (IllegalArgumentException invalid) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,65 @@
+package dev.upg.language.check;
+
+import dev.upg.language.diagnostic.Spelling;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The marks of one function.
+ *
+ * @param all the valid ones
+ * @param mistakes the others. They are errors only for lint, because releases have run such files
+ */
+public record Marks(List<Mark> all, List<Mistake> mistakes) {
+  /**
+   * A line that starts with {@code @} and is no valid mark.
+   *
+   * @param name of the mark as written, like {@code rest}
+   * @param word the part of its line that is wrong
+   */
+  public record Mistake(String name, String rest, String title, String word, String label) {}
+
+  static Marks parse(CheckedFunction function) {
+    var lines = function.declaration().doc().lines().filter(line -> line.startsWith("@"))
+        .map(line -> List.of((line.substring(1).strip() + " ").split("\\s+", 2))).toList();
+    var written = new ArrayList<Mark>();
+    var mistakes = new ArrayList<Mistake>();
+    for (var line : lines) {
+      var name = line.getFirst();
+      var rest = line.getLast().strip();
+      Mark.Kind.named(name).ifPresentOrElse(kind -> written.add(new Mark(kind, rest)),
+          () -> mistakes.add(new Mistake(name, rest, "Unknown mark `@" + name + "`", "@" + name,
+              Spelling.nearest(name, Stream.of(Mark.Kind.values()).map(Mark.Kind::word).toList())
+                  .map(near -> "did you mean `@" + near + "`?").orElse("not a mark"))));
+    }
+    var arguments = new MarkArguments(function, new Marks(written, List.of()));
+    var valid = new ArrayList<Mark>();
+    written.forEach(mark -> arguments.mistake(mark).ifPresentOrElse(mistakes::add, () -> valid.add(mark)));
+    return new Marks(List.copyOf(valid), List.copyOf(mistakes));
+  }
+
+  public Optional<Mark> get(Mark.Kind kind) {
+    return all.stream().filter(mark -> mark.kind() == kind).findFirst();
+  }
+
+  public boolean has(Mark.Kind kind) {
+    return get(kind).isPresent();
+  }
+
+  public boolean isClusterGate() {
+    return all.contains(new Mark(Mark.Kind.GATE, ""));
+  }
+
+  public boolean isNodeGate() {
+    return all.contains(new Mark(Mark.Kind.GATE, "node"));
+  }
+
+  /** The parameters and fields that a gate checks, if it says so. An invalid {@code @covers} covers nothing. */
+  public Optional<List<String>> covered() {
+    return mistakes.stream().anyMatch(mistake -> mistake.name().equals(Mark.Kind.COVERS.word()))
+        ? Optional.of(List.of())
+        : get(Mark.Kind.COVERS).map(mark -> mark.words().stream().filter(word -> !word.equals("none")).toList());
+  }
+}

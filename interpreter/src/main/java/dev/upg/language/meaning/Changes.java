@@ -1,0 +1,89 @@
+package dev.upg.language.meaning;
+
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Mark;
+import dev.upg.language.command.CommandTable;
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.Invocation;
+import dev.upg.language.library.Library;
+import dev.upg.language.meaning.ChangeMeaning.Kind;
+import dev.upg.language.source.SourceFile;
+import dev.upg.language.source.Span;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Classifies the changes of one program: by the marks of the functions around them, or else by the table of commands. Thread-safe. */
+public final class Changes {
+  /** If several marked functions are around a change, the first of these counts. */
+  private static final List<Map.Entry<Mark.Kind, Kind>> MARKS = List.of(Map.entry(Mark.Kind.DISRUPTS, Kind.STOPS),
+      Map.entry(Mark.Kind.STARTS, Kind.STARTS), Map.entry(Mark.Kind.DESTROYS, Kind.DESTROYS_DATA),
+      Map.entry(Mark.Kind.FINALIZES, Kind.FINALIZES), Map.entry(Mark.Kind.DRAINS, Kind.DRAINS));
+
+  private final List<CheckedFunction> marked;
+  /** The files in which only marked functions, and commands that the table knows, take a server down. */
+  private final Set<SourceFile> marking;
+
+  public Changes(CheckedModule playbook) {
+    marked = playbook.reachableFunctions().filter(function -> of(function).isPresent()).toList();
+    marking = marked.stream().filter(function -> function.marks().has(Mark.Kind.DISRUPTS))
+        .map(function -> function.declaration().span().file()).collect(Collectors.toSet());
+  }
+
+  /** What its marks say that a function does. */
+  public static Optional<Kind> of(CheckedFunction function) {
+    return MARKS.stream().filter(mark -> function.marks().has(mark.getKey())).map(Map.Entry::getValue).findFirst();
+  }
+
+  /**
+   * What the change at this place means.
+   *
+   * @param calls the names of the functions that led to the change. A namesake of a marked function counts too
+   * @param programs what the change runs
+   */
+  public ChangeMeaning of(List<String> calls, Span at, Supplier<List<Invocation>> programs) {
+    var declared = marked.stream()
+        .filter(function -> function.declaration().span().contains(at) || calls.contains(function.signature().name()))
+        .flatMap(function -> of(function).stream()).min(Comparator.naturalOrder());
+    if (declared.equals(Optional.of(Kind.STOPS)) || at.file().name().startsWith(Library.PREFIX)) {
+      return new ChangeMeaning(declared.orElse(Kind.HARMLESS), true);
+    }
+    var guess = new ChangeMeaning(of(programs.get(), CommandTable.BUILT_IN), false);
+    return guess.takesDown() ? guess : new ChangeMeaning(declared.orElse(guess.kind()), marking.contains(at.file()));
+  }
+
+  /** A script that starts a server after stopping one restarts it. */
+  private static Kind of(List<Invocation> script, CommandTable table) {
+    return script.stream().map(program -> of(program, table)).reduce((earlier, later) -> {
+      boolean bringsBack = later == Kind.STARTS || later == Kind.RESTARTS || later == Kind.REBOOTS;
+      if (earlier == Kind.STOPS && bringsBack) {
+        return later == Kind.STARTS ? Kind.RESTARTS : later;
+      }
+      return earlier.compareTo(later) <= 0 ? earlier : later;
+    }).orElse(Kind.UNKNOWN);
+  }
+
+  private static Kind of(Invocation program, CommandTable table) {
+    if (table.is(Trait.DISRUPTS, program)) {
+      return table.is(Trait.DELAYED, program)
+          ? Kind.REBOOTS
+          : table.is(Trait.STOPS, program) ? Kind.STOPS : Kind.RESTARTS;
+    }
+    return Stream.of(Map.entry(Trait.AUXILIARY, Kind.HARMLESS), Map.entry(Trait.STARTS, Kind.STARTS),
+        Map.entry(Trait.DESTROYS, Kind.DESTROYS_DATA), Map.entry(Trait.FINALIZES, Kind.FINALIZES))
+        .filter(row -> table.is(row.getKey(), program) && !table.is(Trait.PRINTS, program)).map(Map.Entry::getValue)
+        .findFirst()
+        .orElseGet(() -> drains(program, table) ? Kind.DRAINS : Kind.UNKNOWN);
+  }
+
+  /** A load balancer takes its command as one text, or in a URL, so the words are split further. */
+  public static boolean drains(Invocation program, CommandTable table) {
+    return table.is(Trait.DRAINS, new Invocation(List.of(program.text().split("[\\s=/]+", -1))));
+  }
+}
