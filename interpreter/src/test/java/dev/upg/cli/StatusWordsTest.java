@@ -373,6 +373,17 @@ class StatusWordsTest extends CommandsInFolder {
   }
 
   @Test
+  void aNodeWithASecondRoleIsPendingUntilThatLoopHasSeenIt() throws IOException {
+    write("hosts.ini", "[kv]\nkv-1\nkv-2\nkv-3\n[agents]\nkv-1\n[all:vars]\nansible_connection=local\n");
+    assertHas(play(HEAD.replace("3.. }", "3.. }\ngroup agents { nodes 1.. }"), """
+        foreach node in kv where node.name != "kv-3" { touch(node) }
+        require kv.is_empty()
+        foreach node in kv where node.name == "kv-3" { touch(node) }
+        foreach node in agents where healthy(node) { touch(node) }
+        """), "kv-1: pending", "kv-2: done");
+  }
+
+  @Test
   void aStoppedExporterTakesNoNodeDown() throws IOException {
     var out = play("foreach node in kv { remote node timeout 10s \"PATH=DIR systemctl stop node_exporter\" }\n");
     assertHas(out, "kv-1: unfinished");

@@ -206,7 +206,7 @@ final class InterruptedChanges {
 
   private Diagnostic told(Entry.Intent intent, String known) {
     var told = Diagnostic.failed(Code.UNSETTLED, "Can't tell whether a change was applied",
-        bound.program().unit().title().orElseThrow().span(), "this run was interrupted")
+        bound.program().unit().title().orElseThrow().span(), "its result was not recorded")
         .with(new Note("command", intent.title())).with(new Note("written in", intent.where()));
     told = intent.node().isPresent() ? told.with(new Note("node", intent.node().get())) : told;
     return known.isEmpty() ? told : told.with(new Note("known", known));

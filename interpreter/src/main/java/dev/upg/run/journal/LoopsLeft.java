@@ -15,21 +15,23 @@ public final class LoopsLeft {
   /** Before the place of a loop that takes a whole group, among the facts of a run; the group's name belongs to it. */
   public static final String FACT = "loop ";
 
+  /** After the name of the group, if the loop has a {@code where}. */
+  public static final String FILTERED = " where";
   private static final String NO_LIMIT = "none";
 
   /** By the place of each loop that was begun, or is sure to come, and wasn't left. */
   private final Map<Place, Set<String>> nodes = new LinkedHashMap<>();
   /** All that these loops had, also those that came to their end. */
   private final Map<Place, Set<String>> all = new HashMap<>();
-  /** The places of those that weren't begun. */
-  private final Set<Place> toCome = new HashSet<>();
+  /** The places of those that weren't begun, and whether each may leave nodes out. */
+  private final Map<Place, Boolean> toCome = new HashMap<>();
 
   void take(Entry entry) {
     switch (entry) {
       case Entry.Opened opened -> opened.facts().forEach((name, group) -> {
         if (name.startsWith(FACT)) {
-          planned(Place.parse(name.substring(FACT.length())), inLimit(opened.identity(), group));
-          toCome.add(Place.parse(name.substring(FACT.length())));
+          planned(Place.parse(name.substring(FACT.length())), inLimit(opened.identity(), group.replace(FILTERED, "")));
+          toCome.put(Place.parse(name.substring(FACT.length())), group.endsWith(FILTERED));
         }
       });
       case Entry.Planned loop -> {
@@ -37,7 +39,7 @@ public final class LoopsLeft {
         toCome.remove(loop.place());
       }
       // The changed playbook may have them elsewhere.
-      case Entry.Revised revised -> nodes.keySet().removeAll(toCome);
+      case Entry.Revised revised -> nodes.keySet().removeAll(toCome.keySet());
       case Entry.GivenUp node -> nodes.values().forEach(left -> left.remove(node.node()));
       case Entry.Done done -> done(done.place());
       case Entry.Dropped dropped when !dropped.is(Entry.Dropped.NEVER_TOLD) && !dropped.is(Entry.Dropped.ASKED_AGAIN)
@@ -93,7 +95,8 @@ public final class LoopsLeft {
 
   /** Whether every loop that was begun, or is sure to come, has come to the end of all its nodes but one. */
   boolean isEmptyBut(String node) {
-    return nodes.values().stream().flatMap(Set::stream).allMatch(node::equals);
+    return nodes.entrySet().stream().filter(loop -> !toCome.getOrDefault(loop.getKey(), false))
+        .flatMap(loop -> loop.getValue().stream()).allMatch(node::equals);
   }
 
   /** Whether a loop still has to come to the end of this node. */

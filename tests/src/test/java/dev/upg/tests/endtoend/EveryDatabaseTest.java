@@ -38,14 +38,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 final class EveryDatabaseTest {
-  /** The slowest come first, and change only some nodes. The models' whole upgrades run on a clock that skips waits, in other tests. */
-  private static final List<Database> DATABASES = List.of(new Database("kafka", "kafka-2", List.of()),
+  /**
+   * The quickest come first: JUnit queues the first four, which end the gate, and runs the others at once. The slow ones change only some nodes.
+   * The models' whole upgrades run on a clock that skips waits, in other tests.
+   */
+  private static final List<Database> DATABASES = List.of(new Database("patroni", "pg-2", List.of()),
+      new Database("zookeeper", "zk-2", List.of()), new Database("redis", "redis-2", List.of()),
+      new Database("etcd", "etcd-2", List.of()), new Database("kafka", "kafka-2", List.of()),
       new Database("cassandra", "cassandra-2", List.of("cassandra-2")),
       new Database("openmldb", "tablet-2", List.of("tablet-2", "apiserver-1")),
       new Database("pegasus", "replica-2", List.of("replica-2", "collector-1")),
-      new Database("dolphindb", "HActl44", List.of("host-2")), new Database("patroni", "pg-2", List.of()),
-      new Database("zookeeper", "zk-2", List.of()), new Database("redis", "redis-2", List.of()),
-      new Database("etcd", "etcd-2", List.of()));
+      new Database("dolphindb", "HActl44", List.of("host-2")));
   private static final int HEALTH_CHECKS = 120;
 
   @TempDir
