@@ -7,7 +7,6 @@ import dev.upg.Thorough;
 import dev.upg.practice.dolphindb.DolphindbSnapshot;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -19,8 +18,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 
@@ -30,7 +27,6 @@ import java.util.function.Predicate;
 @Timeout(2400)
 @Execution(ExecutionMode.CONCURRENT)
 class DolphindbFaultsTest {
-  private ExecutorService threads;
   private Future<End> oldLicense;
   private Future<End> undocumentedStep;
   private Future<End> oldPlugins;
@@ -49,30 +45,24 @@ class DolphindbFaultsTest {
 
   @BeforeAll
   void runs() {
-    threads = Executors.newFixedThreadPool(2);
-    oldLicense = threads.submit(() -> run("old-license", Map.of()));
-    undocumentedStep = threads.submit(() -> run("election", Map.of("allow_incompatible", false)));
-    oldPlugins = threads.submit(() -> {
+    oldLicense = new OnDemand<>(() -> run("old-license", Map.of()));
+    undocumentedStep = new OnDemand<>(() -> run("election", Map.of("allow_incompatible", false)));
+    oldPlugins = new OnDemand<>(() -> {
       try (var upgrade = DolphindbUpgrade.recent(3, "old-plugins")) {
         return new End(upgrade.run("upgrade.upg", Map.of()), upgrade.now());
       }
     });
-    noPlugins = threads.submit(() -> run("election", Map.of("plugin_archive", "")));
-    neverStarts = threads.submit(() -> run("never-starts=node43", Map.of("start_timeout", "2m")));
-    rolledBack = threads.submit(() -> run("never-starts=node43", Map.of("start_timeout", "2m", "roll_back", "yes")));
-    staysOut = threads.submit(() -> run("stays-out=HActl43", Map.of("start_timeout", "2m")));
-    stuckChunk = threads.submit(() -> run("stuck-chunk", Map.of("heal_timeout", "2m")));
-    recoveryFails = threads.submit(() -> run("recovery-fails", Map.of()));
-    nothingGetsBetter = threads.submit(() -> run("stuck-chunk", Map.of("stall_timeout", "2m")));
-    slowDataNode = threads.submit(() -> run("slow-data-node", Map.of(), event -> false, "host-1"));
-    election = threads.submit(() -> run("election", Map.of(), event -> false, "host-1"));
-    stop = threads.submit(() -> run("slow-data-node", Map.of(),
+    noPlugins = new OnDemand<>(() -> run("election", Map.of("plugin_archive", "")));
+    neverStarts = new OnDemand<>(() -> run("never-starts=node43", Map.of("start_timeout", "2m")));
+    rolledBack = new OnDemand<>(() -> run("never-starts=node43", Map.of("start_timeout", "2m", "roll_back", "yes")));
+    staysOut = new OnDemand<>(() -> run("stays-out=HActl43", Map.of("start_timeout", "2m")));
+    stuckChunk = new OnDemand<>(() -> run("stuck-chunk", Map.of("heal_timeout", "2m")));
+    recoveryFails = new OnDemand<>(() -> run("recovery-fails", Map.of()));
+    nothingGetsBetter = new OnDemand<>(() -> run("stuck-chunk", Map.of("stall_timeout", "2m")));
+    slowDataNode = new OnDemand<>(() -> run("slow-data-node", Map.of(), event -> false, "host-1"));
+    election = new OnDemand<>(() -> run("election", Map.of(), event -> false, "host-1"));
+    stop = new OnDemand<>(() -> run("slow-data-node", Map.of(),
         event -> event instanceof RunEvent.CommandStarted command && command.text().contains("stopDataNode")));
-  }
-
-  @AfterAll
-  void end() {
-    threads.shutdownNow();
   }
 
   @Test

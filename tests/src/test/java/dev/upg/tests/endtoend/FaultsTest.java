@@ -7,7 +7,6 @@ import dev.upg.Thorough;
 import dev.upg.practice.pegasus.model.PegasusSnapshot;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -21,8 +20,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 
@@ -32,7 +29,6 @@ import java.util.function.Predicate;
 @Timeout(900)
 @Execution(ExecutionMode.CONCURRENT)
 class FaultsTest {
-  private ExecutorService threads;
   private Future<End> neverStarts;
   private Future<End> stuckPartition;
   private Future<End> shellTimeout;
@@ -49,23 +45,17 @@ class FaultsTest {
 
   @BeforeAll
   void runs() {
-    threads = Executors.newFixedThreadPool(2);
-    neverStarts = threads.submit(() -> run("never-starts=replica-2", Map.of()));
-    stuckPartition = threads.submit(() -> run("stuck-partition", Map.of("heal_timeout", "5m")));
-    shellTimeout = threads.submit(() -> run("shell-timeout=replica-2", Map.of("drain_timeout", "2m")));
-    sshDrop = threads.submit(() -> run("ssh-drop=replica-2", Map.of()));
-    leaderChange = threads.submit(() -> run("leader-change=replica-2", Map.of()));
-    oldVersion = threads.submit(() -> run("old-version=replica-1", Map.of()));
-    flaps = threads.submit(() -> run("flaps=replica-1", Map.of("heal_timeout", "5m")));
-    learningStalls = threads.submit(() -> run("learning-stalls=replica-1", Map.of("heal_timeout", "5m")));
-    shellWarning = threads.submit(() -> run("shell-warning", Map.of(), event -> false, "replica-1"));
-    zookeeperLost = threads.submit(() -> run("zookeeper-lost=replica-1", Map.of(), event -> false, "replica-1"));
-    stop = threads.submit(() -> run("ssh-drop", Map.of(), FaultsTest::movesPrimaries));
-  }
-
-  @AfterAll
-  void end() {
-    threads.shutdownNow();
+    neverStarts = new OnDemand<>(() -> run("never-starts=replica-2", Map.of()));
+    stuckPartition = new OnDemand<>(() -> run("stuck-partition", Map.of("heal_timeout", "5m")));
+    shellTimeout = new OnDemand<>(() -> run("shell-timeout=replica-2", Map.of("drain_timeout", "2m")));
+    sshDrop = new OnDemand<>(() -> run("ssh-drop=replica-2", Map.of()));
+    leaderChange = new OnDemand<>(() -> run("leader-change=replica-2", Map.of()));
+    oldVersion = new OnDemand<>(() -> run("old-version=replica-1", Map.of()));
+    flaps = new OnDemand<>(() -> run("flaps=replica-1", Map.of("heal_timeout", "5m")));
+    learningStalls = new OnDemand<>(() -> run("learning-stalls=replica-1", Map.of("heal_timeout", "5m")));
+    shellWarning = new OnDemand<>(() -> run("shell-warning", Map.of(), event -> false, "replica-1"));
+    zookeeperLost = new OnDemand<>(() -> run("zookeeper-lost=replica-1", Map.of(), event -> false, "replica-1"));
+    stop = new OnDemand<>(() -> run("ssh-drop", Map.of(), FaultsTest::movesPrimaries));
   }
 
   @Test

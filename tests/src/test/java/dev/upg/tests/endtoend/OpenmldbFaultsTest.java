@@ -11,7 +11,6 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.journal.History;
 import dev.upg.run.state.Recording;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -23,8 +22,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 
@@ -34,7 +31,6 @@ import java.util.function.Predicate;
 @Timeout(1200)
 @Execution(ExecutionMode.CONCURRENT)
 class OpenmldbFaultsTest {
-  private ExecutorService threads;
   private Future<End> operationFails;
   private Future<End> recoveryFails;
   private Future<End> lags;
@@ -57,26 +53,20 @@ class OpenmldbFaultsTest {
 
   @BeforeAll
   void runs() {
-    threads = Executors.newFixedThreadPool(2);
-    rolledBack = threads.submit(() -> run(Map.of("start_timeout", "2m", "roll_back", "yes"), "never-starts"));
-    operationFails = threads.submit(() -> run(Map.of(), "op-fails=kAddReplicaOP"));
-    recoveryFails = threads.submit(() -> run(Map.of(), "op-fails"));
-    lags = threads.submit(() -> run(Map.of(), "lags"));
-    snapshots = threads.submit(() -> run(Map.of(), "makes-snapshots"));
-    neverRegisters = threads.submit(() -> run(Map.of("start_timeout", "2m"), "never-registers"));
-    failover = threads.submit(() -> run(Map.of(), "nameserver-failover"));
-    revived = threads.submit(() -> run(Map.of(), "mon-revives"));
-    stalePid = threads.submit(() -> run(Map.of("allow_single_replica", true), "stale-pid"));
-    failoverOff = threads.submit(() -> run(Map.of("allow_single_replica", true), "auto-failover-off"));
-    byTool = threads.submit(() -> run(Map.of("by", "tool"), "old-failure"));
-    tight = threads.submit(() -> run(Map.of("reserve", "900GiB"), "tight-memory"));
-    stop = threads.submit(() -> run(Map.of(), event -> event instanceof RunEvent.CommandStarted command
+    rolledBack = new OnDemand<>(() -> run(Map.of("start_timeout", "2m", "roll_back", "yes"), "never-starts"));
+    operationFails = new OnDemand<>(() -> run(Map.of(), "op-fails=kAddReplicaOP"));
+    recoveryFails = new OnDemand<>(() -> run(Map.of(), "op-fails"));
+    lags = new OnDemand<>(() -> run(Map.of(), "lags"));
+    snapshots = new OnDemand<>(() -> run(Map.of(), "makes-snapshots"));
+    neverRegisters = new OnDemand<>(() -> run(Map.of("start_timeout", "2m"), "never-registers"));
+    failover = new OnDemand<>(() -> run(Map.of(), "nameserver-failover"));
+    revived = new OnDemand<>(() -> run(Map.of(), "mon-revives"));
+    stalePid = new OnDemand<>(() -> run(Map.of("allow_single_replica", true), "stale-pid"));
+    failoverOff = new OnDemand<>(() -> run(Map.of("allow_single_replica", true), "auto-failover-off"));
+    byTool = new OnDemand<>(() -> run(Map.of("by", "tool"), "old-failure"));
+    tight = new OnDemand<>(() -> run(Map.of("reserve", "900GiB"), "tight-memory"));
+    stop = new OnDemand<>(() -> run(Map.of(), event -> event instanceof RunEvent.CommandStarted command
         && command.text().contains("ChangeLeader"), "old-failure"));
-  }
-
-  @AfterAll
-  void end() {
-    threads.shutdownNow();
   }
 
   @Test
