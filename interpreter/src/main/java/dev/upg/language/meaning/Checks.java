@@ -86,7 +86,7 @@ public final class Checks {
         default -> value(term.at(binary.left())).and(value(term.at(binary.right())));
       };
       case Expression.Conditional choice -> part.apply(choice.then()).or(part.apply(choice.otherwise()));
-      case Expression.Member member -> of(term.at(member.target()), true).named(member.name().text(), wanted);
+      case Expression.Member member -> value(term.at(member.target())).named(member.name().text(), wanted);
       case Expression.Index index -> part.apply(index.target());
       case Expression.Call call -> call(term, call, wanted);
       case Expression.RemoteCommand ignored -> new Check(CheckMeaning.UNKNOWN, ofAll ? Gate.CLUSTER : Gate.NODE);
@@ -128,18 +128,22 @@ public final class Checks {
           && isLiveness(probed.value().at(member.target())) ? check.showing(CheckMeaning.STOPPED, false) : check;
     }
     boolean isNothing = isZero || text.equals(Optional.of("")) || expected.node() instanceof Expression.NoneLiteral;
-    return isEqual && isNothing && isProcess(probed) ? check.showing(CheckMeaning.STOPPED, false) : check;
+    return isEqual && isNothing && listsProcesses(probed) ? check.showing(CheckMeaning.STOPPED, false) : check;
   }
 
-  /** Whether it is the process of a server, or a list or a count of them. */
-  private static boolean isProcess(Term term) {
+  /** Whether it is the process of a server, or a list or a count of running servers. */
+  private boolean listsProcesses(Term term) {
     var value = term.value();
-    if (value.calls("size", "trim") || value.node() instanceof Expression.Member) {
-      return isProcess(
-          value.node() instanceof Expression.Member member ? value.at(member.target()) : value.arguments().getFirst());
+    if (value.node() instanceof Expression.Member member) {
+      return isLiveness(value.at(member.target()));
     }
-    return (Vocabulary.PROCESS.names(value.calledName()) && !Vocabulary.WORK.names(value.calledName()))
-        || isLiveness(value);
+    if (value.calls("size", "trim")) {
+      return listsProcesses(value.arguments().getFirst());
+    }
+    if (value.calls("count", "where")) {
+      return deeper(true).of(value.arguments().getLast().lambdaBody(), false).meaning() == CheckMeaning.STOPPED;
+    }
+    return Vocabulary.PROCESS.names(value.calledName()) && !Vocabulary.WORK.names(value.calledName());
   }
 
   private static boolean isLiveness(Term term) {
@@ -149,8 +153,11 @@ public final class Checks {
             .anyMatch(program -> CommandTable.BUILT_IN.is(CommandTable.Trait.LIVENESS, program));
   }
 
-  /** {@code db.count(node -> not healthy(node)) == 0} is as good as its opposite. */
+  /** {@code db.count(node -> not healthy(node)) == 0} is as good as its opposite. A field's name says nothing here: {@code down} may be a count. */
   private Check value(Term term) {
+    if (term.value().node() instanceof Expression.Member member) {
+      return value(term.value().at(member.target()));
+    }
     var check = of(term, true);
     return !check.meaning().suggestsUp() && term.calls("count", "where")
         ? deeper(true).of(term.arguments().getLast().lambdaBody(), false)
@@ -170,11 +177,13 @@ public final class Checks {
         ? new Checks(true, depth).of(term.at(lambda.body()), wanted)
         : value(argument)).reduce(NONE, Check::and);
     if (term.calls("is_empty")) {
-      return wanted && isProcess(term.arguments().getFirst())
+      return wanted && listsProcesses(term.arguments().getFirst())
           ? check.showing(CheckMeaning.STOPPED, false)
           : new Check(check.meaning(), wanted ? check.gate() : Gate.NONE);
     }
-    return term.calls("all", "any") ? check : check.named(term.calledName(), wanted);
+    boolean isNamedState = function.filter(called -> called.signature().result() == Type.Simple.BOOL).isPresent()
+        && !term.calls("all", "any");
+    return isNamedState ? check.named(term.calledName(), wanted) : check;
   }
 
   private Check probe(Term call, CheckedFunction function, boolean wanted) {

@@ -33,6 +33,9 @@ final class MeaningTest {
       probe jobs_running(node: node) -> bool { return ask(node, "jobs") == "1" }
       probe over(node: node) -> bool { return not running(node) }
       probe pids(node: node) -> list<string> { return (probe node "db pids").lines }
+      record Ring { down: list<string>; running: bool }
+      probe ring(node: node) -> Ring { return Ring((probe node "db ring").lines, true) }
+      fun dead(ring: Ring) -> int { return ring.down.size() }
       let node = db[0]
       """;
 
@@ -52,6 +55,9 @@ final class MeaningTest {
       STOPPED | (probe node accept [0, 1] "pgrep db").code != 0
       STOPPED | (probe node accept [0, 3] "systemctl is-active db").code == 3
       STOPPED | healthy(db[1]) and not running(node)
+      STOPPED | db.count(one -> running(one)) == 0
+      STOPPED | db.where(one -> running(one)).is_empty()
+      STOPPED | not ring(node).running
       ABSENT  | drained(node)
       ABSENT  | not leads(node)
       ABSENT  | not healthy(node)
@@ -63,6 +69,9 @@ final class MeaningTest {
       HEALTHY | lagging(node) == false
       HEALTHY | not db.any(one -> not healthy(one))
       HEALTHY | healthy(node) and not leads(node)
+      HEALTHY | db.count(one -> stopped(one)) == 0
+      UNKNOWN | ring(node).down.is_empty()
+      UNKNOWN | dead(ring(node)) == 0
       UNKNOWN | odd(node)
       UNKNOWN | (probe node accept [0, 1] "pgrep db").code == 0
       UNKNOWN | not pids(node).is_empty()
