@@ -111,7 +111,9 @@ final class OpenmldbRun implements AutoCloseable {
     assertEquals(Outcome.FAILED, run.outcome(), run::toString);
     var advice = Pattern.compile(tablet + " is stopped: run `([^`]+)` in (/\\S+)").matcher(run.failure().toString());
     assertTrue(advice.find(), run::toString);
-    shell("cd " + advice.group(2) + " && " + advice.group(1));
+    // All hosts share this machine's process IDs, so on a busy one the tablet's may be in use again. start.sh exits with 0 even if it fails.
+    shell("cd " + advice.group(2) + " && if kill -0 \"$(cat bin/tablet.pid)\"; then rm bin/tablet.pid; fi && "
+        + advice.group(1) + " | grep 'Start tablet success'");
     return advice.group(1);
   }
 
