@@ -2,6 +2,7 @@ package dev.upg.tests.revision;
 
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.compile.Compiler;
+import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
@@ -46,6 +47,10 @@ final class EditedRun {
 
   final List<String> ran = new ArrayList<>();
   final List<String> told = new ArrayList<>();
+  /** The commands that upg has reported as the edited form of a completed one. */
+  final Set<String> countedAsDone = new HashSet<>();
+  /** Whether the last process has stopped to have an edit decided. */
+  boolean needsChoice;
   /** Commands that fail. */
   final Set<String> failing = new HashSet<>();
   /** The command right after whose beginning the process is killed. */
@@ -81,6 +86,7 @@ final class EditedRun {
     programs.add(program);
     ran.clear();
     told.clear();
+    needsChoice = false;
     isDead = false;
     var diagnostics = new Diagnostics();
     var bound = Binder.bind(program, InventoryReader.read(hosts, diagnostics), Map.of(), List.of(), diagnostics)
@@ -90,6 +96,9 @@ final class EditedRun {
         told.add(drifted.text());
       } else if (event instanceof RunEvent.Edited edit) {
         told.add(edit.text());
+        edit.nodes().forEach(node -> countedAsDone.add(node + " " + edit.now()));
+      } else if (event instanceof RunEvent.Failed failed) {
+        needsChoice = failed.diagnostic().code() == Code.DIVERGED;
       }
     }, new Operator("", question -> true, false, question -> {
       throw new Confirmation.CannotAsk("no terminal");

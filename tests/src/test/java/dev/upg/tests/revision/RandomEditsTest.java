@@ -2,11 +2,7 @@ package dev.upg.tests.revision;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.lifecycle.AfterContainer;
-import net.jqwik.api.lifecycle.BeforeContainer;
-
+import dev.upg.run.journal.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,10 +13,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AfterContainer;
+import net.jqwik.api.lifecycle.BeforeContainer;
 
 /**
- * Statements are inserted and removed at random between the processes of a run. No command is answered by the result of another one, and
- * none runs twice: the commands are those of a model that knows each by its name.
+ * Statements are inserted and removed at random between the processes of a run. No command is answered by the result of another one
+ * unless upg reports that, and none runs twice: the commands are those of a model that knows each by its name.
  */
 final class RandomEditsTest {
   private static final int PROCESSES = 4;
@@ -153,9 +153,16 @@ final class RandomEditsTest {
         var commands = Line.commands(lines);
         run.failing.add((random.nextBoolean() ? "n1 " : "n2 ") + commands.get(random.nextInt(commands.size())));
       }
+      run.run(playbook);
+      if (run.needsChoice && run.ran.isEmpty()) {
+        // A new loop stands where a finished one stood. upg can't know that it is another one.
+        run.edited = Entry.Edited.Choice.RERUN;
+        run.run(playbook);
+        run.edited = Entry.Edited.Choice.DEFAULT;
+      }
+      model.done.addAll(run.countedAsDone);
       model.ran = new ArrayList<>();
       boolean isOver = model.run(lines, "n1", run.failing.stream().findFirst().orElse(""));
-      run.run(playbook);
       story.append(playbook).append("failing: ").append(run.failing).append(", ran: ").append(run.ran).append("\n\n");
       assertEquals(model.ran, run.ran, story::toString);
       if (isOver) {
