@@ -37,7 +37,8 @@ public final class GroupLoops {
     for (int i = 0; i < statements.size(); i++) {
       var place = block.statement(i);
       switch (statements.get(i)) {
-        case Foreach loop when loop.items() instanceof Expression.NameUse name && program.groups().containsKey(name.name()) -> {
+        case Foreach loop when loop.items() instanceof Expression.NameUse name
+            && program.groups().containsKey(name.name()) -> {
           boolean isFirst = Purposes.maySend(loop.body(), program.module()) && changed.add(name.name());
           if (isFirst || loop.where().isEmpty()) {
             groups.put(place.place().toString(), name.name() + (loop.where().isEmpty() ? "" : LoopsLeft.FILTERED));

@@ -31,7 +31,8 @@ final class Matching {
   private final BitSet edited = new BitSet();
   private final Map<Integer, List<Integer>> candidates = new HashMap<>();
 
-  Matching(List<Statement> before, List<Statement> now) {
+  /** @param withEdits whether a statement that says something else can be a match */
+  Matching(List<Statement> before, List<Statement> now, boolean withEdits) {
     this.before = Part.of(before);
     this.now = Part.of(now);
     found = new int[this.before.size()];
@@ -40,7 +41,9 @@ final class Matching {
     Arrays.fill(origin, NONE);
     var inOrder = matchInOrder();
     matchMoved();
-    matchEdited(inOrder);
+    if (withEdits) {
+      matchEdited(inOrder);
+    }
   }
 
   /** A part before, and what it is now. */

@@ -36,6 +36,7 @@ public final class Revision {
   private final CheckedProgram now;
   private final Set<String> replaced;
   private final int number;
+  private final boolean withEdits;
   private final Map<List<Statement>, Map<List<Statement>, Matching>> matchings = new IdentityHashMap<>();
 
   /**
@@ -43,6 +44,11 @@ public final class Revision {
    * @param number of this revision in its run, from 1
    */
   public Revision(CheckedProgram before, CheckedProgram now, Set<String> replaced, int number) {
+    this(before, now, replaced, number, true);
+  }
+
+  private Revision(CheckedProgram before, CheckedProgram now, Set<String> replaced, int number, boolean withEdits) {
+    this.withEdits = withEdits;
     this.before = before;
     this.now = now;
     this.replaced = Set.copyOf(replaced);
@@ -95,13 +101,15 @@ public final class Revision {
   /**
    * Where things are now that a journal speaks of.
    *
-   * @param since from the sources before an earlier revision, by its number, to those of now: what that one removed may be there again
+   * @param since from the sources before an earlier revision, by its number, to those of now: what that one removed may be there again.
+   *        Only the same statement counts: another one in its place is new
    */
   public Renumbering renumbering(List<Entry> entries, IntFunction<Optional<Revision>> since) {
     var earlier = new HashMap<Integer, Optional<Revision>>();
     Function<Place, Found> find = pattern -> pattern.around(Step.Removed.class::isInstance).stream()
         .reduce((outer, inner) -> inner)
-        .flatMap(removed -> earlier.computeIfAbsent(((Step.Removed) removed.steps().getLast()).revision(), since::apply)
+        .flatMap(removed -> earlier.computeIfAbsent(((Step.Removed) removed.steps().getLast()).revision(),
+            removing -> since.apply(removing).map(all -> new Revision(all.before, now, replaced, number, false)))
             .map(revision -> revision.find(pattern.after(removed.depth()))))
         .filter(found -> !found.place.isRemoved()).orElseGet(() -> find(pattern));
     var places = new HashMap<Place, Place>();
@@ -309,6 +317,6 @@ public final class Revision {
 
   private Matching matching(List<Statement> old, List<Statement> present) {
     return matchings.computeIfAbsent(old, key -> new IdentityHashMap<>()).computeIfAbsent(present,
-        key -> new Matching(old, present));
+        key -> new Matching(old, present, withEdits));
   }
 }

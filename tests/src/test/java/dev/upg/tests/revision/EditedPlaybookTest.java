@@ -283,6 +283,14 @@ final class EditedPlaybookTest {
         "  remote kv[0] \"unpack\"\n  remote kv[0] \"install\""));
   }
 
+  @Test
+  void aLoopInThePlaceOfOneThatAnEarlierEditRemovedRunsOnEveryNode() {
+    var last = "remote kv[0] \"last\"\n";
+    failsAt("n1 last", LOOP + last);
+    failsAt("n1 last", last);
+    runsThen(List.of("n1 other", "n2 other", "n1 last"), "foreach node in kv { remote node \"other\" }\n" + last);
+  }
+
   /** Somebody takes a change back: what was done under the first playbook counts again. */
   @Test
   void whatWasRemovedAndIsThereAgain() {
