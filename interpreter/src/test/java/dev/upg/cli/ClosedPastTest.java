@@ -36,6 +36,26 @@ final class ClosedPastTest extends ServersInFolders {
   }
 
   @Test
+  void anEarlierRescueIsNoRollbackOfABodyThatHasCompletedSince() throws IOException {
+    failing("""
+        let node = db[0]
+        try {
+          with drained(node) { remote node in node.home "test ! -e broken-2 && ./db start" }
+        } rescue problem {
+          remote node in node.home "./db collect"
+        } always {
+          remote db[1] in db[1].home "test ! -e full"
+        }
+        """);
+    Files.delete(folder.resolve("a/broken-2"));
+    write("b/full", "");
+    assertEquals(Exit.STOPPED, run("resume").code());
+    Files.delete(folder.resolve("b/full"));
+    assertEquals(Exit.FINE, run("resume").code());
+    assertEquals("collect start", log("a"));
+  }
+
+  @Test
   void aPreflightThatHasFailedRunsAgain() throws IOException {
     failing("""
         probe fine(node: node { home: path }) -> bool {

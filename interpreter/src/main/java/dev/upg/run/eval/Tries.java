@@ -55,6 +55,10 @@ public final class Tries {
     if (rescued.isPresent()) {
       return rescue(attempt.rescue().get(), rescued.get(), frame);
     }
+    if (!frame.looks() && frame.position().recorded()) {
+      // A `rescue` isn't recorded as such while a scope of the body stays. What it did belongs to that attempt.
+      ledger.repeat(frame.place().then(Step.Part.RESCUE), "the `try` starts again");
+    }
     try {
       return (attempt.rescue().isPresent() ? frame.unattended() : frame).run(attempt.body());
     } catch (Failure failure) {

@@ -129,7 +129,7 @@ final class Scopes {
           .isPresent()) {
         ledger.forget(entering.position());
         // That process may have left it, and died before it could record that.
-        ledger.repeat(scope.place().then(Step.Part.LEAVE));
+        ledger.repeat(scope.place().then(Step.Part.LEAVE), "its scope is entered again");
         ledger.forget(scope.inside().position().then(Step.Part.LEAVE));
       }
       var entered = scope.entered(run.clock().now());

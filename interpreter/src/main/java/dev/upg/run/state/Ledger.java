@@ -381,9 +381,9 @@ public final class Ledger {
   }
 
   /** The same as {@link #forget}, for later processes too. */
-  public void repeat(Place place) {
+  public void repeat(Place place, String why) {
     if (history.isKnown(place)) {
-      settle(now -> new Entry.Dropped(now, place, "its scope is entered again"));
+      settle(now -> new Entry.Dropped(now, place, why));
     }
   }
 
