@@ -186,8 +186,8 @@ public final class Inspection {
   private List<Violation> changedSettings() {
     var expected = baseline.before().settings();
     var names = new TreeSet<>(state.settings().keySet());
-    // A real server that is down can't report its settings.
-    if (cluster.features().contains(Feature.SIMULATION)
+    // A real server that is down can't report its settings, nor can a simulation until it has replaced a dead leader.
+    if (cluster.features().contains(Feature.SIMULATION) && (dead.isEmpty() || !names.isEmpty())
         || state.servers().stream().allMatch(PracticeState.Server::running)) {
       names.addAll(expected.keySet());
     }

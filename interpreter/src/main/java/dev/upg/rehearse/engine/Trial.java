@@ -49,6 +49,8 @@ final class Trial implements AutoCloseable {
   private static final int LAST_FACTOR = 30;
   /** Nobody gives up a node at once, so a simulation has had time for an election. */
   private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(2);
+  /** How long the operator waits for a simulation to recover before the last attempt. */
+  private static final int RECOVERY_MINUTES = 10;
 
   /** What the operator tries after each failure, in order. */
   private enum Remedy {
@@ -207,6 +209,11 @@ final class Trial implements AutoCloseable {
       servers.start(down);
     }
     if (remedy == Remedy.REPAIR_DATA) {
+      // A simulation's time passes only while something waits, and a preflight may not wait for a recovery that is under way.
+      for (int minute = 0; isModel && minute < RECOVERY_MINUTES && servers.dead().isEmpty()
+          && !cluster.state().healthy(); minute++) {
+        clock.sleepAtWork(Duration.ofMinutes(1));
+      }
       cluster.repairData();
     }
   }
