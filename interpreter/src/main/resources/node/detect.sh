@@ -42,4 +42,7 @@ fi
 upg_printf=external
 PATH=/dev/null printf "" 2>/dev/null && upg_printf=builtin
 
-printf '\n\1upg-shell %s/%s/%s/%s/%s\n' "$upg_shell" $upg_quotes $upg_group $upg_printf "${HOME-}"
+upg_machine=
+{ read -r upg_machine </etc/machine-id; } 2>/dev/null
+
+printf '\n\1upg-machine %s\n\1upg-shell %s/%s/%s/%s/%s\n' "$upg_machine" "$upg_shell" $upg_quotes $upg_group $upg_printf "${HOME-}"

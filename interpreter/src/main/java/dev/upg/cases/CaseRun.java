@@ -11,9 +11,8 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
-import dev.upg.run.journal.History;
+import dev.upg.run.history.History;
 import dev.upg.run.state.Recording;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.upg.cases;
 
+import dev.upg.run.history.History;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

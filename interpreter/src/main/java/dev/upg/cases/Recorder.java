@@ -1,9 +1,8 @@
 package dev.upg.cases;
 
 import dev.upg.run.event.Cause;
-import dev.upg.run.journal.RunRecord;
+import dev.upg.run.history.RunRecord;
 import dev.upg.show.evidence.Evidence;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,10 +2,10 @@ package dev.upg.cli;
 
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunKey;
-import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.LockNode;
 import dev.upg.run.session.Continuation;

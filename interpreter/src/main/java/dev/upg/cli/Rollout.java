@@ -1,7 +1,7 @@
 package dev.upg.cli;
 
 import dev.upg.machines.host.ShellQuote;
-import dev.upg.run.journal.RunRecord;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.journal.RunSummary;
 import dev.upg.run.session.Continuation;

@@ -2,14 +2,13 @@ package dev.upg.cli;
 
 import dev.upg.cli.RunOptions.Format;
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunFiles;
-import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.journal.RunSummary;
 import dev.upg.run.journal.StoreException;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.show.view.RunJson;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -126,7 +124,7 @@ final class RunsCommand implements Callable<Integer> {
         rows.add(new Row(run, run.summary(), ""));
       } else {
         EarlierRuns.listed(run).ifPresent(found -> rows.add(
-            new Row(run, found.record().map(RunSummary::of), "%-9s  %s".formatted(found.word(), found.damage()))));
+            new Row(run, found.record().map(RunRecord::summary), "%-9s  %s".formatted(found.word(), found.damage()))));
       }
     }
     return rows;
@@ -140,7 +138,7 @@ final class RunsCommand implements Callable<Integer> {
   }
 
   private static String state(RunRecord record) {
-    return RunSummary.of(record).state();
+    return record.summary().state();
   }
 
   private void prune(List<Row> rows, Instant before) throws IOException {

@@ -3,9 +3,8 @@ package dev.upg.cli;
 import dev.upg.language.value.Value;
 import dev.upg.machines.inventory.Inventory;
 import dev.upg.run.bind.Bound;
-import dev.upg.run.journal.RunRecord;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.session.RunRequest;
-
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,16 +8,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.run.journal.Entry;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs whose terminal goes away: one that was detached goes on, any other one stops in order. */
 @Timeout(120)
@@ -59,7 +58,7 @@ final class DetachTest {
       var followed = new Session(folder).run("show", "--follow");
       assertEquals(Exit.STOPPED, followed.code());
       assertEquals("enter begun second leave", log());
-      assertFalse(runFile("journal").contains("\"" + Entry.Moment.QUESTION + "\""), "nobody was prompted");
+      assertFalse(runFile("journal").contains("\"" + Entry.Moment.Kind.QUESTION + "\""), "nobody was prompted");
       Golden.compare(EXPECTED, Scrubbed.text(parent.seen() + "\n" + followed.shown("show --follow"), folder).replaceAll(
           "(, as process|kill) \\d+", "$1 1"));
     }

@@ -51,7 +51,11 @@ public final class Session {
 
   /** Somebody at the terminal gives these answers, then leaves. */
   Session answering(String... texts) {
-    answers = Optional.of(List.of(texts).iterator());
+    return answering(List.of(texts).iterator());
+  }
+
+  Session answering(Iterator<String> texts) {
+    answers = Optional.of(texts);
     return this;
   }
 

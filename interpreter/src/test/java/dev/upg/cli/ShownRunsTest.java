@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.RunFolder;
-import dev.upg.run.journal.RunRecord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -165,7 +166,7 @@ final class ShownRunsTest extends CommandsInFolder {
     var run = RunFolder.create(folder, AT, ZoneOffset.UTC);
     try (var journal = JournalFile.create(run.journal(), opened())) {
       journal.keep(new Entry.Began(AT, "run", "ops", "control", 1));
-      journal.keep(new Entry.Moment(AT, Entry.Moment.STOPPING, "Ctrl-C"));
+      journal.keep(new Entry.Moment(AT, Entry.Moment.Kind.STOPPING, "Ctrl-C"));
       var page = run("show").out();
       assertTrue(page.contains("running: stopping, last update"), page);
       assertTrue(page.contains(": also kills running commands, like a second Ctrl-C"), page);
@@ -208,7 +209,7 @@ final class ShownRunsTest extends CommandsInFolder {
       journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.STARTED));
       journal.keep(intent("1[web-1]/0#0"));
       journal.keep(intent("1[web-1]/1#0"));
-      journal.keep(new Entry.Dropped(AT, Place.parse("1[web-1]/1#0"), "never started"));
+      journal.keep(new Entry.Dropped(AT, Place.parse("1[web-1]/1#0"), Reason.NOT_STARTED));
       journal.keep(new Entry.Ended(AT, "aborted", ""));
     });
     var page = run("show").out();
@@ -223,7 +224,7 @@ final class ShownRunsTest extends CommandsInFolder {
       journal.keep(new Entry.Began(AT, "run", "ops", "control", 1));
       journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.STARTED));
       journal.keep(intent("1[web-1]/0#0"));
-      journal.keep(new Entry.Dropped(AT, Place.parse("1[web-1]/0#0"), "cut; a person says: again"));
+      journal.keep(new Entry.Dropped(AT, Place.parse("1[web-1]/0#0"), Reason.OPERATOR_RERUNS));
     });
     for (var page : List.of(run("show").out(), run("report", "--out", "-").out())) {
       assertTrue(page.contains("interrupted; the operator chose to run it again"), page);

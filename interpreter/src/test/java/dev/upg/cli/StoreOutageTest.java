@@ -9,14 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.upg.Thorough;
 import dev.upg.machines.postgres.FaultyRelay;
 import dev.upg.machines.postgres.PostgresServer;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.util.List;
-
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,6 +73,10 @@ final class StoreOutageTest {
     assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(unsent)));
 
     var second = cluster.withInventory("second");
+    var shown = upg(0, second, "show --cluster a");
+    assertSays("the end of the journal is unknown", shown);
+    assertSays("may be set", shown);
+    assertFalse(shown.seen().contains("died") || shown.seen().contains("still set"), shown.seen());
     upg(0, second, "resume --cluster a");
     assertEquals("set stop restore set start restore", cluster.changes());
     assertSays("UPG9018", upg(0, second, "show --log"));

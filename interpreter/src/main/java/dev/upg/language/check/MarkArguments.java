@@ -1,6 +1,7 @@
 package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Spelling;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.type.Type.RecordOf;
 import dev.upg.language.value.Quantities;
 import dev.upg.language.value.Version;
@@ -23,7 +24,8 @@ record MarkArguments(CheckedFunction function, Marks written) {
 
   private static Form form(Mark.Kind kind) {
     return switch (kind) {
-      case DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, INTERNAL -> new Form("", 0, 0, Type.TEXT, Type.TEXT);
+      case DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, HARMFUL, DUE, INTERNAL ->
+        new Form("", 0, 0, Type.TEXT, Type.TEXT);
       case GATE -> new Form(" [node]", 0, 1, Type.NODE, Type.NODE);
       case COVERS -> new Form(" PARAMETER[.FIELD], …", 1, MANY, Type.FIELD, Type.FIELD);
       case UNDO, SCOPE, LEADER_LAST -> new Form(" NAME", 1, 1, Type.FUNCTION, Type.FUNCTION);
@@ -45,6 +47,11 @@ record MarkArguments(CheckedFunction function, Marks written) {
     if (words.size() < form.least() || words.size() > form.most()) {
       return Optional
           .of(new Marks.Mistake(name, mark.rest(), title, "@" + name, "expected `@" + name + form.usage() + "`"));
+    }
+    if (mark.kind() == Mark.Kind.HARMFUL
+        && !(function.declaration() instanceof Declaration.Scope scope && !scope.staysOnFailure())) {
+      return Optional.of(new Marks.Mistake(name, mark.rest(), "Misplaced mark `@" + name + "`", "@" + name,
+          "needs a scope without `leave on failure skip`"));
     }
     return IntStream.range(0, words.size()).boxed()
         .flatMap(at -> problem(at == 0 ? form.first() : form.rest(), words.get(at))

@@ -23,6 +23,11 @@ public interface Host extends AutoCloseable {
     return id;
   }
 
+  /** Connects to the machine. */
+  default MachineIdentity identity() throws HostFailure, InterruptedException {
+    return MachineIdentity.UNKNOWN;
+  }
+
   /** Connects in the background, for a use that is to come soon. What goes wrong is told to that. */
   default void approach() {}
 

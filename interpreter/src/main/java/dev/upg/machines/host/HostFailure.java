@@ -36,6 +36,11 @@ public abstract sealed class HostFailure extends Exception {
         || this instanceof KeyRefused || this instanceof CannotRun;
   }
 
+  /** Whether the host may be down. */
+  public boolean isNoAnswer() {
+    return this instanceof Unreachable || this instanceof ConnectionLost;
+  }
+
   /** No connection: refused, no route, name not found, timed out, or no common algorithm. */
   public static final class Unreachable extends HostFailure {
     /** Ours, and those of glibc, macOS and musl for a name that DNS doesn't have. */
@@ -323,6 +328,14 @@ public abstract sealed class HostFailure extends Exception {
     public NoJobDirectory(String host, String why) {
       super(host, "Can't create a job directory on `" + host + "`, so the command wasn't started: " + why,
           "The SSH user needs a writable home directory with free space (`df -h ~`, `df -i ~`).");
+    }
+  }
+
+  /** A job of another login is still running, and this one can neither follow nor end it. */
+  public static final class OtherLoginBusy extends CannotRun {
+    public OtherLoginBusy(String host, String known) {
+      super(host, known + " It is still running.",
+          "Resume under that login, which can read the result, or wait until the command has finished.");
     }
   }
 

@@ -5,6 +5,7 @@ import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.Host;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
+import dev.upg.machines.host.MachineIdentity;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.SudoLogin;
 import dev.upg.machines.host.Way;
@@ -33,6 +34,11 @@ public final class LocalHost implements Host {
   @Override
   public CommandResult execute(Command command, OutputListener output) throws HostFailure, InterruptedException {
     return runner().execute(command, output);
+  }
+
+  @Override
+  public MachineIdentity identity() throws HostFailure, InterruptedException {
+    return runner().identity("");
   }
 
   @Override

@@ -5,7 +5,6 @@ import dev.upg.machines.host.Way;
 import dev.upg.machines.local.Relay;
 import dev.upg.machines.shell.SessionSource;
 import dev.upg.machines.shell.StartedCommand;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -18,13 +17,15 @@ final class Connection implements SessionSource {
   private final Path socket;
   private final Link link;
   private final long process;
+  private final String hostKey;
   private final Map<String, String> environment;
 
   /**
    * @param socket of the master, for those who go through it
    * @param process the master's
    */
-  Connection(Destination destination, Path socket, Link link, long process) {
+  Connection(Destination destination, Path socket, Link link, long process, String hostKey) {
+    this.hostKey = hostKey;
     this.destination = destination;
     this.socket = socket;
     this.link = link;
@@ -38,6 +39,11 @@ final class Connection implements SessionSource {
 
   Path socket() {
     return socket;
+  }
+
+  /** The fingerprint of the key that the server presented; empty before OpenSSH 8.5. */
+  String hostKey() {
+    return hostKey;
   }
 
   boolean isAlive() {

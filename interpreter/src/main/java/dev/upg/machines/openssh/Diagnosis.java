@@ -1,7 +1,6 @@
 package dev.upg.machines.openssh;
 
 import dev.upg.machines.host.HostFailure;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -29,8 +28,9 @@ record Diagnosis(Destination destination, Optional<String> through, String said,
   private static final Pattern SERVER_KEY = Pattern.compile("Server host key: (\\S+ \\S+)");
   private static final Pattern CONNECTING = Pattern
       .compile("ssh: connect to host \\S+ port \\d+: |ssh: Could not resolve hostname \\S+: ");
-  /** What frames a warning, and what only repeats that it is over. */
-  private static final Pattern EMPTY_WORDS = Pattern.compile("@.*|.*UNKNOWN port 65535|Disconnected from .*");
+  /** What frames a warning, debug messages, and what only repeats that it is over. */
+  private static final Pattern EMPTY_WORDS = Pattern
+      .compile("@.*|debug\\d: .*|.*UNKNOWN port 65535|Disconnected from .*");
 
   static boolean isOfUnknownKey(String said) {
     return UNKNOWN_KEY.matcher(said).find();

@@ -58,7 +58,7 @@ final class Login {
       }
       var socket = ControlSocket.connect(files);
       return new Connection(destination, files, new Link(destination.name(), socket, this::lastWords),
-          socket.process());
+          socket.process(), Diagnosis.hostKey(said()).map(key -> key.split(" ", 2)[1]).orElse(""));
     } catch (ClosedByInterruptException e) {
       Thread.interrupted();
       throw new InterruptedException();
@@ -105,6 +105,7 @@ final class Login {
         log().toString(), "-S", SshProgram.escaped(files.toString()), "-o",
         "ControlPersist=" + Math.max(1, options.orphan().toSeconds())));
     words.addAll(common());
+    words.addAll(program.loggingHostKey(address));
     words.addAll(List.of("-o", "BatchMode=" + (batch ? "yes" : "no")));
     words.addAll(program.naming(address));
     return words;
@@ -153,9 +154,13 @@ final class Login {
   }
 
   private Diagnosis diagnosis() throws IOException, InterruptedException {
-    var said = Files.exists(log()) ? Files.readString(log()) : "";
+    var said = said();
     var key = Diagnosis.isOfUnknownKey(said) ? hostKey() : Optional.<String>empty();
     return new Diagnosis(destination, through.map(Connection::name), said, key);
+  }
+
+  private String said() throws IOException {
+    return Files.exists(log()) ? Files.readString(log()) : "";
   }
 
   private Path log() {

@@ -5,12 +5,12 @@ import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.Host;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
+import dev.upg.machines.host.MachineIdentity;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.SudoLogin;
 import dev.upg.machines.host.Way;
 import dev.upg.machines.shell.CommandRunner;
 import dev.upg.machines.shell.Sessions;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +46,11 @@ final class OpenSshHost implements Host {
   @Override
   public CommandResult execute(Command command, OutputListener output) throws HostFailure, InterruptedException {
     return over(() -> runner().execute(command, output));
+  }
+
+  @Override
+  public MachineIdentity identity() throws HostFailure, InterruptedException {
+    return over(() -> runner().identity(connection().hostKey()));
   }
 
   @Override

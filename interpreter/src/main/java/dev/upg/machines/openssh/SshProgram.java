@@ -2,7 +2,6 @@ package dev.upg.machines.openssh;
 
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +23,8 @@ final class SshProgram {
   private static final int OLDEST = 704;
   /** Since 7.6: {@code StrictHostKeyChecking=accept-new}. */
   private static final int ACCEPTS_NEW = 706;
+  /** Since 8.5: {@code LogVerbose}. */
+  private static final int LOG_VERBOSE = 805;
   /** A configuration may run programs ({@code Match exec}). */
   private static final int ANSWER_SECONDS = 30;
 
@@ -72,6 +73,13 @@ final class SshProgram {
   /** Where {@code accept-new} isn't known, an unknown key is refused. */
   String strictHostKeys(HostAddress address, Destination destination) {
     return versions.get(name(address)) >= ACCEPTS_NEW ? destination.strictHostKeys() : "yes";
+  }
+
+  /** The options with which {@code ssh} logs the host's key, and no other debug message. */
+  List<String> loggingHostKey(HostAddress address) {
+    return versions.get(name(address)) >= LOG_VERBOSE
+        ? List.of("-o", "LogVerbose=sshconnect.c:verify_host_key():*")
+        : List.of();
   }
 
   /** For values in which {@code ssh} replaces {@code %h} and the like. */

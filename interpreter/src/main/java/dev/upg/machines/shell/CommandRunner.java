@@ -5,6 +5,7 @@ import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
+import dev.upg.machines.host.MachineIdentity;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.SudoLogin;
 import java.io.IOException;
@@ -118,6 +119,10 @@ public final class CommandRunner {
   /** As {@link dev.upg.machines.host.Host#job}. */
   public String job(String id) {
     return JobPath.name(id, profile());
+  }
+
+  public MachineIdentity identity(String hostKey) {
+    return new MachineIdentity(hostKey, profile().machineId());
   }
 
   /** As {@link dev.upg.machines.host.Host#attach}. */

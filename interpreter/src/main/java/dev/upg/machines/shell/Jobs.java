@@ -7,7 +7,6 @@ import dev.upg.machines.host.JobAnswer;
 import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.SudoLogin;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -214,8 +213,7 @@ record Jobs(CommandSupervisor supervisor, SudoLogin login) {
     }
     var known = "It was sent under another login, and this one can't read " + closed.folder() + ".";
     if (closed.isRunning()) {
-      throw new HostFailure.CannotRun(name(), known + " It is still running.",
-          "Resume under that login, which can read the result, or wait until the command has finished.");
+      throw new HostFailure.OtherLoginBusy(name(), known);
     }
     return new JobAnswer.Unknown(known + " Resuming under that login reads the result.");
   }

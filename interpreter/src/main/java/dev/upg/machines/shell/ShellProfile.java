@@ -2,8 +2,8 @@ package dev.upg.machines.shell;
 
 import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.ShellQuote;
-
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * What a machine has to run commands with; found out once per connection.
@@ -14,9 +14,10 @@ import java.util.Optional;
  * @param group how a command becomes the leader of a process group
  * @param hasBuiltinPrintf whether {@code sh} can print a secret without putting it on a command line
  * @param home of the login; empty if it has none
+ * @param machineId the content of {@code /etc/machine-id}; may be empty
  */
 public record ShellProfile(String shell, boolean failsPipelines, boolean loginShellQuotes, Group group,
-    boolean hasBuiltinPrintf, String home) {
+    boolean hasBuiltinPrintf, String home, String machineId) {
   /** {@code GIVEN}: whoever starts the login shell does it (OpenSSH); {@code NONE}: only the process tree tells what belongs together. */
   public enum Group {
     GIVEN, BY_SETSID, NONE
@@ -24,7 +25,8 @@ public record ShellProfile(String shell, boolean failsPipelines, boolean loginSh
 
   private static final String ANSWER = "\u0001upg-shell ";
 
-  static final ShellProfile PLAIN = new ShellProfile("sh", false, false, Group.NONE, false, "");
+  private static final Pattern MACHINE = Pattern.compile("\u0001upg-machine (\\p{XDigit}{32})\n");
+  static final ShellProfile PLAIN = new ShellProfile("sh", false, false, Group.NONE, false, "", "");
 
   /** The line that starts a shell which then waits for a first line on stdin. */
   String waitingCommandLine() {
@@ -70,6 +72,7 @@ public record ShellProfile(String shell, boolean failsPipelines, boolean loginSh
     boolean failsPipelines = !parts[0].isEmpty();
     return Optional.of(
         new ShellProfile(failsPipelines ? parts[0] : "sh", failsPipelines, parts[1].equals("yes"), group,
-            parts[3].equals("builtin"), parts[4]));
+            parts[3].equals("builtin"), parts[4],
+            MACHINE.matcher(answer).results().map(id -> id.group(1)).findFirst().orElse("")));
   }
 }

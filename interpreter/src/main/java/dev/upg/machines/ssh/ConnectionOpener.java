@@ -76,7 +76,7 @@ final class ConnectionOpener {
       connect(client, settings, through, check);
       logIn(client, settings);
       open = true;
-      return new SshConnection(settings, client);
+      return new SshConnection(settings, client, check.hostKey());
     } finally {
       if (!open) {
         close(client);

@@ -1,10 +1,6 @@
 package dev.upg.machines.ssh;
 
 import dev.upg.machines.host.HostFailure;
-import net.schmizz.sshj.common.Buffer;
-import net.schmizz.sshj.common.KeyType;
-import net.schmizz.sshj.transport.verification.HostKeyVerifier;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -15,16 +11,25 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import net.schmizz.sshj.common.Buffer;
+import net.schmizz.sshj.common.KeyType;
+import net.schmizz.sshj.transport.verification.HostKeyVerifier;
 
 /** Holds a host's key against known_hosts. sshj only hears yes or no; the reason is kept for the caller. */
 final class HostKeyCheck implements HostKeyVerifier {
   private final HostSettings settings;
   private final KnownHosts known;
   private volatile HostFailure failure;
+  private volatile String hostKey = "";
 
   HostKeyCheck(HostSettings settings) throws HostFailure.CannotRun {
     this.settings = settings;
     this.known = KnownHostsFiles.read(settings.name(), settings.knownHostsFiles());
+  }
+
+  /** The fingerprint of the key that the server presented. */
+  String hostKey() {
+    return hostKey;
   }
 
   /** Why the key was refused. */
@@ -42,6 +47,7 @@ final class HostKeyCheck implements HostKeyVerifier {
     }
     var bytes = new Buffer.PlainBuffer().putPublicKey(key).getCompactData();
     var type = KeyType.fromKey(key).toString();
+    hostKey = fingerprint(bytes);
     failure = switch (known.judge(settings.keyName(), settings.keyPort(), bytes)) {
       case KnownHosts.Verdict.Known known -> null;
       case KnownHosts.Verdict.Unknown unknown -> unknown(type, bytes);

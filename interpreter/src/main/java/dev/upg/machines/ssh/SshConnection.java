@@ -5,6 +5,10 @@ import dev.upg.machines.host.Way;
 import dev.upg.machines.local.Relay;
 import dev.upg.machines.shell.SessionSource;
 import dev.upg.machines.shell.StartedCommand;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import net.schmizz.concurrent.Event;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.SSHException;
@@ -12,24 +16,26 @@ import net.schmizz.sshj.connection.ConnectionException;
 import net.schmizz.sshj.connection.channel.Channel;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 
-import java.io.IOException;
-import java.net.Socket;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-
 /** A connection over which somebody is logged in. Thread-safe. */
 final class SshConnection implements SessionSource {
   private final HostSettings settings;
   private final SSHClient client;
+  private final String hostKey;
   private volatile boolean broken;
 
-  SshConnection(HostSettings settings, SSHClient client) {
+  SshConnection(HostSettings settings, SSHClient client, String hostKey) {
+    this.hostKey = hostKey;
     this.settings = settings;
     this.client = client;
   }
 
   String name() {
     return settings.name();
+  }
+
+  /** The fingerprint of the key that the server presented. */
+  String hostKey() {
+    return hostKey;
   }
 
   boolean isAlive() {

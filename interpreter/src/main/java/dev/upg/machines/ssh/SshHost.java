@@ -6,10 +6,10 @@ import dev.upg.machines.host.Host;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
+import dev.upg.machines.host.MachineIdentity;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.SudoLogin;
 import dev.upg.machines.host.Way;
-
 import java.time.Duration;
 import java.util.List;
 
@@ -34,6 +34,11 @@ final class SshHost implements Host {
   @Override
   public void approach() {
     connector.approach(address);
+  }
+
+  @Override
+  public MachineIdentity identity() throws HostFailure, InterruptedException {
+    return over(shared -> shared.runner().identity(shared.open().hostKey()));
   }
 
   @Override

@@ -56,6 +56,7 @@ public final class Monitor {
   private final Map<String, Entry.Intent> retired = new HashMap<>();
   private final List<Violation> broken = new ArrayList<>();
   private final Set<String> external = new HashSet<>();
+  private final Map<Place, String> harmful = new HashMap<>();
   private final Outages outages;
   private final boolean checksAll;
   private boolean disturbed;
@@ -89,12 +90,20 @@ public final class Monitor {
       case Entry.Result result -> afterChange(intents.get(result.key()), true);
       case Entry.Failed failed -> afterChange(intents.get(failed.key()), false);
       case Entry.Gate gate -> afterGate(gate);
+      case Entry.ScopeEntered scope when scope.harmful() -> harmful.put(scope.place(), scope.shown());
+      case Entry.ScopeLeaving scope -> harmful.remove(scope.place());
+      case Entry.ScopeLeft scope -> harmful.remove(scope.place());
       default -> {
       }
     }
     if (marks.confirmsHealth(entry)) {
       unchecked.clear();
     }
+  }
+
+  /** Those that upg hasn't tried to leave. In a batch, the other nodes may be on their way out. */
+  public synchronized List<String> harmfulScopes() {
+    return batch.size() > 1 ? List.of() : List.copyOf(harmful.values());
   }
 
   /** At a {@code confirm}, a person checks the servers. */

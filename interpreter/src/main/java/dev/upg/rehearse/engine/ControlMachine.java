@@ -109,7 +109,8 @@ final class ControlMachine implements AutoCloseable {
     return new TreeSet<>(givenUp.keySet());
   }
 
-  Exit invoke(Mode mode, EventListener listener, Consumer<String> asked) throws IOException, InterruptedException {
+  Exit invoke(Mode mode, EventListener listener, Consumer<String> asked, Runnable prompted)
+      throws IOException, InterruptedException {
     var bound = stage.bound(playbook);
     var continuation = hasStarted()
         ? Optional.of(Continuation.of(run.orElseThrow(), mode == Mode.ABORT,
@@ -125,7 +126,7 @@ final class ControlMachine implements AutoCloseable {
     var front = new Invocation(process, clock, event -> {
       injector.trace().on(event);
       listener.on(event);
-    }, asked);
+    }, asked, prompted);
     invocations.add(front);
     Runnable cancel = process::kill;
     if (cancellation.register(cancel)) {

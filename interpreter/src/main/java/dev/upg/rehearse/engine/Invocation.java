@@ -8,6 +8,7 @@ import dev.upg.run.effect.Stoppable;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
+import dev.upg.run.execute.FailurePolicy;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
 import dev.upg.run.journal.RunFiles;
@@ -26,12 +27,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
-/** One {@code upg run}, {@code resume} or {@code abort} of a trial. It has no terminal and no webhooks, and its operator answers yes. */
+/** One {@code upg run}, {@code resume} or {@code abort} of a trial. It has no webhooks. Its operator answers yes to questions, and never answers a failure prompt: in the end the run is stopped. */
 final class Invocation implements FrontEnd {
   private final KillSwitch process;
   private final Clock clock;
   private final EventListener listener;
   private final Confirmation person;
+  private final Runnable prompted;
   private Optional<RunFiles> folder = Optional.empty();
   private volatile Optional<Diagnostic> failure = Optional.empty();
   private Optional<Start> began = Optional.empty();
@@ -39,7 +41,8 @@ final class Invocation implements FrontEnd {
 
   private record Start(Instant at, String how) {}
 
-  Invocation(KillSwitch process, Clock clock, EventListener listener, Consumer<String> asked) {
+  Invocation(KillSwitch process, Clock clock, EventListener listener, Consumer<String> asked, Runnable prompted) {
+    this.prompted = prompted;
     this.process = process;
     this.clock = clock;
     this.listener = listener;
@@ -103,7 +106,12 @@ final class Invocation implements FrontEnd {
     return new FrontEnd.Observer() {
       @Override
       public Operator operator() {
-        return new Operator("rehearsal", question -> true, true, person, Optional.empty());
+        return new Operator("rehearsal", question -> true, true, person, Optional.of(matter -> {
+          if (!process.isKilled()) {
+            prompted.run();
+          }
+          return FailurePolicy.Decision.STOP;
+        }));
       }
 
       @Override

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 
 /** One run of a playbook with at most one disaster, and an operator who sees it through to the end. */
@@ -74,6 +75,7 @@ final class Trial implements AutoCloseable {
   private final Optional<Set<String>> limit;
   private final boolean isModel;
   private final List<Violation> violations = new ArrayList<>();
+  private final Set<String> atPrompt = new ConcurrentSkipListSet<>();
   private Optional<Baseline> baseline;
   /** The command of the last process, and the summary that it printed. */
   private String command = "";
@@ -121,6 +123,8 @@ final class Trial implements AutoCloseable {
     }
     checkSummary(state);
     violations.addAll(monitor.brokenInvariants());
+    atPrompt.forEach(scope -> violations.add(new Violation(Violation.Invariant.SETTINGS_RESTORED, scope,
+        scope + " stayed set while upg waited at the failure prompt", Optional.empty())));
     violations.addAll(inspect(exit, state));
     violations.sort(Comparator.comparing(Violation::invariant));
     var hit = disaster.flatMap(Disaster::at).map(Set::of).orElseGet(() -> injector.struck().stream()
@@ -145,7 +149,8 @@ final class Trial implements AutoCloseable {
           summary = Optional.of(ended);
         }
         followWaits(event, waits);
-      }, question -> story.intervened("the operator answers yes: " + question.replace('\n', ' ')));
+      }, question -> story.intervened("the operator answers yes: " + question.replace('\n', ' ')),
+          () -> atPrompt.addAll(monitor.harmfulScopes()));
       activity.ended(this);
       servers.throwFailure();
       if (exit.finished()) {

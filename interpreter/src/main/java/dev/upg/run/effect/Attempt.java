@@ -4,6 +4,7 @@ import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -12,18 +13,20 @@ import java.util.function.Consumer;
 final class Attempt {
   private final Ledger ledger;
   private final Place key;
+  private final String node;
   private final HostAddress machine;
   private final boolean hasJob;
   private final Consumer<Optional<String>> intend;
   private volatile Optional<String> job;
   private volatile boolean hasBegun;
-  private boolean mayBeSent = true;
   private Optional<HostFailure> unreached = Optional.empty();
 
   /** @param intend writes the intent of the change with its job down, before the change is made */
-  Attempt(Ledger ledger, Place key, HostAddress machine, boolean hasJob, Consumer<Optional<String>> intend) {
+  Attempt(Ledger ledger, Place key, String node, HostAddress machine, boolean hasJob,
+      Consumer<Optional<String>> intend) {
     this.ledger = ledger;
     this.key = key;
+    this.node = node;
     this.machine = machine;
     this.hasJob = hasJob;
     this.intend = intend;
@@ -39,7 +42,7 @@ final class Attempt {
 
   private String locate(String id) {
     try {
-      return ledger.jobs().locate(machine, id);
+      return ledger.jobs().locate(node, machine, id, key.isIn(Step.Part.LEAVE) || key.isIn(Step.Part.ALWAYS));
     } catch (HostFailure e) {
       unreached = Optional.of(e).filter(HostFailure::isBeforehand);
       return id;
@@ -101,16 +104,8 @@ final class Attempt {
 
   /** Its node never got it, so nothing of it counts. */
   void neverSent() {
-    mayBeSent = false;
     ledger.neverTold(key);
     forget();
-  }
-
-  /** This process has stopped waiting for it, whatever came of it. */
-  void ended() {
-    if (mayBeSent) {
-      ledger.sent(key);
-    }
   }
 
   private void forget() {

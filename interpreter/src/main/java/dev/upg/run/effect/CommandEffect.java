@@ -138,7 +138,7 @@ public final class CommandEffect extends Effect<Failure> {
       }
       return new Answer.OfCommand(result.code(), result.stdout(), result.stderr(), result.truncated());
     } catch (HostFailure e) {
-      jobs.reached(machine, !(e instanceof HostFailure.Unreachable || e instanceof HostFailure.ConnectionLost));
+      jobs.reached(machine, !e.isNoAnswer());
       var failure = CommandErrors.noExitCode(request, e, tail, dispatch.site(), dispatch.at());
       dispatch.attempt().ifPresent(attempt -> {
         if (e.isBeforehand() && !attempt.hasBegun()) {

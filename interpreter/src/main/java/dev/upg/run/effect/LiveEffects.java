@@ -61,7 +61,7 @@ public final class LiveEffects implements Effects {
     if (known.isPresent()) {
       return known.get();
     }
-    if (ledger.history().isOldValue(key)) {
+    if (ledger.history().isSavedValue(key)) {
       throw oldValueUnknown(effect, at);
     }
     var answer = ask(effect, site, at);
@@ -86,7 +86,7 @@ public final class LiveEffects implements Effects {
       site.guards().forEach(Site.Guard::ask);
     }
     var accept = effect.accept().stream().map(String::valueOf).toList();
-    var attempt = new Attempt(ledger, key, run.hosts().address(node), isCommand, job -> {
+    var attempt = new Attempt(ledger, key, node.name(), run.hosts().address(node), isCommand, job -> {
       beforeChange.accept(node, at);
       writeIntent(now -> new Entry.Intent(now, key, Optional.of(node.name()), request.what(),
           at.file().name() + ":" + at.line(),
@@ -193,7 +193,6 @@ public final class LiveEffects implements Effects {
     } catch (InterruptedException e) {
       throw new Stopped();
     } finally {
-      attempt.ifPresent(Attempt::ended);
       var exitCode = Optional.ofNullable(code.get());
       reporter.report(now -> new RunEvent.CommandEnded(now, id, node, exitCode, Duration.between(start, now)));
     }

@@ -25,6 +25,8 @@ public final class Reconnection {
   /** How long a machine that has slept may need to get its network back. */
   private static final Duration WAKING = Duration.ofSeconds(30);
 
+  private static final Duration OTHER_LOGIN_INTERVAL = Duration.ofSeconds(2);
+
   private final RunServices run;
   private final String node;
   private final Consumer<Duration> sleep;
@@ -118,7 +120,7 @@ public final class Reconnection {
   /** Waits for the end of a job of an earlier process, see {@link Host#attach}. That of one that was killed is unknown. */
   public JobAnswer attach(Entry.Intent intent, OutputListener listener) throws HostFailure, InterruptedException {
     try {
-      var answer = attach(intent.job().orElseThrow(), Duration.ofMillis(intent.timeoutMillis()), listener);
+      var answer = outwait(intent.job().orElseThrow(), Duration.ofMillis(intent.timeoutMillis()), listener);
       return answer instanceof JobAnswer.Finished(var result) && mayBeShutdown(result)
           && !intent.accept().contains(Integer.toString(result.code()))
               ? new JobAnswer.Unknown("The command was killed (exit status " + result.code() + ")" + KILLED)
@@ -128,6 +130,25 @@ public final class Reconnection {
         throw killed;
       }
       return new JobAnswer.Unknown(killed.getMessage() + KILLED);
+    }
+  }
+
+  /** Nothing says how old another login's job is, so it gets its whole timeout. */
+  private JobAnswer outwait(String job, Duration timeout, OutputListener listener)
+      throws HostFailure, InterruptedException {
+    var end = run.clock().awake().plus(timeout);
+    for (boolean isFirst = true;; isFirst = false) {
+      try {
+        return attach(job, timeout, listener);
+      } catch (HostFailure.OtherLoginBusy busy) {
+        if (!run.clock().awake().isBefore(end)) {
+          throw busy;
+        }
+        if (isFirst) {
+          say("The command is still running under another login; waiting for it");
+        }
+        sleep.accept(OTHER_LOGIN_INTERVAL);
+      }
     }
   }
 

@@ -28,7 +28,7 @@ record RecordedChange(Ledger ledger, Place key, Request request, Span at) {
       return intent.isPresent() ? Optional.empty() : ledger.results().removed(request).flatMap(this::moved);
     }
     var change = intent.orElseThrow();
-    var edit = Optional.ofNullable(history.edited().get(key))
+    var edit = history.edit(key)
         .filter(kept -> kept.now().equals(request.what()) && request.isOn(change));
     boolean isAccepted = edit.isPresent() || (history.isEarlier(key) ? request.isLike(change) : request.mayBe(change));
     if (!request.is(change) && !isAccepted) {

@@ -3,7 +3,7 @@ package dev.upg.run.effect;
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
-import dev.upg.run.journal.History;
+import dev.upg.run.history.History;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Recording;

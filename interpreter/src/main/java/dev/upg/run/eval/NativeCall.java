@@ -8,7 +8,6 @@ import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.effect.RemoteRequest;
 import dev.upg.run.state.Notes;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -150,7 +149,6 @@ public final class NativeCall {
 
   /** The node that the loop takes after the current one. Empty for the last, outside of loops, and in a plan. */
   public Optional<String> nextNode() {
-    return frame.node().flatMap(current -> frame.ledger().progress().left().stream()
-        .dropWhile(name -> !name.equals(current)).skip(1).findFirst());
+    return frame.node().flatMap(current -> frame.ledger().state().nextNode(frame.place()));
   }
 }

@@ -7,6 +7,7 @@ import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Request;
 import java.util.List;
@@ -57,7 +58,7 @@ public final class Tries {
     }
     if (!frame.looks() && frame.position().recorded()) {
       // A `rescue` isn't recorded as such while a scope of the body stays. What it did belongs to that attempt.
-      ledger.repeat(frame.place().then(Step.Part.RESCUE), "the `try` starts again");
+      ledger.repeat(frame.place().then(Step.Part.RESCUE), Reason.TRY_REPEATED);
     }
     try {
       return (attempt.rescue().isPresent() ? frame.unattended() : frame).run(attempt.body());

@@ -8,7 +8,6 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.run.json.DiagnosticJson;
 import dev.upg.run.json.JsonOutput;
 import dev.upg.run.json.RecordCodec;
-
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -30,11 +29,11 @@ import java.util.Optional;
  * run-started      title file practice? limit[]? log?
  * run-resumed      aborting done[] begun[]                       of a run that an earlier process began
  * drifted          text                                          the cluster isn't as that process left it
- * loop-started     loop nodes[] skipped[]
+ * loop-started     loop nodes[] skipped[] upToDate[]? finished?
  * node-started     node index total
  * node-ended       node succeeded tookMs stopped?                stopped: it is unfinished, and didn't fail itself
  * step-started     node? title
- * step-ended       node? title succeeded tookMs
+ * step-ended       node? title succeeded tookMs replayed?
  * command-started  id node changes command input?
  * command-output   id node stream (stdout, stderr) line
  * command-ended    id node exitCode? tookMs

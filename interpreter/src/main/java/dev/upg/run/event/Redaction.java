@@ -27,7 +27,7 @@ final class Redaction {
       case RunEvent.StepStarted e -> new RunEvent.StepStarted(e.at(), e.node(), secrets.hide(e.title()), e.library());
       case RunEvent.StepEnded e ->
         new RunEvent.StepEnded(e.at(), e.node(), secrets.hide(e.title()), e.succeeded(), e.took(), e.library(),
-            e.waiting());
+            e.waiting(), e.replayed());
       case RunEvent.CommandStarted e -> new RunEvent.CommandStarted(e.at(), e.id(), e.node(), e.changes(),
           secrets.hide(e.text()), e.input().map(secrets::hide), e.detail());
       case RunEvent.CommandOutput e ->

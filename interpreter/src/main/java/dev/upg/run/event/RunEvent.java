@@ -64,12 +64,16 @@ public sealed interface RunEvent {
    *
    * @param auxiliary whether it can only check, or is a helper loop
    * @param waves with {@code parallel}, the nodes that would run together if all took the same time
+   * @param upToDate those of {@code skipped} that need nothing, according to a {@code @due} probe
+   * @param finished how many it has finished before a resume or a retry
    */
   record LoopStarted(Instant at, String loop, List<String> nodes, List<String> skipped,
       @JsonField(written = Written.IF_SET) boolean auxiliary,
-      @JsonField(written = Written.IF_SET) List<List<String>> waves) implements RunEvent {
+      @JsonField(written = Written.IF_SET) List<List<String>> waves,
+      @JsonField(written = Written.IF_SET) List<String> upToDate,
+      @JsonField(written = Written.IF_SET) int finished) implements RunEvent {
     public LoopStarted(Instant at, String loop, List<String> nodes, List<String> skipped) {
-      this(at, loop, nodes, skipped, false, List.of());
+      this(at, loop, nodes, skipped, false, List.of(), List.of(), 0);
     }
   }
 
@@ -115,11 +119,13 @@ public sealed interface RunEvent {
     }
   }
 
+  /** @param replayed whether an earlier process had done all of it */
   record StepEnded(Instant at, Optional<String> node, String title, boolean succeeded, Duration took,
       @JsonField(written = Written.IF_SET) boolean library,
-      @JsonField(written = Written.IF_SET) boolean waiting) implements RunEvent {
+      @JsonField(written = Written.IF_SET) boolean waiting,
+      @JsonField(written = Written.IF_SET) boolean replayed) implements RunEvent {
     public StepEnded(Instant at, Optional<String> node, String title, boolean succeeded, Duration took) {
-      this(at, node, title, succeeded, took, false, false);
+      this(at, node, title, succeeded, took, false, false, false);
     }
   }
 

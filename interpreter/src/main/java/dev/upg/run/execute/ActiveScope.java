@@ -2,6 +2,7 @@ package dev.upg.run.execute;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.EnterNames;
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.Lines;
@@ -20,8 +21,8 @@ import dev.upg.run.eval.Context;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Globals;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.OpenScope;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
@@ -86,7 +87,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
 
   /** Takes the recorded values, if the scope is in force and the journal has them all. */
   boolean recall() {
-    var saved = Optional.ofNullable(ledger().history().enteredScopes().get(place()))
+    var saved = ledger().history().scope(place())
         .flatMap(entered -> saved(entered, inside)).filter(record -> record.type().equals(name(function)));
     saved.ifPresent(record -> record.values().forEach(inside.environment()::set));
     return saved.isPresent() && variables().allMatch(inside.environment()::has);
@@ -122,7 +123,11 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     values.values().removeIf(Value.Function.class::isInstance);
     return new Entry.ScopeEntered(now, place(), inside.node(), shown, before(),
         Optional.of(ledger().results().storedOften(new Value.Fields(name(function), values))), caption(),
-        Caption.text(declaration().leaveText(), inside));
+        Caption.text(declaration().leaveText(), inside), isHarmful());
+  }
+
+  boolean isHarmful() {
+    return function.marks().has(Mark.Kind.HARMFUL);
   }
 
   /** The saved values, for whoever has to restore them manually. */
@@ -147,7 +152,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
 
   OpenScope open() {
     return new OpenScope(shown, inside.node(), before(), caption(), Caption.text(declaration().leaveText(), inside),
-        ledger().status().isUnsure(place()));
+        ledger().state().isUnsure(place()), "");
   }
 
   /** After a block that didn't complete. Returns why the scope isn't restored, if it isn't. */
@@ -167,7 +172,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
       return Optional.empty();
     } catch (Failure failure) {
       var gone = failure.goneNode().filter(ledger::isGivenUp);
-      gone.ifPresent(node -> ledger.progress().leftOut(place(), node));
+      gone.ifPresent(node -> ledger.leftOut(place(), node));
       var failed = gone.isPresent() ? Optional.<Failure>empty() : Optional.of(failure.calledAt(at));
       why = failed.map(Failure::getMessage);
       return failed;
@@ -181,19 +186,15 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
 
   private void left(boolean completed, Optional<String> why) {
     var ledger = ledger();
-    var gone = ledger.progress().leftOut(place()).stream().filter(ledger::isGivenUp).toList();
+    var gone = ledger.leftOut(place()).stream().filter(ledger::isGivenUp).toList();
     gone.forEach(node -> ledger.notRestored(node, open().whole()));
     ledger.unfinished(place(), why.isPresent());
-    if (why.isPresent()) {
-      ledger.progress().notPutBack(place(), open(), why.get());
-    } else {
-      ledger.restored(place());
-      ledger.progress().left(place(), gone.isEmpty() ? Optional.of(shown) : Optional.empty());
-    }
-    ledger.keep(now -> new Entry.ScopeLeft(now, place(), shown, completed, why.isEmpty()));
+    var failure = why.orElse(gone.isEmpty() ? "" : "its node was given up");
+    ledger.keep(now -> new Entry.ScopeLeft(now, place(), shown, completed, why.isEmpty(),
+        inside.context().run().reporter().hideSecrets(failure)));
     inside.context().run().reporter()
         .report(now -> new RunEvent.ScopeLeft(now, inside.node(), shown, why.isEmpty() && gone.isEmpty(),
             Caption.text(declaration().leaveText().or(declaration()::enterText), inside), completed && isDetail(),
-            why.isPresent() && ledger.status().isUnsure(place())));
+            why.isPresent() && ledger.state().isUnsure(place())));
   }
 }

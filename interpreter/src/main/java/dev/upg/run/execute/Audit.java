@@ -8,24 +8,26 @@ import dev.upg.run.bind.Bound;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.history.Caveats;
+import dev.upg.run.history.NodeState;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import dev.upg.run.journal.Place;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
 /** What the journal says at the end of a run about the work that is not as the playbook has it. */
 record Audit(RunServices run, Bound bound, Questions questions) {
   /** @throws Failure if an item was begun and not finished, and the operator doesn't answer for it */
   void requireFinished(Span title) {
     var ledger = run.ledger();
-    var history = ledger.now().filter(any -> ledger.isWhole()).orElseGet(History::none);
-    var open = history.unfinished().stream()
-        .filter(item -> !ledger.progress().isLeftOut(item)
-            && item.itemNames().noneMatch(name -> ledger.isGivenUp(name) || isRemoved(name, history))
+    var nodes = ledger.state().loopNodes(false);
+    var removed = removed();
+    var open = ledger.state().unfinished().stream()
+        .filter(item -> !ledger.isLeftOut(item)
+            && item.itemNames().noneMatch(name -> ledger.isGivenUp(name) || removed.contains(name))
             && !(item.isRemoved() && (ledger.instructions().edited() == Entry.Edited.Choice.SKIP
-                || history.nodes().get(item.itemName().orElse("")) == Entry.Node.State.DONE)))
+                || nodes.stream().anyMatch(node -> item.itemName().equals(Optional.of(node.name()))
+                    && node.lastTurn().equals(Optional.of(Entry.Node.State.DONE))))))
         .toList();
     if (open.isEmpty()) {
       return;
@@ -43,27 +45,22 @@ record Audit(RunServices run, Bound bound, Questions questions) {
     }
   }
 
-  private boolean isRemoved(String node, History history) {
-    return history.nodes().containsKey(node) && !bound.addresses().containsKey(node);
+  /** The nodes of loops that have left the inventory without being given up. */
+  private List<String> removed() {
+    return run.ledger().state().loopNodes(false).stream().filter(node -> !node.isGivenUp()).map(NodeState::name)
+        .filter(node -> !bound.addresses().containsKey(node)).toList();
   }
 
   /** Names the nodes that were given up, and those that ran a command before it was edited. */
   void report(boolean isOver) {
-    var history = run.ledger().history();
+    var state = run.ledger().state();
     var reporter = run.reporter();
-    history.givenUp().values().forEach(node -> reporter
+    state.givenUp().forEach(node -> reporter
         .report(now -> new RunEvent.GivenUp(now, node.node(), node.by(), node.reason(), node.notRestored())));
-    history.unfinished().stream().flatMap(Place::itemNames).distinct()
-        .filter(node -> isOver && isRemoved(node, history) && !history.givenUp().containsKey(node))
+    state.unfinished().stream().flatMap(Place::itemNames).distinct().filter(any -> isOver).filter(removed()::contains)
         .forEach(node -> reporter.report(now -> new RunEvent.GivenUp(now, node, questions.operator(),
             "removed from the inventory while unfinished", List.of())));
-    var edited = history.edited().isEmpty() ? history : run.ledger().now().orElse(history);
-    edited.edited().values().stream()
-        .collect(Collectors.groupingBy(edit -> edit.key().pattern(), LinkedHashMap::new, Collectors.toList())).values()
-        .forEach(edits -> {
-          var first = edits.getFirst();
-          reporter.report(now -> new RunEvent.Edited(now, edits.stream().map(Entry.Edited::node).distinct().toList(),
-              first.where(), first.was(), first.now()));
-        });
+    Caveats.edits(state.edited()).forEach(
+        edit -> reporter.report(now -> new RunEvent.Edited(now, edit.nodes(), edit.where(), edit.was(), edit.now())));
   }
 }

@@ -15,14 +15,13 @@ import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
-import dev.upg.run.journal.History;
+import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
@@ -33,7 +32,7 @@ import java.util.function.Supplier;
  *
  * <p>Nobody is asked where the playbook has said what is to happen: in a {@code try} with a {@code rescue}, in a loop that
  * goes on after failures, by {@code confirm}; nor while something is put back. A {@code fail} is asked about with what is
- * around it, which may look again. A failed guard first ends every {@code with} around it.
+ * around it, which may look again. A failed guard first ends every {@code with} around it, and any other failure those that are harmful.
  */
 final class Decisions {
   /** Trying again can't help. */
@@ -78,6 +77,14 @@ final class Decisions {
         if (!isAsked(statement, frame, failure)) {
           throw failure;
         }
+        questions.harmful().leaveFor(() -> {
+          switch (decide(statement, frame, failure)) {
+            case RETRY, GIVE_UP -> tryAgain(frame);
+            case SKIP -> {
+            }
+            case STOP -> throw failure.decided();
+          }
+        });
         switch (decide(statement, frame, failure)) {
           case RETRY, GIVE_UP -> again = true;
           case SKIP -> {
@@ -112,7 +119,7 @@ final class Decisions {
     var matter = new FailurePolicy.Matter(diagnostic, node.flatMap(this::node),
         canSkip(statement) && !failure.isGuard(),
         node.flatMap(this::node).filter(lost -> ledger.jobs().isLost(bound.address(lost))).isPresent(),
-        ledger.resumeOptions(), ledger.status().status(true, Map.of()).briefSettings());
+        ledger.resumeOptions(), ledger.state().stillSet(OpenScope::brief));
     var decision = askPolicy(matter, frame.node());
     var shown = Lines.oneLine(statement.span().text());
     if (decision.choice() == FailurePolicy.Choice.GIVE_UP) {
@@ -145,8 +152,7 @@ final class Decisions {
   /** As if the run were resumed at this statement: what it finished isn't done again, and what was cut is settled. */
   private void tryAgain(Frame frame) {
     try {
-      new InterruptedChanges(run, bound, questions, false).settle(History.of(ledger.entries()).open().stream()
-          .filter(intent -> frame.position().contains(intent.key())).toList());
+      new InterruptedChanges(run, bound, questions, false).settle(ledger.state().open(frame.place()));
       ledger.verdicts().unsettle(frame.position());
       ledger.again(List.of(frame.position()));
     } catch (IOException e) {
@@ -189,9 +195,9 @@ final class Decisions {
     }
   }
 
-  /** Before a statement: returns when nobody is being asked about a failure. */
+  /** Before a statement: returns when nobody is being asked about a failure. Work in a harmful scope continues to its end. */
   void awaitDecision(Frame frame) {
-    if (frame.shielded() || deciding.isHeldByCurrentThread() || !deciding.isLocked()) {
+    if (frame.shielded() || questions.harmful().isHeld() || deciding.isHeldByCurrentThread() || !deciding.isLocked()) {
       return;
     }
     try {

@@ -7,11 +7,13 @@ import dev.upg.language.diagnostic.Note;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.event.ClusterStatus;
+import dev.upg.run.history.Change;
+import dev.upg.run.history.CompletedChanges;
+import dev.upg.run.history.History;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Entry.Edited.Choice;
-import dev.upg.run.journal.History;
 import dev.upg.run.journal.Place;
-import dev.upg.run.journal.Unconfirmed;
+import dev.upg.run.journal.Reason;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Request;
 import java.util.ArrayList;
@@ -32,7 +34,7 @@ final class EditReview {
   private final History history;
   private final Questions questions;
   private final Map<Place, Request> requests;
-  private final Unconfirmed made;
+  private final CompletedChanges made;
 
   EditReview(Frame top, Questions questions) {
     this.top = top;
@@ -40,7 +42,7 @@ final class EditReview {
     this.history = ledger.history();
     this.questions = questions;
     this.requests = new Retrace(top).changes();
-    this.made = ledger.verdicts().made();
+    this.made = ledger.state().completed();
   }
 
   /** @throws Failure if finished items have run nothing that their loop has now, and the operator hasn't chosen */
@@ -96,12 +98,12 @@ final class EditReview {
 
   /** The work on a node, or else the innermost item. */
   private Place work(Place key) {
-    var work = made.work(key);
+    var work = ledger.state().work(key);
     return work.equals(Place.ROOT) ? key.branch() : work;
   }
 
   private Optional<Choice> earlierChoice(Entry.Intent change, Request request) {
-    return Optional.ofNullable(history.edited().get(change.key())).filter(edit -> edit.now().equals(request.what()))
+    return history.edit(change.key()).filter(edit -> edit.now().equals(request.what()))
         .map(Entry.Edited::choice);
   }
 
@@ -137,9 +139,9 @@ final class EditReview {
             request.apply(change).what(), choice));
       }
       if (choice == Choice.RERUN) {
-        entries.addAll(ledger.drops(withLater(change), "edited"));
+        entries.addAll(ledger.drops(withLater(change), Reason.EDITED));
         if (history.isDone(work(change.key()))) {
-          entries.add(new Entry.Dropped(at, work(change.key()), Entry.Dropped.ROLLED_BACK));
+          entries.add(new Entry.Dropped(at, work(change.key()), Reason.ROLLED_BACK));
         }
       }
     }
@@ -154,6 +156,6 @@ final class EditReview {
         && (history.isDone(work) || (!later.key().isBefore(change.key()) && !later.onResume().equals("skip")));
     return made.all().stream().dropWhile(other -> !history.isDone(work) && !other.intent().key().equals(change.key()))
         .filter(other -> other.intent().key().equals(change.key()) || follows.test(other.intent()))
-        .map(Unconfirmed.Change::again).distinct().toList();
+        .map(Change::again).distinct().toList();
   }
 }

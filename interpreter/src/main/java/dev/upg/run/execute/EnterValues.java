@@ -12,7 +12,6 @@ import dev.upg.run.eval.LookingParts;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -106,7 +105,7 @@ final class EnterValues {
   private Optional<Entry.ScopeEntered> entered() {
     return names.isEmpty()
         ? Optional.empty()
-        : Optional.ofNullable(ledger.history().enteredScopes().get(scope.place()));
+        : ledger.history().scope(scope.place());
   }
 
   private <T extends Entry> Stream<T> sinceRecord(Class<T> kind) {

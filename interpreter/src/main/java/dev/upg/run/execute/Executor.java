@@ -79,14 +79,14 @@ final class Executor implements Interpreter {
     this.repeatPolicy = new RepeatPolicy(run, questions, overrides);
     this.waits = new Waits(run, gates, repeatPolicy);
     this.guards = new Guards(run, gates);
-    this.scopes = new Scopes(run);
+    this.scopes = new Scopes(run, questions.harmful());
   }
 
   /** For conditions that are evaluated beside the run: nothing is changed there, and nobody is asked. */
   static Context readOnly(Program program, RunServices run) {
-    var questions = new Questions(run, Operator.answering(question -> false));
-    var loops = new Loops(run, new NodeFailures(), new Pause(run),
-        new WindowCheck(run, new Pause(run), Schedule.none()));
+    var questions = new Questions(run, Operator.answering(question -> false), new HarmfulScopes());
+    var pause = new Pause(run, questions.harmful());
+    var loops = new Loops(run, new NodeFailures(), pause, new WindowCheck(run, pause, Schedule.none()));
     return new Context(program, run, LiveEffects.readOnly(run),
         new Executor(program, run, questions, new HealthGates(run), loops, Optional.empty()));
   }
@@ -94,6 +94,11 @@ final class Executor implements Interpreter {
   /** @see Undo#run */
   void undo(Frame top, Recording recording) {
     new Undo(top, questions, repeatPolicy, recording.selector()).run(recording.aborting());
+  }
+
+  /** @see Undo#leaveHarmful */
+  void leaveHarmfulScopes(Frame top, Recording recording, InterruptedChanges interrupted) {
+    new Undo(top, questions, repeatPolicy, recording.selector()).leaveHarmful(interrupted);
   }
 
   @Override
@@ -145,7 +150,7 @@ final class Executor implements Interpreter {
         // Restoring continues on the other nodes, unless it needs a value from this one.
         var gone = failure.goneNode().filter(ledger::isGivenUp).filter(node -> frame.shielded() && !frame.looks()
             && !(statement instanceof Statement.Let) && !Purposes.mayReturn(statement));
-        ledger.progress().leftOut(at.place(), gone.orElseThrow(() -> failure));
+        ledger.leftOut(at.place(), gone.orElseThrow(() -> failure));
       }
     }
     return Optional.empty();
@@ -367,6 +372,7 @@ final class Executor implements Interpreter {
     var start = clock.now();
     var inside = frame.inStep(step, title);
     reporter.report(now -> new RunEvent.StepStarted(now, frame.node(), title, inside.isDetail()));
+    boolean wasBegun = frame.position().recorded() && ledger.history().isKnown(frame.place());
     boolean succeeded = false;
     boolean unanswered = false;
     try {
@@ -379,9 +385,10 @@ final class Executor implements Interpreter {
     } finally {
       boolean waiting = unanswered;
       boolean ended = succeeded;
+      boolean replayed = ended && wasBegun && !ledger.state().hasProcessWorked(frame.place());
       reporter.report(
           now -> new RunEvent.StepEnded(now, frame.node(), title, ended, Duration.between(start, now),
-              inside.isDetail(), waiting));
+              inside.isDetail(), waiting, replayed));
     }
   }
 

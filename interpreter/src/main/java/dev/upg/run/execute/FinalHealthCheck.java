@@ -31,10 +31,9 @@ final class FinalHealthCheck {
   private final CompletableFuture<String> cancelled = new CompletableFuture<>();
   private boolean isOver;
 
-  /** @param what of {@link Entry.Moment} */
-  record Answer(String what, String text, Set<String> covered) {
-    private boolean is(String kind) {
-      return what.equals(kind);
+  record Answer(Entry.Moment.Kind what, String text, Set<String> covered) {
+    private boolean is(Entry.Moment.Kind kind) {
+      return what == kind;
     }
   }
 
@@ -55,11 +54,11 @@ final class FinalHealthCheck {
    */
   Answer ofCluster(HealthGates gates, List<String> nodes) {
     var checks = gates.ofCluster();
-    var all = checks.isEmpty() ? gates.failedOn(run.ledger().status().mayBeDown()) : checks;
+    var all = checks.isEmpty() ? gates.failedOn(run.ledger().state().mayBeDown()) : checks;
     var answers = ask(all, true);
     var bad = IntStream.range(0, all.size()).filter(at -> !gates.isPreflight(all.get(at))).mapToObj(answers::get)
-        .filter(answer -> answer.is(Entry.Moment.UNHEALTHY)).findFirst()
-        .or(() -> answers.stream().filter(answer -> !answer.is(Entry.Moment.HEALTHY)).findFirst()
+        .filter(answer -> answer.is(Entry.Moment.Kind.UNHEALTHY)).findFirst()
+        .or(() -> answers.stream().filter(answer -> !answer.is(Entry.Moment.Kind.HEALTHY)).findFirst()
             .map(answer -> unknown(answer.text)));
     if (bad.isPresent() || checks.isEmpty()) {
       return bad.orElse(unknown("no check covers every node"));
@@ -69,7 +68,7 @@ final class FinalHealthCheck {
         .toList();
     var text = answers.stream().map(Answer::text).distinct().collect(Collectors.joining(" and "));
     return missed.isEmpty()
-        ? new Answer(Entry.Moment.HEALTHY, text, Set.of())
+        ? new Answer(Entry.Moment.Kind.HEALTHY, text, Set.of())
         : unknown(text + " holds, but doesn't cover " + Names.of(missed));
   }
 
@@ -78,7 +77,7 @@ final class FinalHealthCheck {
     var answers = ask(ofNodes, false);
     var failing = new LinkedHashMap<String, String>();
     for (int i = 0; i < answers.size(); i++) {
-      if (!answers.get(i).is(Entry.Moment.HEALTHY) && !answers.get(i).text.isEmpty()) {
+      if (!answers.get(i).is(Entry.Moment.Kind.HEALTHY) && !answers.get(i).text.isEmpty()) {
         failing.put(ofNodes.get(i).frame().node().orElseThrow(), answers.get(i).text);
       }
     }
@@ -118,8 +117,9 @@ final class FinalHealthCheck {
       var context = Executor.readOnly(check.frame().context().program(), run.afterwards(heard()));
       var finding = check.ask(check.frame().in(context).shield().unrecorded());
       return finding.problem()
-          .map(why -> new Answer(Entry.Moment.UNHEALTHY, check.title() + (why.isEmpty() ? "" : ": " + why), Set.of()))
-          .orElse(new Answer(Entry.Moment.HEALTHY, check.title(), finding.covered()));
+          .map(why -> new Answer(Entry.Moment.Kind.UNHEALTHY, check.title() + (why.isEmpty() ? "" : ": " + why),
+              Set.of()))
+          .orElse(new Answer(Entry.Moment.Kind.HEALTHY, check.title(), finding.covered()));
     } catch (Failure failure) {
       return unknown(check.title() + ": " + failure.getMessage());
     } catch (Stopped stopped) {
@@ -132,7 +132,7 @@ final class FinalHealthCheck {
   }
 
   private static Answer unknown(String why) {
-    return new Answer(Entry.Moment.HEALTH_UNKNOWN, why, Set.of());
+    return new Answer(Entry.Moment.Kind.HEALTH_UNKNOWN, why, Set.of());
   }
 
   /** Passes on the probes, until the run is over. */

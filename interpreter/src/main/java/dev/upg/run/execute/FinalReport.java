@@ -8,16 +8,17 @@ import dev.upg.run.bind.Bound;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.event.ClusterStatus.Option;
+import dev.upg.run.history.NodeState;
+import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.OpenScope;
+import dev.upg.run.journal.Place;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Recording;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,7 +35,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
   ClusterStatus status(Code code) {
     var known = bound.groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name).collect(Collectors
         .toSet());
-    return ledger.status().status(false, ledger.progress().notPutBackByPlace()).onlyTouchedOr(known).with(commands(
+    return ledger.state().status(false).onlyTouchedOr(known).with(commands(
         code));
   }
 
@@ -57,7 +58,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
       return new Command("restore", abort, remark)
           .with(Option.of(waitingFor, options.stream().filter(option -> !option.equals(Option.RERUN)).toList()));
     }
-    return ledger.progress().notPutBack().isEmpty()
+    return !ledger.state().isAnyNotRestored(Place.ROOT)
         ? Command.toContinue(resume, remark, abort, Option.of(waitingFor, options))
         : Stream.concat(
             Stream.of(new Command("restore", abort, "tries again to restore the settings; or restore them manually")),
@@ -70,31 +71,28 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
 
   /** The same as notes of the failure, for files and programs. */
   List<Note> facts(Code code) {
-    var progress = ledger.progress();
-    var pending = ledger.status().pending();
+    var nodes = ledger.state().loopNodes(false);
+    var scopes = ledger.state().scopes().stream().collect(Collectors.partitioningBy(scope -> scope.failure().isEmpty(),
+        Collectors.mapping(scope -> scope.withFailure(OpenScope::text), Collectors.toList())));
+    var restored = ledger.state().restored();
     var facts = new LinkedHashMap<String, List<String>>();
-    facts.put("done", progress.done().stream().filter(ledger.status()::isDone).toList());
-    facts.put("not finished", Stream.concat(progress.failed().stream(), pending.stream()).distinct().toList());
-    facts.put("left", without(pending, left()));
-    facts.put("put back", progress.putBack());
-    facts.put("still set", stillSet());
-    facts.put(Scopes.NOT_PUT_BACK, progress.notPutBack());
-    facts.put("next", List.of(next(code, progress.notPutBack().isEmpty())));
+    facts.put("done", nodes.stream().filter(NodeState::isDone).map(NodeState::name).toList());
+    facts.put("not finished", nodes.stream().filter(FinalReport::isNotFinished).map(NodeState::name).toList());
+    facts.put("left", left(nodes));
+    facts.put("put back", restored.stream().distinct().map(scope -> {
+      int times = Collections.frequency(restored, scope);
+      return times == 1 ? scope : scope + " (" + times + " times)";
+    }).toList());
+    facts.put("still set", scopes.get(true));
+    facts.put(Scopes.NOT_PUT_BACK, scopes.get(false));
+    facts.put("next", List.of(next(code, scopes.get(false).isEmpty())));
     return facts.entrySet().stream().filter(fact -> !fact.getValue().isEmpty()).map(fact -> new Note(fact.getKey(),
         Names.of(fact.getValue()))).toList();
   }
 
-  private static List<String> without(Set<String> pending, List<String> nodes) {
-    return nodes.stream().filter(node -> !pending.contains(node)).toList();
-  }
-
-  /** Scopes that stay on purpose, and those of earlier processes that this one didn't reach. */
-  private List<String> stillSet() {
-    var unreached = ledger.history().enteredScopes().values().stream()
-        .filter(scope -> ledger.unreached().contains(scope.place()))
-        .sorted(Comparator.comparing(Entry.ScopeEntered::place));
-    return Stream.concat(ledger.progress().staying().stream(), unreached.map(scope -> OpenScope.of(scope).text()))
-        .toList();
+  private static boolean isNotFinished(NodeState node) {
+    return node.isUnfinished()
+        || (node.lastTurn().equals(Optional.of(Entry.Node.State.FAILED)) && !node.isGivenUp() && !node.isExcluded());
   }
 
   private String next(Code code, boolean allPutBack) {
@@ -134,16 +132,14 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
   }
 
   /** The nodes left in the loops that began, then the groups of loops that didn't. */
-  private List<String> left() {
-    var known = new LinkedHashSet<>(ledger.progress().left());
-    for (var group : bound.groups().values()) {
-      group.stream().map(Value.NodeRef::name).filter(name -> bound.limit().map(limit -> limit.contains(name))
-          .orElse(true)).forEach(known::add);
-    }
-    known.removeIf(ledger.status()::isDone);
-    known.removeAll(ledger.progress().failed());
-    known.removeAll(ledger.progress().skipped());
-    known.removeIf(ledger::isGivenUp);
-    return List.copyOf(known);
+  private List<String> left(List<NodeState> inLoops) {
+    var left = new LinkedHashSet<>(inLoops.stream().filter(node -> !node.isFinished()).map(NodeState::name).toList());
+    bound.groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name)
+        .filter(name -> bound.limit().map(limit -> limit.contains(name)).orElse(true)).forEach(left::add);
+    left.retainAll(bound.addresses().keySet());
+    Stream.concat(inLoops.stream().filter(FinalReport::isNotFinished),
+        ledger.state().nodes(false).stream().filter(node -> node.isDone() || node.isExcluded() || node.isGivenUp()))
+        .map(NodeState::name).forEach(left::remove);
+    return List.copyOf(left);
   }
 }

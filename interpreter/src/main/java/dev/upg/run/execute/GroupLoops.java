@@ -4,7 +4,7 @@ import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
-import dev.upg.run.journal.LoopsLeft;
+import dev.upg.run.history.RemainingNodes;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Position;
 import java.util.HashSet;
@@ -41,7 +41,7 @@ public final class GroupLoops {
             && program.groups().containsKey(name.name()) -> {
           boolean isFirst = Purposes.maySend(loop.body(), program.module()) && changed.add(name.name());
           if (isFirst || loop.where().isEmpty()) {
-            groups.put(place.place().toString(), name.name() + (loop.where().isEmpty() ? "" : LoopsLeft.FILTERED));
+            groups.put(place.place().toString(), name.name() + (loop.where().isEmpty() ? "" : RemainingNodes.FILTERED));
           }
         }
         case Statement.Step step -> add(step.body().statements(), place);

@@ -63,6 +63,12 @@ final class HealthGates {
         targets.remove(frame.place());
       }
     }
+    if (function.marks().has(Mark.Kind.DUE)) {
+      var isDue = body.get();
+      new HealthCheck.Gate(function, arguments, call, frame).singledOut().forEach(
+          node -> run.ledger().verdicts().due(frame.place(), node, !isDue.equals(Value.bool(false))));
+      return isDue;
+    }
     if (!HealthCheck.Gate.isCallable(function, arguments)) {
       return body.get();
     }
@@ -121,7 +127,7 @@ final class HealthGates {
    */
   private void isUp(Frame frame, Set<String> checked, boolean isOfItem, boolean isMarked) {
     Place check = frame.place();
-    var status = run.ledger().status();
+    var status = run.ledger().state();
     var ofThisWork = status.down(key -> frame.node().stream().allMatch(node -> key.itemNames().anyMatch(node::equals)));
     Predicate<Place> isEarlier = key -> key.isBefore(check) || key.isUnder(check);
     Stream
@@ -131,7 +137,7 @@ final class HealthGates {
         .filter(node -> frame.node().equals(Optional.of(node))
             ? isOfItem || checked.contains(node)
             : checked.contains(node) && ofThisWork.contains(node))
-        .forEach(node -> run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.UP, node)));
+        .forEach(node -> run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.Kind.UP, node)));
   }
 
   private static boolean isGate(CheckedFunction function) {

@@ -19,7 +19,7 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
-import dev.upg.run.journal.Reasons;
+import dev.upg.run.journal.Reason;
 import dev.upg.run.state.Ledger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -61,7 +61,7 @@ final class InterruptedChanges {
   void settle(boolean senderMayBeAlive) {
     keepsCancelledJobs = senderMayBeAlive;
     var history = ledger.history();
-    settle(history.open());
+    settle(ledger.state().open(Place.ROOT));
     history.jobs().stream().filter(intent -> !neverStarted.contains(intent.key()))
         .forEach(intent -> machine(intent).ifPresent(machine -> ledger.jobs().forget(machine, intent.job()
             .orElseThrow())));
@@ -70,6 +70,22 @@ final class InterruptedChanges {
   /** @param cut changes of which the journal doesn't know the end */
   void settle(Collection<Entry.Intent> cut) {
     cut.forEach(this::settle);
+  }
+
+  /** Waits for those that are still running, and asks nobody. What stays unknown is left for {@link #settle}. */
+  void await(Collection<Entry.Intent> changes) {
+    for (var intent : changes) {
+      try {
+        if (intent.job().isPresent() && machine(intent).isPresent()
+            && attach(intent) instanceof JobAnswer.Finished(var result)) {
+          finished(intent, result);
+        }
+      } catch (HostFailure unknown) {
+        // Reported when it is settled.
+      } catch (InterruptedException e) {
+        throw new Stopped();
+      }
+    }
   }
 
   private void settle(Entry.Intent intent) {
@@ -84,7 +100,7 @@ final class InterruptedChanges {
         case JobAnswer.NeverStarted never when ledger.jobs().hasBegun(intent.job().get()) ->
           decide(intent, Reconnection.lost(intent.job().get()));
         case JobAnswer.NeverStarted never -> {
-          drop(intent.key(), Entry.Dropped.NEVER_STARTED);
+          drop(intent.key(), Reason.NOT_STARTED);
           // What forbids it to start is in its folder, and a shell that was to start it may still be slow.
           neverStarted.add(intent.key());
           if (keepsCancelledJobs) {
@@ -103,6 +119,7 @@ final class InterruptedChanges {
       }
     } catch (HostFailure e) {
       unreached.add(intent);
+      ledger.jobs().reached(machine.get(), !e.isNoAnswer());
       unsettled(intent, e.getMessage(), e.remedy());
     } catch (InterruptedException e) {
       throw new Stopped();
@@ -155,7 +172,7 @@ final class InterruptedChanges {
     ledger.settle(now -> new Entry.Failed(now, intent.key(), said));
   }
 
-  private void drop(Place place, String why) {
+  private void drop(Place place, Reason why) {
     ledger.settle(now -> new Entry.Dropped(now, place, why));
   }
 
@@ -167,13 +184,13 @@ final class InterruptedChanges {
     }
     if (intent.within().isPresent()) {
       // Its wait or ensure looks first, and makes it again where that is needed.
-      drop(intent.within().get(), Reasons.CONDITION_DECIDES);
+      drop(intent.within().get(), Reason.CONDITION_DECIDES);
       return;
     }
     switch (intent.onResume()) {
-      case "rerun" -> drop(intent.key(), Reasons.PLAYBOOK_RERUNS);
+      case "rerun" -> drop(intent.key(), Reason.PLAYBOOK_RERUNS);
       case "skip" ->
-        ledger.settle(now -> new Entry.Skipped(now, intent.key(), Optional.empty(), Reasons.PLAYBOOK_SKIPS));
+        ledger.settle(now -> new Entry.Skipped(now, intent.key(), Optional.empty(), Reason.PLAYBOOK_SKIPS.word()));
       default -> ask(intent, known);
     }
   }
@@ -187,12 +204,12 @@ final class InterruptedChanges {
     try {
       if (questions
           .askPerson(notKnown(intent) + "\n" + (known.isEmpty() ? "" : known + "\n") + "Run it again?")) {
-        drop(intent.key(), Reasons.OPERATOR_RERUNS);
+        drop(intent.key(), Reason.OPERATOR_RERUNS);
         return;
       }
       if (questions.askPerson("Treat it as completed and continue?")) {
         ledger.settle(
-            now -> new Entry.Skipped(now, intent.key(), Optional.empty(), Reasons.OPERATOR_CONFIRMS));
+            now -> new Entry.Skipped(now, intent.key(), Optional.empty(), Reason.OPERATOR_CONFIRMS.word()));
         return;
       }
     } catch (Confirmation.CannotAsk e) {

@@ -10,10 +10,9 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Globals;
 import dev.upg.run.eval.LookingParts;
 import dev.upg.run.eval.LoopItems;
+import dev.upg.run.history.History;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
-import dev.upg.run.journal.OlderFormats;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.revision.Wording;
@@ -134,14 +133,13 @@ final class LoopList {
   List<Item> merged(List<Item> recorded, List<Value> values) {
     var items = placed(recorded, values);
     var places = items.stream().map(Item::place).collect(Collectors.toSet());
-    var unfinished = history.unfinished();
     var variables = values.stream().flatMap(value -> value.nodes().stream()).findFirst()
         .map(node -> node.variables().keySet()).orElse(Set.of());
     for (var place : history.started(frame.place())) {
       if (!places.contains(place) && !history.isDone(place)) {
         recorded.stream().filter(item -> item.place().equals(place)).findFirst()
             .or(() -> Globals.node(((Step.Item) place.steps().getLast()).name(), frame)
-                .filter(node -> unfinished.contains(place) && node.variables().keySet().containsAll(variables)
+                .filter(node -> history.isUnfinished(place) && node.variables().keySet().containsAll(variables)
                     && values.stream().allMatch(Value.NodeRef.class::isInstance))
                 .map(node -> new Item(node, place)))
             .ifPresent(items::add);
@@ -179,8 +177,8 @@ final class LoopList {
   private Place newPlace(List<Value> values, int index, Set<Place> taken) {
     var value = values.get(index);
     var first = value instanceof Value.NodeRef node ? new Step.Item(node.name(), 0) : new Step.Item("", index + 1);
-    var place = OlderFormats
-        .item(history, frame.place(), value, () -> Collections.frequency(values.subList(0, index), value))
+    var place = history
+        .olderItem(frame.place(), value, () -> Collections.frequency(values.subList(0, index), value))
         .orElseGet(() -> Stream.iterate(first, step -> new Step.Item(step.name(), step.number() + 1))
             .map(frame.place()::then).filter(free -> !taken.contains(free)).findFirst().orElseThrow());
     taken.add(place);

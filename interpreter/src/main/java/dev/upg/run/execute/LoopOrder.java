@@ -10,6 +10,7 @@ import dev.upg.run.execute.LoopList.Item;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Entry.Look.Use;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
 import java.util.ArrayList;
@@ -46,15 +47,14 @@ final class LoopOrder {
     for (var item : left) {
       (history.isStarted(item.place()) && !defer(item) ? begun : others).add(item);
     }
-    var unfinished = history.unfinished();
     var started = history.started(frame.place());
-    begun.sort(Comparator.comparing((Item item) -> !unfinished.contains(item.place()))
+    begun.sort(Comparator.comparing((Item item) -> !history.isUnfinished(item.place()))
         .thenComparing(item -> started.indexOf(item.place())));
   }
 
   /** An item waits for its turn if the check that stopped it probed what {@code order by} probes, such as who leads, and no scope is in force there. */
   private boolean defer(Item item) {
-    var refused = ledger.history().refused(item.place());
+    var refused = ledger.history().refusal(item.place());
     if (loop.orderBy().isEmpty() || refused.isEmpty()
         || ledger.unreached().stream().anyMatch(scope -> scope.isUnder(item.place()))) {
       return false;
@@ -99,7 +99,7 @@ final class LoopOrder {
     chosen.stream().skip(begun.isEmpty() ? 1 : 0).filter(deferred::containsKey)
         .flatMap(item -> deferred.getOrDefault(item, List.of()).stream())
         .filter(ledger.history()::isDone)
-        .forEach(check -> ledger.settle(now -> new Entry.Dropped(now, check, Entry.Dropped.OTHERS_FIRST)));
+        .forEach(check -> ledger.settle(now -> new Entry.Dropped(now, check, Reason.OTHERS_FIRST)));
     return chosen;
   }
 

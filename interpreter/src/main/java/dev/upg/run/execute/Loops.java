@@ -68,7 +68,7 @@ final class Loops {
     var left = new ArrayList<Item>();
     for (var item : all) {
       if (LoopItems.isInLimit(loop, item.value(), frame) && !ledger.history().isDone(item.place())) {
-        list.goneNode(item.value()).ifPresentOrElse(node -> ledger.progress().leftOut(item.place(), node),
+        list.goneNode(item.value()).ifPresentOrElse(node -> ledger.leftOut(item.place(), node),
             () -> left.add(item));
       }
     }
@@ -84,7 +84,7 @@ final class Loops {
     if (loop.hasSlots()) {
       return runInSlots(work, order, chosen, list.clausesProbe());
     }
-    announce(work, items, order.others(), true, List.of());
+    announce(work, items, order.others(), 0, List.of());
     if (begun.isEmpty() || !list.clausesProbe()) {
       return run(work, items, begun, 0);
     }
@@ -92,7 +92,7 @@ final class Loops {
     return run(work.of(items.size()), begun, begun, 0).or(() -> {
       var rest = order.chosen();
       if (!rest.equals(chosen)) {
-        announce(work, rest, order.others(), false, List.of());
+        announce(work, rest, order.others(), begun.size(), List.of());
       }
       return run(work, rest, List.of(), begun.size());
     });
@@ -103,7 +103,7 @@ final class Loops {
     var begun = order.begun();
     if (!begun.isEmpty()) {
       var items = Stream.concat(begun.stream(), chosen.stream()).toList();
-      announce(work, items, order.others(), true, List.of());
+      announce(work, items, order.others(), 0, List.of());
       var returned = turns.run(work.of(items.size()), begun, Slots.begun(work.loop(), values(begun)), List::of, 0);
       if (returned.isPresent()) {
         return returned;
@@ -119,7 +119,7 @@ final class Loops {
     if (begun.isEmpty() || !items.equals(chosen) || !isSerial) {
       announce(work, items.stream()
           .sorted(Comparator.comparing(item -> places.getOrDefault(item.value().show(), places.size()))).toList(),
-          order.others(), begun.isEmpty(), isSerial ? List.of() : waves);
+          order.others(), begun.size(), isSerial ? List.of() : waves);
     }
     return fill(work, items, slots, begun.size());
   }
@@ -155,29 +155,31 @@ final class Loops {
   /** How many items the loop is through with. */
   private int past(Work work) {
     return (int) work.all().stream()
-        .filter(item -> ledger.history().isDone(item.place()) || ledger.progress().isLeftOut(item.place())).count();
+        .filter(item -> ledger.history().isDone(item.place()) || ledger.isLeftOut(item.place())).count();
   }
 
   /**
    * @param asked the items that {@code where} was asked about
-   * @param isFirst false if this process has announced the loop before
+   * @param before how many items this process has finished since it first announced the loop
    */
-  private void announce(Work work, List<Item> items, List<Item> asked, boolean isFirst, List<List<String>> waves) {
+  private void announce(Work work, List<Item> items, List<Item> asked, int before, List<List<String>> waves) {
     if (!work.all().stream().allMatch(item -> item.value() instanceof Value.NodeRef)) {
       return;
     }
     var place = work.frame().place();
     var names = shown(items.stream());
     var skipped = shown(asked.stream().filter(Predicate.not(new HashSet<>(items)::contains)));
-    Drift.of(run, place, names, skipped).stream().filter(text -> isFirst)
+    Drift.of(run, place, names, skipped).stream().filter(text -> before == 0)
         .forEach(text -> reporter.report(now -> new RunEvent.Drifted(now, text)));
     boolean isAuxiliary = Purposes.isHelper(work.loop(), work.frame())
         || !Purposes.maySend(work.loop().body(), work.frame().module());
-    ledger.progress().planned(names, skipped);
     ledger.write(now -> new Entry.Planned(now, place, names));
+    ledger.excluded(skipped);
     reporter.report(now -> new RunEvent.LoopStarted(now,
         "foreach " + work.loop().variable().text() + " in " + Lines.oneLine(work.loop().items().span().text()), names,
-        skipped, isAuxiliary, waves));
+        skipped, isAuxiliary, waves,
+        skipped.stream().filter(node -> ledger.verdicts().isUpToDate(place, node)).toList(),
+        work.finished() + before));
   }
 
   private static List<String> shown(Stream<Item> items) {

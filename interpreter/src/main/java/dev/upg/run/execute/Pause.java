@@ -6,7 +6,6 @@ import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
-
 import java.time.Duration;
 
 /** A person's wish that no node is begun for a while. Thread-safe. */
@@ -17,9 +16,11 @@ final class Pause {
   private final Clock clock;
   private final Reporter reporter;
   private final Stopping stopping;
+  private final HarmfulScopes harmful;
   private volatile boolean isWanted;
 
-  Pause(RunServices run) {
+  Pause(RunServices run, HarmfulScopes harmful) {
+    this.harmful = harmful;
     this.clock = run.clock();
     this.reporter = run.reporter();
     this.stopping = run.stopping();
@@ -35,9 +36,10 @@ final class Pause {
    * @throws Stopped when the run is to end meanwhile
    */
   void await(String node, Frame frame) {
-    if (!isWanted || frame.shielded()) {
+    if (!isWanted || frame.shielded() || (harmful.isHeld() && frame.isInLibrary())) {
       return;
     }
+    harmful.leaveFor(() -> await(node, frame.unguarded()));
     var start = clock.now();
     reporter.report(now -> new RunEvent.Paused(now, node));
     while (isWanted) {

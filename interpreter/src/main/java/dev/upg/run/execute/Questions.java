@@ -1,13 +1,17 @@
 package dev.upg.run.execute;
 
 import dev.upg.run.effect.RunServices;
+import dev.upg.run.effect.Stopped;
 import dev.upg.run.effect.Stopping;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.GivenAnswer;
 import dev.upg.run.state.Ledger;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** What people are asked; the nodes of a batch wait for each other's answer. Who looks at the run meanwhile is told. Thread-safe. */
@@ -17,8 +21,13 @@ final class Questions {
   private final Stopping stopping;
   private final Operator operator;
   private final ReentrantLock oneAtATime = new ReentrantLock();
+  private final HarmfulScopes harmful;
+  /** The answers that were given outside a harmful scope, until the run is back at their questions. */
+  private final Map<String, Boolean> answered = new ConcurrentHashMap<>();
+  private final Map<String, Confirmation.CannotAsk> unanswered = new ConcurrentHashMap<>();
 
-  Questions(RunServices run, Operator operator) {
+  Questions(RunServices run, Operator operator, HarmfulScopes harmful) {
+    this.harmful = harmful;
     this.reporter = run.reporter();
     this.ledger = run.ledger();
     this.stopping = run.stopping();
@@ -62,13 +71,46 @@ final class Questions {
   }
 
   private boolean ask(String question, Confirmation who) throws Confirmation.CannotAsk, InterruptedException {
+    var refusal = unanswered.remove(question);
+    if (refusal != null) {
+      throw refusal;
+    }
+    var answer = answered.remove(question);
+    if (answer != null) {
+      return answer;
+    }
+    if (who.prompts() && harmful.isHeld()) {
+      if (stopping.isUndisturbed()) {
+        throw new Confirmation.CannotAsk("upg doesn't wait for an answer while it restores a harmful setting");
+      }
+      harmful.leaveFor(() -> askAhead(question, who));
+    }
     return stopping.unlessStopped(() -> inTurn(question, who));
+  }
+
+  private void askAhead(String question, Confirmation who) {
+    try {
+      answered.put(question, ask(question, who));
+    } catch (Confirmation.CannotAsk e) {
+      unanswered.put(question, e);
+    } catch (InterruptedException e) {
+      throw new Stopped();
+    }
+  }
+
+  HarmfulScopes harmful() {
+    return harmful;
   }
 
   private boolean inTurn(String question, Confirmation who) throws Confirmation.CannotAsk, InterruptedException {
     oneAtATime.lockInterruptibly();
     try {
-      return who.prompts() ? waiting(question, () -> who.confirm(question)) : who.confirm(question);
+      if (!who.prompts()) {
+        return who.confirm(question);
+      }
+      ledger.state().stillSet(OpenScope::brief).forEach(
+          setting -> reporter.report(now -> new RunEvent.Drifted(now, "Still set while upg waits: " + setting)));
+      return waiting(question, () -> who.confirm(question));
     } finally {
       oneAtATime.unlock();
     }
@@ -77,11 +119,11 @@ final class Questions {
   /** The journal says for what the run waits. */
   <T, X extends Exception> T waiting(String question, Stopping.Waiting<T, X> person) throws X, InterruptedException {
     var shown = reporter.hideSecrets(question);
-    ledger.write(now -> new Entry.Moment(now, Entry.Moment.QUESTION, shown));
+    ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.QUESTION, shown));
     try {
       return person.answer();
     } finally {
-      ledger.write(now -> new Entry.Moment(now, Entry.Moment.ANSWER, shown));
+      ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.ANSWER, shown));
     }
   }
 

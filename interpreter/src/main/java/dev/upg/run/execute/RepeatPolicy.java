@@ -21,11 +21,10 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LookingParts;
 import dev.upg.run.eval.Watch;
 import dev.upg.run.event.ClusterStatus;
-import dev.upg.run.journal.Answer;
+import dev.upg.run.history.Change;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
-import dev.upg.run.journal.Unconfirmed;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
 import dev.upg.run.state.Rerun;
@@ -78,7 +77,8 @@ final class RepeatPolicy {
         throw failure;
       }
 
-      rerun(decide(inReach(withLater(causesOf(statement, frame), frame)),
+      var causes = inReach(withLater(causesOf(statement, frame), frame));
+      rerun(decide(causes,
           "The run fails on a result: " + failure.getMessage(),
           change -> isRepeatable(change) || !isOwnSuccess(change)));
       var seen = seen(frame, Purposes.condition(statement));
@@ -96,7 +96,10 @@ final class RepeatPolicy {
       var judged = failure.judged(isOthers
           ? failure.bare().help("Fix the nodes listed above, then run `upg resume`.")
           : overrides.explain(failure.bare(), frame.place()).orElseGet(() -> withKept(failure.bare(), frame, seen)));
-      throw isOthers || ledger.verdicts().kept(frame.position()).isEmpty()
+      boolean canRepeat = !causes.isEmpty() || !ledger.verdicts().kept(frame.position()).isEmpty()
+          || (ledger.verdicts().hasFailed(frame.position()) && !ledger.rollbacks().has(frame.position())
+              && ledger.verdicts().isAnythingLeftToRepeat(frame.position(), named(seen)));
+      throw isOthers || !canRepeat
           ? judged
           : judged.resumable(ClusterStatus.Option.RERUN);
     }
@@ -135,8 +138,9 @@ final class RepeatPolicy {
   }
 
   /** With all that was made after them on the same machine: a server isn't stopped again and not started. */
-  private List<Unconfirmed.Change> withLater(List<Unconfirmed.Change> wanting, Frame frame) {
-    if (wanting.isEmpty()) {
+  private List<Change> withLater(List<Change> wanting, Frame frame) {
+    if (wanting.stream()
+        .allMatch(change -> change.intent().onResume().equals("skip") && !ledger.instructions().rerun())) {
       return wanting;
     }
     var machines = wanting.stream().map(change -> change.intent().node()).toList();
@@ -196,7 +200,7 @@ final class RepeatPolicy {
       return;
     }
     if (ledger.instructions().rerun()
-        || doubtful.stream().anyMatch(change -> !gate.place().isBefore(change.intent().key()))) {
+        || doubtful.stream().anyMatch(change -> !gate.place().isBefore(change.key()))) {
       rerun(decide(doubtful, "This check still fails: " + condition, RepeatPolicy::isRepeatable));
     }
   }
@@ -206,7 +210,7 @@ final class RepeatPolicy {
     var doubtful = ledger.verdicts().cleanedUp(frame.position());
     // A confirmed restart isn't repeated unasked: another server may be down by now.
     var again = decide(doubtful, "An `always` block has run since, and may have undone it.",
-        change -> isRepeatable(change) && !ledger.verdicts().made().isConfirmedInPlace(change.intent().key()));
+        change -> isRepeatable(change) && !ledger.state().completed().isConfirmedInPlace(change.key()));
     var unanswered = doubtful.stream().filter(ledger.verdicts().kept(frame.position())::contains).toList();
     if (!unanswered.isEmpty()) {
       var diagnostic = Diagnostic.failed(Code.UNSETTLED,
@@ -217,22 +221,23 @@ final class RepeatPolicy {
           .help("Run `upg resume --rerun` to repeat it, or `upg resume` in a terminal to choose.")).decided()
           .resumable(ClusterStatus.Option.RERUN);
     }
+    // A check that fails may still raise its own doubt.
+    doubtful.stream().filter(change -> !again.contains(change)).forEach(ledger.verdicts()::unsettle);
     rerun(again);
   }
 
   /** @return those that are to run again */
-  private List<Unconfirmed.Change> decide(List<Unconfirmed.Change> doubtful, String why,
-      Predicate<Unconfirmed.Change> isAutomatic) {
+  private List<Change> decide(List<Change> doubtful, String why,
+      Predicate<Change> isAutomatic) {
     var verdicts = ledger.verdicts();
-    var again = new ArrayList<Unconfirmed.Change>();
+    var again = new ArrayList<Change>();
     var left = new HashSet<String>();
-    var made = doubtful.isEmpty() ? Optional.<Unconfirmed>empty() : Optional.of(verdicts.made());
     for (var change : doubtful.reversed()) {
-      var node = made.orElseThrow().node(change.intent().key());
+      var node = ledger.state().node(change.key());
       boolean isCutOff = node.isEmpty() ? !left.isEmpty() : left.contains(node) || left.contains("");
       if (isCutOff) {
         verdicts.settled(change);
-        if (!verdicts.kept(Position.START.at(change.intent().key())).isEmpty()) {
+        if (!verdicts.kept(Position.START.at(change.key())).isEmpty()) {
           verdicts.kept(change);
         }
       } else if (decideRepeat(change, why, isAutomatic.test(change))) {
@@ -249,9 +254,9 @@ final class RepeatPolicy {
     return seen.watch().map(Watch::named).orElse(Set.of());
   }
 
-  private List<Unconfirmed.Change> inDoubt(Frame gate, Set<String> named) {
+  private List<Change> inDoubt(Frame gate, Set<String> named) {
     var verdicts = ledger.verdicts();
-    boolean isKnown = ledger.history().hasGates() || ledger.instructions().rerun();
+    boolean isKnown = ledger.history().hasVerdicts() || ledger.instructions().rerun();
     if (!isKnown || !verdicts.hasFailed(gate.position())) {
       return List.of();
     }
@@ -270,19 +275,19 @@ final class RepeatPolicy {
     }
   }
 
-  private List<Unconfirmed.Change> inReach(List<Unconfirmed.Change> changes) {
+  private List<Change> inReach(List<Change> changes) {
     return changes.stream().filter(change -> change.again().isUnder(reach)).toList();
   }
 
-  private void rerun(List<Unconfirmed.Change> changes) {
+  private void rerun(List<Change> changes) {
     if (changes.isEmpty()) {
       return;
     }
     ledger.verdicts().makeAgain(changes);
-    throw new Rerun(changes.stream().map(Unconfirmed.Change::again).distinct().toList());
+    throw new Rerun(changes.stream().map(Change::again).distinct().toList());
   }
 
-  private boolean decideRepeat(Unconfirmed.Change change, String why, boolean isAutomatic) {
+  private boolean decideRepeat(Change change, String why, boolean isAutomatic) {
     if (ledger.instructions().rerun() || isAutomatic) {
       return true;
     }
@@ -301,31 +306,26 @@ final class RepeatPolicy {
     return again;
   }
 
-  private static boolean isRepeatable(Unconfirmed.Change change) {
+  private static boolean isRepeatable(Change change) {
     return change.intent().onResume().equals("rerun");
   }
 
   /** Whether it is a command of the user that exited with 0. The library knows which of its commands report a failure only in their output. */
-  private static boolean isOwnSuccess(Unconfirmed.Change change) {
-    return !change.intent().where().startsWith(Library.PREFIX) && exitStatus(change).equals(Optional.of(0));
-  }
-
-  private static Optional<Integer> exitStatus(Unconfirmed.Change change) {
-    var answer = change.answer() instanceof Answer.Masked masked ? masked.shown() : change.answer();
-    return answer instanceof Answer.OfCommand command ? Optional.of(command.code()) : Optional.empty();
+  private static boolean isOwnSuccess(Change change) {
+    return !change.intent().where().startsWith(Library.PREFIX) && change.exitStatus().equals(Optional.of(0));
   }
 
   /** {@code kv-2: ./start.sh ended with exit status 0 at 02:13}. */
-  private static String shown(Unconfirmed.Change change) {
-    var at = change.ended().atZone(ZoneId.systemDefault());
+  private static String shown(Change change) {
+    var at = change.at().atZone(ZoneId.systemDefault());
     var today = at.toLocalDate().equals(LocalDate.now(ZoneId.systemDefault()));
     return change.intent().node().map(node -> node + ": ").orElse("") + change.intent().title()
-        + exitStatus(change).map(code -> " exited with status " + code).orElse(" completed")
+        + change.exitStatus().map(code -> " exited with status " + code).orElse(" completed")
         + " at " + (today ? TIME : DAY).format(at);
   }
 
   /** Changes of earlier processes that made the values which a statement found wanting. */
-  private List<Unconfirmed.Change> causesOf(Statement statement, Frame frame) {
+  private List<Change> causesOf(Statement statement, Frame frame) {
     var places = new LinkedHashSet<Place>();
     for (var used : used(statement, frame)) {
       origins(used, places);

@@ -20,8 +20,8 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Interpreter;
 import dev.upg.run.eval.NotKnown;
 import dev.upg.run.eval.Tries;
+import dev.upg.run.history.History;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Renumbering;
 import dev.upg.run.journal.Step;
@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -51,6 +52,7 @@ final class Retrace implements Interpreter, Effects {
   private final Map<Place, Always> always = new LinkedHashMap<>();
 
   private final Map<Place, Check> checks = new HashMap<>();
+  private final Map<Place, Supplier<LapsedChecks>> withs = new HashMap<>();
   private final Set<Place> followed = new HashSet<>();
 
   /** The {@code always} of a {@code try} that was interrupted. */
@@ -98,6 +100,11 @@ final class Retrace implements Interpreter, Effects {
 
   Optional<ActiveScope> scope(Place place) {
     return Optional.ofNullable(scopes.get(place)).filter(ActiveScope::canLeave);
+  }
+
+  /** The checks in the block of a {@code with}. */
+  Optional<LapsedChecks> checksIn(Place with) {
+    return Optional.ofNullable(withs.get(with)).map(Supplier::get);
   }
 
   Map<Place, Always> always() {
@@ -202,6 +209,7 @@ final class Retrace implements Interpreter, Effects {
   }
 
   private Optional<Value> with(Statement.With with, Frame frame) {
+    withs.put(frame.place(), () -> new LapsedChecks(with, frame.in(live)));
     for (int i = 0; i < with.scopes().size(); i++) {
       try {
         var scope = ActiveScope.called((Expression.Call) with.scopes().get(i), i, frame);
@@ -241,7 +249,7 @@ final class Retrace implements Interpreter, Effects {
       return list.merged(List.of(), list.evaluate(frame.unrecorded()));
     } catch (NotKnown | Failure unknown) {
       var nodes = list.merged(List.of(), List.of());
-      boolean isNeeded = history.enteredScopes().values().stream()
+      boolean isNeeded = history.scopes().stream()
           .anyMatch(scope -> scope.saved().isEmpty() && scope.place().isUnder(frame.place()));
       return nodes.isEmpty() && isNeeded ? list.merged(List.of(), list.evaluate(frame.in(live).unrecorded())) : nodes;
     }

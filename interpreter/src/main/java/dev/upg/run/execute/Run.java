@@ -23,15 +23,16 @@ import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
+import dev.upg.run.history.NodeState;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.RunKey;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Recording;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -85,8 +86,9 @@ public final class Run implements Stoppable {
     this.reporter = run.reporter();
     this.ledger = run.ledger();
     this.stopping = run.stopping();
-    this.questions = new Questions(run, operator);
-    this.pause = new Pause(run);
+    var harmful = new HarmfulScopes();
+    this.questions = new Questions(run, operator, harmful);
+    this.pause = new Pause(run, harmful);
     this.window = new WindowCheck(run, pause, schedule);
     this.gates = new HealthGates(run);
     this.permit = new ChangePermit(cluster.permission(), gates);
@@ -130,7 +132,7 @@ public final class Run implements Stoppable {
               .orElse(List.of())));
       Discovery.complete(frame, recording.aborting()
           ? Discovery.Mode.KEEP_ONLY
-          : ledger.status().hasSent(Place.ROOT) ? Discovery.Mode.KEEP : Discovery.Mode.PROBE);
+          : ledger.state().hasSent(Place.ROOT) ? Discovery.Mode.KEEP : Discovery.Mode.PROBE);
       resume(frame);
       if (!recording.aborting()) {
         frame.inner().run(program.bound().program().unit().statements());
@@ -159,7 +161,7 @@ public final class Run implements Stoppable {
   }
 
   private boolean isAllElseWell(Failure question) {
-    return nodeFailures.and(List.of()).isEmpty() && ledger.progress().notPutBack().isEmpty()
+    return nodeFailures.and(List.of()).isEmpty() && !ledger.state().isAnyNotRestored(Place.ROOT)
         && question.bare().notes().stream().noneMatch(note -> note.name().equals("also"));
   }
 
@@ -170,7 +172,7 @@ public final class Run implements Stoppable {
   }
 
   private void requireComplete() {
-    if (!ledger.progress().notPutBack().isEmpty()) {
+    if (ledger.state().isAnyNotRestored(Place.ROOT)) {
       throw Failure.of(Code.LEAVE_FAILED, "Some settings were not restored", program.title(),
           recording.aborting() ? "they are listed under `still set`" : "the playbook continued anyway");
     }
@@ -178,7 +180,7 @@ public final class Run implements Stoppable {
     if (!failedNodes.isEmpty()) {
       throw Failure.of(NodeFailures.together(failedNodes));
     }
-    if (!ledger.progress().staying().isEmpty()) {
+    if (ledger.hasPassedScope()) {
       throw Failure.of(Code.LEAVE_FAILED, "Temporary settings are still in place", program.title(),
           "their `with` block failed, and the playbook continued");
     }
@@ -193,22 +195,21 @@ public final class Run implements Stoppable {
 
   /** What earlier processes did is told again, and what they left unsettled is settled. */
   private void resume(Frame top) {
-    var history = recording.history();
-    if (history.isEmpty()) {
+    if (recording.history().isEmpty()) {
       return;
     }
-    var nodes = new LinkedHashMap<>(history.nodes());
-    nodes.keySet().removeIf(ledger::isGivenUp);
+    interruptedChanges = Optional.of(new InterruptedChanges(run, program.bound(), questions, recording.aborting()));
+    executor.leaveHarmfulScopes(top, recording, interruptedChanges.get());
+    var history = ledger.history();
     var asked = recording.aborting()
         ? Optional.<Place>empty()
         : history.lastHeld().filter(gate -> gate.itemNames().noneMatch(ledger::isGivenUp)).filter(this::mayBeTheLast)
             .filter(gate -> !hasNewChanges(gate, top));
     // Perhaps nothing comes after it that notices what has become of the cluster since.
-    asked.ifPresent(gate -> ledger.settle(now -> new Entry.Dropped(now, gate, Entry.Dropped.ASKED_AGAIN)));
-    var done = nodes.keySet().stream().filter(node -> ledger.status().isDone(node) && !asked.flatMap(Place::itemName)
-        .equals(Optional.of(node))).toList();
-    var begun = nodes.keySet().stream().filter(node -> !done.contains(node) && history.hasChanged(node)).toList();
-    ledger.progress().earlier(done, begun);
+    asked.ifPresent(gate -> ledger.settle(now -> new Entry.Dropped(now, gate, Reason.LAST_CHECK)));
+    var nodes = ledger.state().loopNodes(false);
+    var done = nodes.stream().filter(NodeState::isDone).map(NodeState::name).toList();
+    var begun = nodes.stream().filter(NodeState::isUnfinished).map(NodeState::name).toList();
     reporter.report(now -> new RunEvent.RunResumed(now, recording.aborting(), done, begun));
     if (!recording.aborting()) {
       recording.edits().forEach(text -> reporter.report(now -> new RunEvent.Drifted(now, text)));
@@ -219,8 +220,10 @@ public final class Run implements Stoppable {
         .forEach(skip -> skip.what().ifPresent(statement -> reporter.report(now -> new RunEvent.Decided(now,
             skip.key().itemName(), statement, RunEvent.Decision.SKIP, skip.why()))));
 
-    interruptedChanges = Optional.of(new InterruptedChanges(run, program.bound(), questions, recording.aborting()));
-    interruptedChanges.get().settle(cluster.permission().predecessorMayBeAlive());
+    if (!recording.aborting()) {
+      new ReplacedMachines(run, program, questions).check();
+    }
+    interruptedChanges.orElseThrow().settle(cluster.permission().predecessorMayBeAlive());
     if (!recording.aborting() && history.isRevised()) {
       new EditReview(top, questions).run();
     }
@@ -228,10 +231,10 @@ public final class Run implements Stoppable {
 
   /** Whether all nodes are done but the one that a check is for, or that one's work was cut right after the check. */
   private boolean mayBeTheLast(Place gate) {
-    var history = recording.history();
+    var history = ledger.history();
     return history.isLeftAfter(gate)
-        ? ledger.status().isAllDoneBut(gate.itemName().orElse(""))
-        : gate.branch().isItem() && !history.isDone(gate.branch()) || ledger.status().isAllDoneBut("");
+        ? ledger.state().isAllDoneBut(gate.itemName().orElse(""))
+        : gate.branch().isItem() && !history.isDone(gate.branch()) || ledger.state().isAllDoneBut("");
   }
 
   /** Reports something that happened outside the playbook. From any thread. */
@@ -292,8 +295,8 @@ public final class Run implements Stoppable {
     }
     var status = failure.map(Diagnostic::code).map(report()::status);
     audit().report(failure.isEmpty());
-    reporter.report(now -> new RunEvent.RunEnded(now, outcome, took, status, ledger.status().nodes(false),
-        !ledger.status().hasSent(Place.ROOT), waitingFor));
+    reporter.report(now -> new RunEvent.RunEnded(now, outcome, took, status, ledger.state().status(false).nodes(),
+        !ledger.state().hasSent(Place.ROOT), waitingFor));
     return outcome;
   }
 
@@ -318,7 +321,7 @@ public final class Run implements Stoppable {
     }
     reporter.report(now -> new RunEvent.StopAsked(now, by));
     stopping.askToStop();
-    ledger.write(now -> new Entry.Moment(now, Entry.Moment.STOPPING, by));
+    ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.STOPPING, by));
   }
 
   /** Whether no node is begun from now on; what is being done goes on. From any thread. */

@@ -3,8 +3,8 @@ package dev.upg.run.execute;
 import dev.upg.language.value.Quantities;
 import dev.upg.machines.clock.DailyWindow;
 import dev.upg.machines.clock.TimeText;
+import dev.upg.run.history.RunState;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.StatusReader;
 import dev.upg.run.state.Ledger;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +37,7 @@ public final class Schedule {
       if (entry instanceof Entry.Opened opened) {
         opened.facts().forEach(this::read);
       } else if (entry instanceof Entry.Moment moment) {
-        read(moment.what(), moment.text());
+        read(moment.what().word(), moment.text());
       }
     }
     given.forEach(this::read);
@@ -75,7 +75,7 @@ public final class Schedule {
 
   /** What precedes the first loop may already take servers down, so {@code --node-time} applies to it too. */
   Optional<String> lackOfTime(Instant now, List<Entry> earlier) {
-    return window.filter(any -> !StatusReader.of(earlier).isAnyDown()).flatMap(hours -> {
+    return window.filter(any -> !new RunState(earlier).isAnyDown()).flatMap(hours -> {
       var name = "The maintenance window (" + hours + ") ";
       var left = hours.closes(now).map(end -> Duration.between(now, end));
       return left.isEmpty()
@@ -93,14 +93,14 @@ public final class Schedule {
   void save(Ledger ledger) {
     given.forEach((name, text) -> {
       if (OPTIONS.contains(name)) {
-        ledger.keep(now -> new Entry.Moment(now, name, text));
+        ledger.keep(now -> new Entry.Moment(now, Entry.Moment.Kind.of(name), text));
       }
     });
   }
 
   void measured(String list, Duration took, Ledger ledger) {
     read(TOOK, took + " " + list);
-    ledger.write(now -> new Entry.Moment(now, TOOK, took + " " + list));
+    ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.TOOK, took + " " + list));
   }
 
   /** The time of the list's slowest item, or else of any list's, but at least {@code --node-time}. Zero if nothing is known. */

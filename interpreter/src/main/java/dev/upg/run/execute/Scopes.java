@@ -1,5 +1,6 @@
 package dev.upg.run.execute;
 
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
@@ -12,6 +13,7 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Rerun;
@@ -25,7 +27,9 @@ final class Scopes {
   private final RunServices run;
   private final Reporter reporter;
   private final Ledger ledger;
-  Scopes(RunServices run) {
+  private final HarmfulScopes harmful;
+  Scopes(RunServices run, HarmfulScopes harmful) {
+    this.harmful = harmful;
     this.run = run;
     this.reporter = run.reporter();
     this.ledger = run.ledger();
@@ -33,7 +37,10 @@ final class Scopes {
   }
 
   Optional<Value> run(Statement.With with, Frame frame) {
-    return enter(with, 0, frame);
+    boolean isHarmful = frame.position().recorded() && with.scopes().stream().anyMatch(
+        call -> frame.module().resolution((Expression.Call) call).function().orElseThrow().marks()
+            .has(Mark.Kind.HARMFUL));
+    return isHarmful ? harmful.hold(frame.place(), () -> enter(with, 0, frame)) : enter(with, 0, frame);
   }
 
   private Optional<Value> enter(Statement.With with, int index, Frame frame) {
@@ -112,7 +119,6 @@ final class Scopes {
   /** @param isRepeated whether its block begins again at once */
   private void stay(ActiveScope scope, boolean isRepeated) {
     ledger.unfinished(scope.place(), true);
-    ledger.progress().stays(scope.place(), scope.open().text());
     if (!isRepeated) {
       reporter.report(now -> new RunEvent.Said(now, scope.inside().node(),
           "left in place because the block failed after a change: " + scope.open().brief()));
@@ -129,7 +135,7 @@ final class Scopes {
           .isPresent()) {
         ledger.forget(entering.position());
         // That process may have left it, and died before it could record that.
-        ledger.repeat(scope.place().then(Step.Part.LEAVE), "its scope is entered again");
+        ledger.repeat(scope.place().then(Step.Part.LEAVE), Reason.SCOPE_REENTERED);
         ledger.forget(scope.inside().position().then(Step.Part.LEAVE));
       }
       var entered = scope.entered(run.clock().now());
@@ -138,6 +144,10 @@ final class Scopes {
       new EnterValues(scope).enter(reentry.isPresent() ? entering.at(entering.position().settling()) : entering);
     } catch (Failure failure) {
       throw failure.calledAt(scope.at());
+    } finally {
+      if (ledger.mayHaveChanged(entering.position())) {
+        ledger.forget(scope.inside().position().then(Step.Part.LEAVE));
+      }
     }
     reporter.report(
         now -> new RunEvent.ScopeEntered(now, scope.inside().node(), scope.shown(), scope.caption(), scope.isDetail()));

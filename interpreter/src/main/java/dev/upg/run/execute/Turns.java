@@ -63,15 +63,19 @@ final class Turns {
    * @param limit with how many failed nodes nothing new starts
    * @param isWanted is asked at an item's turn
    * @param total how many items it goes through
+   * @param finished how many others were finished before a resume or a retry
    */
   record Work(Foreach loop, List<Item> all, long limit, Frame frame, Predicate<Item> isWanted, int total,
-      LoopPositions positions) {
+      int finished, LoopPositions positions) {
     Work(Foreach loop, List<Item> all, long limit, Frame frame, Predicate<Item> isWanted) {
-      this(loop, all, limit, frame, isWanted, 0, new LoopPositions(loop, frame, all));
+      this(loop, all, limit, frame, isWanted, 0,
+          (int) all.stream().filter(item -> frame.context().run().ledger().isDone(frame.position().at(item.place())))
+              .count(),
+          new LoopPositions(loop, frame, all));
     }
 
     Work of(int count) {
-      return new Work(loop, all, limit, frame, isWanted, count, positions);
+      return new Work(loop, all, limit, frame, isWanted, count, finished, positions);
     }
   }
 
@@ -107,7 +111,7 @@ final class Turns {
     stopping.checkpoint(frame);
     if (!work.isWanted.test(item)) {
       work.positions.release(item);
-      item.value().nodes().forEach(node -> ledger.progress().passedOver(node.name()));
+      ledger.excluded(item.value().nodes().stream().map(Value.NodeRef::name).toList());
       return Optional.empty();
     }
     var inside = frame.forItem(work.loop, item.value()).at(frame.position().at(item.place()));
@@ -127,8 +131,7 @@ final class Turns {
       var gone = failure.goneNode()
           .filter(name -> item.value().nodes().stream().anyMatch(node -> node.name().equals(name)))
           .orElseThrow(() -> failure);
-      ledger.progress().leftOut(item.place(), gone);
-      ledger.progress().passedOver(gone);
+      ledger.leftOut(item.place(), gone);
       return Optional.empty();
     }
     // Last, because a resume skips an item that is done.
@@ -141,7 +144,8 @@ final class Turns {
   private Optional<Value> onNode(Work work, Value.NodeRef node, int index, Frame frame, Runnable onFailure) {
     pause.await(node.name(), frame);
     var start = clock.now();
-    reporter.report(now -> new RunEvent.NodeStarted(now, node.name(), index + 1, work.total));
+    reporter.report(
+        now -> new RunEvent.NodeStarted(now, node.name(), work.finished + index + 1, work.finished + work.total));
     var recovery = nodeFailures.recovery(node.name(), frame.place());
     boolean isHelper = Purposes.isHelper(work.loop, work.frame);
     boolean succeeded = false;
@@ -167,7 +171,6 @@ final class Turns {
       if (isGone || !continues) {
         throw failure;
       }
-      ledger.progress().tolerated(node.name());
       ledger.unfinished(frame.place(), true);
       reporter.report(now -> new RunEvent.Failed(now, Optional.of(node.name()), failure.diagnostic()));
       return Optional.empty();
@@ -180,8 +183,7 @@ final class Turns {
       }
       ledger.write(
           now -> new Entry.Node(now, node.name(), ended ? Entry.Node.State.DONE : Entry.Node.State.FAILED, isHelper));
-      boolean unchanged = ended && !ledger.hasChanged(frame.position()) && !ledger.status().hasSent(frame.place());
-      ledger.progress().ended(node.name(), ended);
+      boolean unchanged = ended && !ledger.state().hasSent(frame.place());
       reporter.report(now -> new RunEvent.NodeEnded(now, node.name(), ended, unfinished, Duration.between(start, now),
           unchanged, isHelper, waiting));
     }
@@ -195,7 +197,7 @@ final class Turns {
 
   /** A broken guard or an unrestored setting affects the whole cluster, so neither is tolerated. Nor does a loop pass an unanswered question. */
   private boolean isTolerated(Failure failure, String node, Work work) {
-    return !failure.isGuard() && failure.unanswered().isEmpty() && ledger.progress().notPutBack().isEmpty()
+    return !failure.isGuard() && failure.unanswered().isEmpty() && !ledger.state().isAnyNotRestored(Place.ROOT)
         && nodeFailures.tolerate(new NodeFailure(node, failure), work.frame.place(), work.limit);
   }
 

@@ -5,12 +5,13 @@ import dev.upg.run.effect.RunServices;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.NotKnown;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.OpenScope;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,7 +44,8 @@ final class Undo {
    * @throws Failure the first one, after everything was tried
    */
   void run(boolean withAlways) {
-    var scopes = ledger.history().enteredScopes();
+    var scopes = new LinkedHashMap<Place, Entry.ScopeEntered>();
+    ledger.history().scopes().forEach(scope -> scopes.put(scope.place(), scope));
     scopes.keySet().retainAll(ledger.unreached());
     var pending = new ArrayList<>(List.copyOf(scopes.keySet()).reversed());
     if (withAlways) {
@@ -64,6 +66,36 @@ final class Undo {
     if (!failures.isEmpty()) {
       throw failures.getFirst();
     }
+  }
+
+  /**
+   * Leaves the harmful scopes, with those inside them, before anything else is replayed or asked. A resume enters them again when it gets there.
+   * One that can't be left now stays for that, or for {@link #run}.
+   */
+  void leaveHarmful(InterruptedChanges interrupted) {
+    var all = ledger.history().scopes();
+    var harmful = all.stream().filter(Entry.ScopeEntered::harmful).map(Entry.ScopeEntered::place).toList();
+    // What the scope protects may still be running.
+    harmful.forEach(scope -> interrupted.await(ledger.state().open(scope.parent())));
+    for (var entered : all.reversed()) {
+      var place = entered.place();
+      if (harmful.stream().anyMatch(outer -> outer.equals(place) || isInside(place, outer))) {
+        ActiveScope.recorded(entered, top).filter(scope -> !scope.declaration().staysOnFailure())
+            .ifPresent(this::leaveEarly);
+      }
+    }
+  }
+
+  private void leaveEarly(ActiveScope scope) {
+    var place = scope.place();
+    boolean completed = ledger.state().isLeavingAfterSuccess(place);
+    if (!completed) {
+      retrace().checksIn(place.parent()).ifPresent(LapsedChecks::beforeLeaving);
+    }
+    ledger.reach(place);
+    repeats.confinedTo(place.then(Step.Part.LEAVE),
+        () -> scope.leave(completed, completed && ledger.history().isDone(place.parent().then(Step.Part.BODY))));
+    ledger.startOver();
   }
 
   /** A scope is around the later scopes of its {@code with}, and around the block. */
@@ -124,14 +156,14 @@ final class Undo {
     if (givenUp.isEmpty() && !questions.answer("`" + name + "`" + where
         + " was set earlier in this run and can't be restored automatically.\nWas it restored manually, or is it no longer needed?")
         .orElse(false)) {
-      ledger.progress().notPutBack(scope.place(),
-          OpenScope.of(scope), "set earlier in this run and can't be restored automatically" + why(scope)
+      ledger.keep(now -> new Entry.ScopeLeft(now, scope.place(), scope.shown(), false, false,
+          "set earlier in this run and can't be restored automatically" + why(scope)
               + "; restore it manually, then run `upg abort"
-              + selector + "` in a terminal to confirm");
+              + selector + "` in a terminal to confirm"));
       return;
     }
-    ledger.progress().left(scope.place(), Optional.empty());
-    ledger.keep(now -> new Entry.ScopeLeft(now, scope.place(), scope.shown(), false, true));
+    ledger.keep(now -> new Entry.ScopeLeft(now, scope.place(), scope.shown(), false, true,
+        "it was left to the operator"));
     if (givenUp.isEmpty()) {
       run.reporter().report(now -> new RunEvent.Drifted(now, name + where + ": restored manually"));
     }

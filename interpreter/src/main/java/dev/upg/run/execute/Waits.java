@@ -10,7 +10,6 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Rerun;
-import java.util.List;
 import java.util.Optional;
 
 /** {@code wait until}: a gate for the changes before it, with an {@code else} that may roll them back. */
@@ -61,7 +60,7 @@ final class Waits {
     if (ledger.unreached().stream().noneMatch(frame.position()::contains)) {
       return;
     }
-    for (var entered : List.copyOf(ledger.history().enteredScopes().values()).reversed()) {
+    for (var entered : ledger.history().scopes().reversed()) {
       if (frame.position().contains(entered.place()) && ledger.unreached().contains(entered.place())) {
         ActiveScope.recorded(entered, frame).filter(scope -> !scope.declaration().staysOnFailure()).ifPresent(scope -> {
           ledger.reach(scope.place());

@@ -18,7 +18,6 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -122,7 +121,7 @@ final class WindowCheck {
     try {
       var returned = turn.get();
       var start = starts.get(item.place());
-      if (start != null && ledger.status().hasSent(item.place())
+      if (start != null && ledger.state().hasSent(item.place())
           && ledger.isComplete(work.frame().position().at(item.place()))) {
         schedule.measured(list(work), run.clock().since(start), ledger);
       }
@@ -151,7 +150,7 @@ final class WindowCheck {
         .anyMatch(branch -> history.verdict(branch.parent()).isPresent())) {
       return Optional.of("this loop handles a failure");
     }
-    var down = ledger.status().down(
+    var down = ledger.state().down(
         key -> key.items().stream().allMatch(item -> loop.isUnder(item) || history.isFinished(item)));
     return down.isEmpty() ? Optional.empty() : Optional.of(Names.of(down) + " may be down");
   }

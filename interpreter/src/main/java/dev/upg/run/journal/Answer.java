@@ -5,6 +5,11 @@ import java.util.Optional;
 
 /** What an effect gave back. */
 public sealed interface Answer {
+  default Optional<Integer> exitStatus() {
+    var shown = this instanceof Masked masked ? masked.shown() : this;
+    return shown instanceof OfCommand command ? Optional.of(command.code()) : Optional.empty();
+  }
+
   /** An accepted exit code and the output of a command. */
   record OfCommand(int code, String stdout, String stderr, boolean truncated) implements Answer {}
 

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -137,7 +138,7 @@ public sealed interface Entry {
       NODE
     }
 
-    boolean is(Use kind) {
+    public boolean is(Use kind) {
       return use.orElse(Use.CHECK) == kind;
     }
   }
@@ -181,13 +182,15 @@ public sealed interface Entry {
    * @param before the saved values for people, by name
    * @param saved all that {@code leave} needs: a record with the scope's name, arguments and saved values. Lambdas are left out. Empty in formats 1 and 2
    * @param enterText what {@code enter as} says; may be empty, like {@code leaveText}
+   * @param harmful whether it has that mark
    */
   record ScopeEntered(Instant at, Place place, Optional<String> node, String shown, Map<String, String> before,
       Optional<Answer> saved, @JsonField(written = JsonField.Written.IF_SET) String enterText,
-      @JsonField(written = JsonField.Written.IF_SET) String leaveText) implements Entry {
+      @JsonField(written = JsonField.Written.IF_SET) String leaveText,
+      @JsonField(written = JsonField.Written.IF_SET) boolean harmful) implements Entry {
     public ScopeEntered(Instant at, Place place, Optional<String> node, String shown, Map<String, String> before,
         Optional<Answer> saved) {
-      this(at, place, node, shown, before, saved, "", "");
+      this(at, place, node, shown, before, saved, "", "", false);
     }
 
     public ScopeEntered {
@@ -202,38 +205,22 @@ public sealed interface Entry {
   record ScopeLeaving(Instant at, Place place, boolean completed,
       @JsonField(written = JsonField.Written.IF_SET) boolean over) implements Entry {}
 
-  /** @param succeeded false when something could not be put back */
-  record ScopeLeft(Instant at, Place place, String shown, boolean completed, boolean succeeded) implements Entry {}
+  /**
+   * @param succeeded false if it is still to be restored
+   * @param why it wasn't restored, which may also be that its node was given up. Empty up to 0.2.0
+   */
+  record ScopeLeft(Instant at, Place place, String shown, boolean completed, boolean succeeded,
+      @JsonField(written = JsonField.Written.IF_SET) String why) implements Entry {
+    public ScopeLeft(Instant at, Place place, String shown, boolean completed, boolean succeeded) {
+      this(at, place, shown, completed, succeeded, "");
+    }
+  }
 
   /** A {@code try} failed with this text and goes on in its {@code rescue}. */
   record Rescued(Instant at, Place place, String text) implements Entry {}
 
-  /** What was written under this place no longer counts. Any reason but those below means that it is to run again. */
-  record Dropped(Instant at, Place place, String why) implements Entry {
-    /** The node never received the change. */
-    public static final String NEVER_TOLD = "its node couldn't be told of it";
-    public static final String NEVER_STARTED = "never started";
-    /** A rollback may have undone it. */
-    public static final String UNDONE = "what came after it has changed something";
-    /** The work on a node starts over. The values from before its first change are kept. */
-    public static final String ROLLED_BACK = "rolled back";
-    /** The run's last check is repeated: nothing after it would notice a change of the cluster. */
-    public static final String ASKED_AGAIN = "asked again on resume";
-    /** That check failed, but its scopes had been left. */
-    public static final String SCOPES_FIRST = "its scopes are entered again first";
-    /** A wait or pause of a node that now goes last. */
-    public static final String OTHERS_FIRST = "other nodes come first";
-    /** The edited playbook has the command at another place. */
-    public static final String MOVED = "moved";
-
-    boolean neverRan() {
-      return is(NEVER_TOLD) || is(NEVER_STARTED);
-    }
-
-    boolean is(String reason) {
-      return why.equals(reason);
-    }
-  }
+  /** What was written under this place no longer counts. */
+  record Dropped(Instant at, Place place, Reason why) implements Entry {}
 
   /**
    * A check ({@code wait until}, {@code require} or {@code ensure}) gave its verdict on the changes before it.
@@ -250,7 +237,7 @@ public sealed interface Entry {
     }
 
     /** Whether it has found the servers of its work up. The checks of a scope are about its setting. */
-    boolean findsUp() {
+    public boolean findsUp() {
       return verdict == Verdict.HELD && meaning.suggestsUp() && !place.isOfScope();
     }
 
@@ -285,22 +272,36 @@ public sealed interface Entry {
     }
   }
 
-  /**
-   * What the run is at beside its work, for who looks at it; it counts for nothing.
-   *
-   * @param what {@code question}, or {@code answer} to that one; {@code answered}: a {@link GivenAnswer}; {@code stopping}; what the last
-   *        health check said at the end: {@code healthy}, {@code unhealthy} or {@code health-unknown}; {@code up}: a check has passed after a disruptive change
-   * @param text the question, who wants it to stop, the condition and its answer, or the node
-   */
-  record Moment(Instant at, String what, String text) implements Entry {
-    public static final String QUESTION = "question";
-    public static final String ANSWER = "answer";
-    public static final String ANSWERED = "answered";
-    public static final String STOPPING = "stopping";
-    public static final String UP = "up";
-    public static final String HEALTHY = "healthy";
-    public static final String UNHEALTHY = "unhealthy";
-    public static final String HEALTH_UNKNOWN = "health-unknown";
+  /** A fact that belongs to no place of the program. */
+  record Moment(Instant at, Kind what, String text) implements Entry {
+    public enum Kind {
+      /** The run waits for the answer to a question, or no longer does. */
+      QUESTION, ANSWER,
+      /** A {@link GivenAnswer}. */
+      ANSWERED,
+      /** Who has asked the run to stop. */
+      STOPPING,
+      /** A node has passed a check after a disruptive change. */
+      UP,
+      /** The nodes that a {@code where} has left out, one per line. */
+      EXCLUDED,
+      /** The result of the health check after a failure. */
+      HEALTHY, UNHEALTHY, HEALTH_UNKNOWN,
+      /** A node, and the machine that got its changes. */
+      MACHINE,
+      /** What the library remembers of a server. */
+      NOTED,
+      /** The options of a maintenance window, and the time that a node took. */
+      WINDOW, NODE_TIME, TOOK;
+
+      public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+      }
+
+      public static Kind of(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT).replace('-', '_'));
+      }
+    }
   }
 
   /** A node's version, before or after. */

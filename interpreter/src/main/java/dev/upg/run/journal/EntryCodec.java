@@ -19,6 +19,10 @@ final class EntryCodec {
   private static final RecordCodec CODEC = new RecordCodec(false,
       List.of(new RecordCodec.Form<>(Answer.class, ValueCodec::write, ValueCodec::readAnswer), new RecordCodec.Form<>(
           Place.class, place -> TextNode.valueOf(place.toString()), json -> Place.parse(json.asText())),
+          new RecordCodec.Form<>(Reason.class, why -> TextNode.valueOf(why.word()), json -> Reason.of(json.asText())
+              .orElseThrow(() -> new IllegalArgumentException("unknown reason " + json))),
+          new RecordCodec.Form<>(Entry.Moment.Kind.class, kind -> TextNode.valueOf(kind.word()),
+              json -> Entry.Moment.Kind.of(json.asText())),
           new RecordCodec.Form<>(Entry.class, EntryCodec::json, EntryCodec::entry)));
 
   private EntryCodec() {}

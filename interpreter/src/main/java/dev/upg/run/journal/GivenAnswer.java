@@ -13,14 +13,14 @@ public record GivenAnswer(Instant at, boolean yes, String by, boolean beforehand
   private static final int WORDS = 4;
 
   public Entry.Moment moment() {
-    return new Entry.Moment(at, Entry.Moment.ANSWERED, String.join(" ", yes ? "yes" : "no", by.replace(' ', '_'),
+    return new Entry.Moment(at, Entry.Moment.Kind.ANSWERED, String.join(" ", yes ? "yes" : "no", by.replace(' ', '_'),
         beforehand ? "beforehand" : "asked", question));
   }
 
   /** @return empty for any other moment */
-  static Optional<GivenAnswer> of(Entry.Moment moment) {
+  public static Optional<GivenAnswer> of(Entry.Moment moment) {
     var words = moment.text().split(" ", WORDS);
-    return moment.what().equals(Entry.Moment.ANSWERED) && words.length == WORDS
+    return moment.what() == Entry.Moment.Kind.ANSWERED && words.length == WORDS
         ? Optional.of(new GivenAnswer(moment.at(), words[0].equals("yes"), words[1], words[2].equals("beforehand"),
             words[3]))
         : Optional.empty();

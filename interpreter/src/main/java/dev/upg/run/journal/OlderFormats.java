@@ -3,10 +3,8 @@ package dev.upg.run.journal;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.language.meaning.ChangeMeaning.Kind;
 import dev.upg.language.meaning.CheckMeaning;
-import dev.upg.language.value.Value;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /**
@@ -58,23 +56,7 @@ public final class OlderFormats {
             : entry;
   }
 
-  static boolean hasVerdicts(List<Entry> entries) {
-    return format(entries) > 1;
-  }
-
-  /**
-   * The place under which an older upg has recorded work on an item, if it has. Equal items shared one.
-   *
-   * @param equal how many equal items come before it
-   */
-  public static Optional<Place> item(History history, Place loop, Value value, LongSupplier equal) {
-    return Optional.of(history).filter(History::isOlder).map(older -> loop.then(new Step.Item(value.show(), 0)))
-        .filter(place -> history.isKnown(place) || history.isStarted(place))
-        .filter(place -> equal.getAsLong() < Math.max(1,
-            history.all(Entry.Done.class).filter(done -> done.place().equals(place)).count()));
-  }
-
-  static int format(List<Entry> entries) {
+  public static int format(List<Entry> entries) {
     return !entries.isEmpty() && entries.getFirst() instanceof Entry.Opened opened
         ? opened.format()
         : JournalFile.FORMAT;

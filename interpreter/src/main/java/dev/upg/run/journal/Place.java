@@ -104,7 +104,7 @@ public record Place(List<Step> steps) implements Comparable<Place> {
   }
 
   /** Whether this is in a block of the statement that evaluates an effect, such as a branch of the {@code if} that probes. */
-  boolean isInBlockOf(Place effect) {
+  public boolean isInBlockOf(Place effect) {
     int at = shared(effect);
     return at < Math.min(depth(), effect.depth()) && !(effect.steps.get(at) instanceof Step.Statement)
         && (steps.get(at) instanceof Step.Statement || steps.get(at) == Step.Part.ELSE);

@@ -93,7 +93,7 @@ public record Renumbering(Map<Place, Place> places, Collection<Place> again, Col
             entry -> entry instanceof Entry.ScopeLeaving scope && scope.completed() && isAgain(scope.place().parent()))
         .forEach(scope -> dropped.add(((Entry.ScopeLeaving) scope).place()));
     dropped.removeIf(place -> place.items().stream().anyMatch(finished::contains));
-    dropped.forEach(place -> current.add(new Entry.Dropped(at, place(place), "the sources changed")));
+    dropped.forEach(place -> current.add(new Entry.Dropped(at, place(place), Reason.SOURCES_CHANGED)));
     return current;
   }
 
@@ -147,10 +147,10 @@ public record Renumbering(Map<Place, Place> places, Collection<Place> again, Col
       case Entry.Done e -> new Entry.Done(e.at(), to.apply(e.place()));
       case Entry.ScopeEntered e ->
         new Entry.ScopeEntered(e.at(), to.apply(e.place()), e.node(), e.shown(), e.before(), e.saved(), e.enterText(),
-            e.leaveText());
+            e.leaveText(), e.harmful());
       case Entry.ScopeLeaving e -> new Entry.ScopeLeaving(e.at(), to.apply(e.place()), e.completed(), e.over());
       case Entry.ScopeLeft e ->
-        new Entry.ScopeLeft(e.at(), to.apply(e.place()), e.shown(), e.completed(), e.succeeded());
+        new Entry.ScopeLeft(e.at(), to.apply(e.place()), e.shown(), e.completed(), e.succeeded(), e.why());
       case Entry.Rescued e -> new Entry.Rescued(e.at(), to.apply(e.place()), e.text());
       case Entry.Dropped e -> new Entry.Dropped(e.at(), to.apply(e.place()), e.why());
       case Entry.Gate e ->

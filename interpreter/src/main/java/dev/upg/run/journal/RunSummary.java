@@ -11,15 +11,10 @@ import java.time.Instant;
  */
 public record RunSummary(String state, Instant last, String progress, String cluster, String rollout, String title) {
   public static final String WAITING = "waiting";
+  public static final String END_UNKNOWN = "unknown";
 
   /** For programs, of a run that has ended: one that waits for an answer has failed. */
   public String outcome() {
-    return state.equals(WAITING) ? "failed" : state;
-  }
-
-  public static RunSummary of(RunRecord run) {
-    return new RunSummary(run.word(), run.last(),
-        run.nodes().isEmpty() ? "" : run.nodes(NodeRecord.State.DONE).size() + "/" + run.nodes().size(),
-        run.cluster().orElse(""), run.rollout().orElse(""), run.opened().facts().getOrDefault("title", ""));
+    return state.equals(WAITING) ? "failed" : state.equals(END_UNKNOWN) ? "died" : state;
   }
 }

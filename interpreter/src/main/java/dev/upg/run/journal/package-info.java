@@ -1,7 +1,6 @@
 /**
  * What a run writes down so that another process can go on with it: see {@link dev.upg.run.journal.Entry} for what is written,
- * {@link dev.upg.run.journal.JournalFile} for how, {@link dev.upg.run.journal.History} for what it means to the process that goes on,
- * {@link dev.upg.run.journal.Unconfirmed} for what it doesn't know: whether what was sent also worked.
+ * and {@link dev.upg.run.journal.JournalFile} for how. The package {@code history} says what it means.
  *
  * <p>The file has a line an entry: eight hexadecimal digits, a space, a JSON object. The digits are the CRC-32C of the
  * digits of the line before and the object, so that a line that was changed, lost or put elsewhere is noticed. The first

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.json.JsonField.Written;
-
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -96,7 +95,7 @@ public final class RecordCodec {
       var value = component(record, field);
       if (field.written() == Written.ALWAYS && !value.equals(Optional.empty())) {
         json.set(field.key(), node(value));
-      } else if (field.written() == Written.IF_SET && !List.of(false, "", List.of()).contains(value)) {
+      } else if (field.written() == Written.IF_SET && !List.of(false, 0, "", List.of()).contains(value)) {
         last.set(field.key(), node(value));
       }
     }
@@ -119,7 +118,7 @@ public final class RecordCodec {
       case Boolean bool -> JSON.booleanNode(bool);
       case Instant at -> JSON.textNode(at.toString());
       case Duration length -> JSON.numberNode(length.toMillis());
-      case Enum<?> constant ->
+      case Enum<?> constant when form(constant.getClass()).isEmpty() ->
         JSON.textNode(lowerCaseEnums ? constant.name().toLowerCase(Locale.ROOT) : constant.name());
       case Optional<?> optional -> node(optional.orElseThrow());
       case List<?> items -> JSON.arrayNode().addAll(items.stream().map(this::node).toList());
@@ -167,7 +166,7 @@ public final class RecordCodec {
         case Class<?> kind when kind == boolean.class || kind == Boolean.class -> json.asBoolean();
         case Class<?> kind when kind == Instant.class -> Instant.parse(json.asText());
         case Class<?> kind when kind == Duration.class -> Duration.ofMillis(json.asLong());
-        case Class<?> kind when kind.isEnum() ->
+        case Class<?> kind when kind.isEnum() && form(kind).isEmpty() ->
           Arrays.stream(kind.getEnumConstants()).filter(one -> node(one).equals(json))
               .findFirst().orElseThrow(() -> new IllegalArgumentException("`" + field.key() + "` can't be " + json));
         case Class<?> kind -> form(kind).<Object>map(form -> form.read().apply(json)).orElseGet(() -> read(json, kind));

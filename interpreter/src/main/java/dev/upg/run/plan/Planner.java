@@ -359,7 +359,7 @@ final class Planner implements Interpreter {
 
   /**
    * It is checked once, and taken to come true, unless it is false before any change. Then the plan waits as the run would, if that is short.
-   * A probe that waits longer returns what it would if nothing changed.
+   * A longer wait in a probe or in the library ends as it would if nothing changed.
    */
   private Optional<Value> waitUntil(WaitUntil wait, Frame frame) {
     var polling = foresight.traced(() -> new Polling(wait, frame));
@@ -386,9 +386,12 @@ final class Planner implements Interpreter {
             ? Optional.<Value>empty()
             : foresight.onWay(Optional.of(since.orElse("its condition is checked")),
                 () -> frame.run(wait.repeating().get().body())));
-    if (waits && !holds.get() && wait.otherwise().isEmpty()) {
+    boolean timesOut = waits
+        ? !holds.get()
+        : isFalse && (frame.isInLibrary() || (frame.looks() && wait.otherwise().isPresent()));
+    if (timesOut && wait.otherwise().isEmpty()) {
       throw polling.value().timedOut();
     }
-    return wait.otherwise().filter(any -> waits ? !holds.get() : isFalse && frame.looks()).flatMap(frame::run);
+    return wait.otherwise().filter(any -> timesOut).flatMap(frame::run);
   }
 }

@@ -5,9 +5,9 @@ import dev.upg.language.compile.Compiler;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.history.History;
+import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
-import dev.upg.run.journal.OpenScope;
 import dev.upg.run.journal.Renumbering;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.Sources;
@@ -69,7 +69,7 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
 
   /** They are restored when the run ends, or manually if their declaration is gone too. */
   private static List<String> removedScopes(List<Entry> entries) {
-    return History.of(entries).enteredScopes().values().stream().filter(scope -> scope.place().isRemoved())
+    return History.of(entries).scopes().stream().filter(scope -> scope.place().isRemoved())
         .map(scope -> "Still set, but removed from the playbook: " + OpenScope.of(scope).brief()).toList();
   }
 

@@ -1,8 +1,8 @@
 package dev.upg.run.session;
 
 import dev.upg.run.execute.Confirmation;
+import dev.upg.run.history.History;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import dev.upg.run.revision.Ambiguity;
 import dev.upg.run.revision.Revision;
 import java.util.HashMap;

@@ -4,13 +4,12 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.execute.Permission;
-import dev.upg.run.journal.RunRecord;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Claim;
 import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
-
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Map;

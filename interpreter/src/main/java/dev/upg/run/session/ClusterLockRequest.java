@@ -2,7 +2,7 @@ package dev.upg.run.session;
 
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
-import dev.upg.run.journal.RunRecord;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Claim;
 import dev.upg.run.lock.ClusterLock;
@@ -99,7 +99,8 @@ final class ClusterLockRequest {
       throws Refused, InterruptedException {
     try {
       return ClusterHold.take(nodes, me, doing,
-          new Claim(named, idle, held -> LockHolderState.isOver(held, store),
+          new Claim(named, idle, held -> LockHolderState.isOver(held, store)
+              || (nodes.isOrphaned(held) && LockHolderState.of(held, store) != LockHolderState.WORKING),
               held -> LockHolderState.of(held, store) == LockHolderState.WORKING,
               held -> {
                 told.add(held.holder().run());

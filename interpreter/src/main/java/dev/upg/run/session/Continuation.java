@@ -2,11 +2,11 @@ package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
 import dev.upg.run.builtin.FileSums;
+import dev.upg.run.history.RunRecord;
+import dev.upg.run.history.RunState;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFiles;
-import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.Sources;
 import dev.upg.run.state.Instructions;
 import java.io.IOException;
@@ -24,9 +24,10 @@ import java.util.stream.Stream;
  *
  * @param acceptChanges go on although the playbook, inventory or parameters differ
  * @param revisions the sources that it started with, then those of each accepted change
+ * @param record what its journal says
  */
 public record Continuation(RunFiles folder, JournalFile.Contents contents, Instructions instructions,
-    boolean acceptChanges, List<Sources> revisions) {
+    boolean acceptChanges, List<Sources> revisions, RunRecord record) {
   private static final FileSums SUMS = new FileSums();
 
   /** Reads the run as it is now. */
@@ -37,8 +38,8 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
     for (int i = 0; i <= contents.revisions().size(); i++) {
       revisions.add(Sources.read(run, i));
     }
-    return new Continuation(run, contents, Instructions.of(aborting, rerun), acceptChanges, revisions)
-        .deciding(Entry.Edited.Choice.DEFAULT, Map.of());
+    return new Continuation(run, contents, Instructions.of(aborting, rerun), acceptChanges, revisions,
+        RunRecord.of(run, contents.entries(), false)).deciding(Entry.Edited.Choice.DEFAULT, Map.of());
   }
 
   /** @param givenUp the reason for each node that is dead for good */
@@ -48,7 +49,8 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
     record().givenUp().forEach(recorded -> all.remove(recorded.node()));
     all.putAll(givenUp);
     return new Continuation(folder, contents,
-        new Instructions(aborting(), instructions.rerun(), edited, !acceptChanges, all), acceptChanges, revisions);
+        new Instructions(aborting(), instructions.rerun(), edited, !acceptChanges, all), acceptChanges, revisions,
+        record);
   }
 
   /** The same, as the run is now. */
@@ -85,7 +87,7 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
 
   /** By name, the old SHA-256 of each local file that has other content now. A missing one fails only when it is needed. */
   Map<String, String> replacedFiles() {
-    var files = new LinkedHashMap<>(aborting() ? Map.of() : History.of(contents.entries()).files());
+    var files = new LinkedHashMap<>(aborting() ? Map.of() : new RunState(contents.entries()).files());
     files.entrySet().removeIf(file -> {
       try {
         return SUMS.sha256(Path.of(file.getKey())).equals(file.getValue());
@@ -94,10 +96,6 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
       }
     });
     return files;
-  }
-
-  RunRecord record() {
-    return RunRecord.of(folder, contents.entries(), false);
   }
 
   String how() {

@@ -1,15 +1,14 @@
 package dev.upg.run.session;
 
 import dev.upg.language.source.FileErrors;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.DamagedJournal;
 import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.RunFiles;
-import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.journal.RunSummary;
 import dev.upg.run.journal.StoreException;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +50,7 @@ public final class EarlierRuns {
     Predicate<RunSummary> isWanted = run -> run.state().equals("succeeded") && run.title().equals(title);
     for (var run : store.list("")) {
       var found = run.summary().map(isWanted::test).orElse(true) ? read(run).record() : Optional.<RunRecord>empty();
-      if (found.map(RunSummary::of).filter(isWanted).isPresent()) {
+      if (found.map(RunRecord::summary).filter(isWanted).isPresent()) {
         return found;
       }
     }

@@ -1,10 +1,9 @@
 package dev.upg.run.session;
 
 import dev.upg.machines.host.HostAddress;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.FolderStore;
-import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.RunStore;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import dev.upg.language.diagnostic.Note;
 import dev.upg.machines.clock.TimeText;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.run.effect.HostError;
-import dev.upg.run.journal.RunRecord;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Claim;
 import dev.upg.run.lock.Holder;
@@ -59,7 +59,10 @@ final class HeldCluster {
   /** A run of this folder, whose lock may be gone from the nodes. */
   static Diagnostic told(RunRecord record, Instant now, ZoneId zone) {
     var holder = LeftoverSettings.holder(record);
-    return told(holder, record.state() == RunRecord.State.DIED ? LockHolderState.DIED : LockHolderState.STOPPED,
+    return told(holder,
+        record.state() == RunRecord.State.DIED && !record.isEndUnknown()
+            ? LockHolderState.DIED
+            : LockHolderState.STOPPED,
         holder.now(),
         holder.isInStore() ? "in the store" : "in this directory's runs", Duration.between(record.last(), now), zone);
   }

@@ -2,8 +2,8 @@ package dev.upg.run.session;
 
 import dev.upg.language.diagnostic.Names;
 import dev.upg.machines.clock.TimeText;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunFiles;
-import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;

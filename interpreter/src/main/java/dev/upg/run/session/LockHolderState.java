@@ -1,13 +1,12 @@
 package dev.upg.run.session;
 
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
-import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
 import dev.upg.run.store.PostgresStore;
-
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

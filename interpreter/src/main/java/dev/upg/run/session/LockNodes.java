@@ -2,11 +2,13 @@ package dev.upg.run.session;
 
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.Connector;
+import dev.upg.machines.host.HostAddress;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.LockFailure;
 import dev.upg.run.lock.LockNode;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +23,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Where the locks of a run's nodes lie. A machine has one file, not one for each of its addresses or ports: those differ from one inventory to
- * another. On this machine it is the inventory that tells one cluster from another. Thread-safe.
+ * another. This machine may hold many clusters, so each of its nodes has a file, named after the node and its variables. Thread-safe.
  */
 final class LockNodes {
   /** Of each group, so that playbooks that share a group see each other. */
@@ -35,6 +37,7 @@ final class LockNodes {
   private final Bound bound;
   private final Connector connector;
   private final String inventory;
+  private final String cluster;
   private final Optional<String> folder;
   private final Set<String> givenUp;
   private final Map<Object, LockNode> known = new ConcurrentHashMap<>();
@@ -45,6 +48,7 @@ final class LockNodes {
     this.bound = request.bound();
     this.connector = connector;
     this.inventory = localLock(request);
+    this.cluster = request.store().cluster().orElse("");
     this.folder = request.lockFolder();
   }
 
@@ -75,7 +79,24 @@ final class LockNodes {
     var first = bound.groups().values().stream().flatMap(group -> choice.apply(group.stream())).toList();
     var remote = new LinkedHashSet<>(
         first.stream().filter(node -> !bound.address(node).local()).map(this::of).toList());
-    return remote.isEmpty() ? first.stream().limit(1).map(this::of).toList() : List.copyOf(remote);
+    // The inventory's own file is for playbooks that read other variables, and for upg up to 0.2.0.
+    return remote.isEmpty()
+        ? first.stream().limit(1).flatMap(node -> Stream.of(local(node, inventory), of(node))).toList()
+        : List.copyOf(remote);
+  }
+
+  private LockNode local(Value.NodeRef node, String key) {
+    return known.computeIfAbsent(List.of(node.name(), key), absent -> new LockNode(node.name(), key,
+        connector.host(bound.address(node)), folder,
+        inventory + "." + node.name().replaceAll("[^\\w.-]", "_") + ".last"));
+  }
+
+  /** Whether a lock is on this machine, and belongs to a run whose working directory has been deleted. Nobody can resume that. */
+  boolean isOrphaned(LockFailure.Held held) {
+    return Optional.ofNullable(bound.addresses().get(held.node())).filter(HostAddress::local).isPresent()
+        && !held.holder().isInStore() && held.holder().host().equals(ThisProcess.machine())
+        && LockHolderState.folder(held.holder()).map(run -> run.path().resolve("../../..").normalize())
+            .filter(Files::notExists).isPresent();
   }
 
   /**
@@ -111,9 +132,9 @@ final class LockNodes {
 
   LockNode of(Value.NodeRef node) {
     return bound.address(node).local()
-        ? known.computeIfAbsent(node.name(),
-            name -> new LockNode(node.name(), inventory, connector.host(bound.address(node)), folder,
-                inventory + "." + node.name().replaceAll("[^\\w.-]", "_") + ".last"))
+        ? local(node,
+            "local-"
+                + RunIdentity.digest(cluster + " " + node.name() + " " + RunIdentity.shown(node, bound.address(node))))
         : known.computeIfAbsent(bound.address(node),
             address -> new LockNode(node.name(), MACHINE, connector.host(bound.address(node)), Optional.empty()));
   }

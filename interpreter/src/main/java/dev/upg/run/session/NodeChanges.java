@@ -1,8 +1,7 @@
 package dev.upg.run.session;
 
-import dev.upg.run.journal.NodeRecord;
-import dev.upg.run.journal.OpenScope;
-
+import dev.upg.run.history.NodeState;
+import dev.upg.run.history.OpenScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +25,11 @@ public final class NodeChanges {
    * @param nodes what is known of them
    * @param scopes what is still set
    */
-  public NodeChanges(Map<String, String> before, Map<String, String> now, List<NodeRecord> nodes,
+  public NodeChanges(Map<String, String> before, Map<String, String> now, List<NodeState> nodes,
       List<OpenScope> scopes) {
     this.before = before;
     this.now = now;
-    this.halfDone = new TreeSet<>(nodes.stream().filter(node -> node.state() == NodeRecord.State.HALF_DONE).map(
-        NodeRecord::name).toList());
+    this.halfDone = new TreeSet<>(nodes.stream().filter(NodeState::isUnfinished).map(NodeState::name).toList());
     this.scopes = scopes;
   }
 

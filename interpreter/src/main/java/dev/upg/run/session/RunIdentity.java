@@ -7,7 +7,6 @@ import dev.upg.language.value.Value;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.Sources;
-
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -107,7 +106,7 @@ public final class RunIdentity {
     files.put(file.name(), file.text());
   }
 
-  private static String shown(Value.NodeRef node, HostAddress address) {
+  static String shown(Value.NodeRef node, HostAddress address) {
     var variables = new TreeMap<String, String>();
     node.variables().forEach((name, variable) -> variables.put(name, shown(variable)));
     return address(address) + " " + variables;

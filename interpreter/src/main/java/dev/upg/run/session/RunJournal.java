@@ -2,15 +2,17 @@ package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
 import dev.upg.run.execute.GroupLoops;
+import dev.upg.run.history.History;
+import dev.upg.run.history.RemainingNodes;
+import dev.upg.run.history.RunRecord;
+import dev.upg.run.history.RunState;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.JournalFile;
-import dev.upg.run.journal.LoopsLeft;
 import dev.upg.run.journal.OpenJournal;
+import dev.upg.run.journal.Place;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
-import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.Sources;
 import dev.upg.run.state.Instructions;
 import dev.upg.run.state.Recording;
@@ -23,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The journal that this process writes, of a new run or of one that it goes on with.
@@ -41,7 +42,7 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
         : request.store().create(now);
     new Sources(RunIdentity.files(bound)).write(folder, 0);
     var facts = new LinkedHashMap<>(request.facts());
-    GroupLoops.of(bound.program()).forEach((place, group) -> facts.put(LoopsLeft.FACT + place, group));
+    GroupLoops.of(bound.program()).forEach((place, group) -> facts.put(RemainingNodes.FACT + place, group));
     if (request.store().isShared()) {
       facts.put(RunRecord.CLUSTER, request.store().cluster().orElseGet(() -> describeCluster(bound)));
       facts.put(LockNodes.LOCAL_LOCK, LockNodes.localLock(request));
@@ -92,7 +93,7 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
   }
 
   private static String secretOptions(RunFiles folder, Journal file) throws IOException {
-    return RunRecord.of(folder, file.entries(), false).secretOptions();
+    return RunRecord.of(folder, file.entries().subList(0, 1), false).secretOptions();
   }
 
   /** This process works on the run from now on. */
@@ -121,8 +122,7 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
 
   /** The nodes that any process of the run changed. */
   Set<String> changedNodes() throws IOException {
-    return file.entries().stream().filter(Entry.Intent.class::isInstance).map(Entry.Intent.class::cast)
-        .map(Entry.Intent::node).flatMap(Optional::stream).collect(Collectors.toSet());
+    return new RunState(file.entries()).changedNodes(Place.ROOT);
   }
 
   @Override

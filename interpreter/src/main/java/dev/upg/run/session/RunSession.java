@@ -12,14 +12,14 @@ import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Run;
 import dev.upg.run.execute.Schedule;
+import dev.upg.run.history.OpenScope;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.Journal;
-import dev.upg.run.journal.RunRecord;
 import dev.upg.run.journal.StoreException;
 import dev.upg.run.plan.Planning;
 import dev.upg.run.store.StoreJournal;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** A run, a resume or an abort, from the bound program to its end: checks what has changed, opens the journal, takes the lock, executes. */
 public final class RunSession {
@@ -354,7 +355,9 @@ public final class RunSession {
       return true;
     }
     try {
-      return front.person().confirm(told + "\nContinue anyway?");
+      return front.person()
+          .confirm(told + continuation.stream().flatMap(run -> run.record().openScopes(OpenScope::brief).stream())
+              .map(setting -> "\nStill set: " + setting).collect(Collectors.joining()) + "\nContinue anyway?");
     } catch (Confirmation.CannotAsk e) {
       front.error(told + "\nupg: " + remedy);
       return false;

@@ -3,10 +3,10 @@ package dev.upg.run.session;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.history.NodeState;
+import dev.upg.run.history.OpenScope;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.NodeRecord;
-import dev.upg.run.journal.OpenScope;
-import dev.upg.run.journal.RunRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +55,7 @@ final class RunStatus implements EventListener {
 
   private static String left(RunRecord record, List<String> scopes, Function<Entry.Intent, String> shown) {
     var parts = new ArrayList<String>();
-    var half = record.nodes(NodeRecord.State.HALF_DONE).stream().map(NodeRecord::name).toList();
+    var half = record.unfinished().stream().map(NodeState::name).toList();
     if (!half.isEmpty()) {
       parts.add("unfinished: " + Names.of(half));
     }

@@ -3,6 +3,7 @@ package dev.upg.run.state;
 import dev.upg.machines.host.Connector;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
+import dev.upg.run.history.Machine;
 import dev.upg.run.journal.Entry;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -40,9 +41,30 @@ public final class JobFolders {
     return run.isEmpty() ? Optional.empty() : Optional.of(run + "-" + count.incrementAndGet());
   }
 
-  /** The name under which any login finds that job. Connects to the machine. */
-  public String locate(HostAddress machine, String job) throws HostFailure, InterruptedException {
-    return connector.host(machine).job(job);
+  /**
+   * The name under which any login finds that job. Connects to the machine, and records which one it is.
+   *
+   * @throws HostFailure also if the node's earlier changes went to another machine, unless the job restores a setting
+   */
+  public String locate(String node, HostAddress machine, String job, boolean isRestoring)
+      throws HostFailure, InterruptedException {
+    var name = connector.host(machine).job(job);
+    var now = identify(node, machine);
+    var before = ledger.state().machine(node);
+    if (before.isEmpty()) {
+      ledger.write(now::moment);
+    } else if (!isRestoring && !before.get().differences(now).isEmpty()) {
+      throw new HostFailure.CannotRun(node, before.get().replacedBy(now), "Run `upg resume` to decide about its work.");
+    }
+    return name;
+  }
+
+  /** Connects to the machine. */
+  public Machine identify(String node, HostAddress address) throws HostFailure, InterruptedException {
+    var identity = connector.host(address).identity();
+    // The ID is confidential, see machine-id(5).
+    return new Machine(node, address.host() + address.port().map(port -> ":" + port).orElse(""),
+        identity.hostKey(), identity.machineId().isEmpty() ? "" : Results.digest("upg " + identity.machineId()));
   }
 
   /** The job may have a folder on its machine from now on. */

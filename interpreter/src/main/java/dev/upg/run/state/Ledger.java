@@ -4,12 +4,13 @@ import dev.upg.machines.clock.Clock;
 import dev.upg.machines.host.Connector;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.history.History;
+import dev.upg.run.history.RunState;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.Place;
-import dev.upg.run.journal.StatusReader;
+import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.Step;
 import dev.upg.run.journal.StoreException;
 import java.io.IOException;
@@ -35,17 +36,17 @@ public final class Ledger {
   private final Clock clock;
   private final Instructions instructions;
   private final String resumeOptions;
-  private final StatusReader status = new StatusReader();
+  private final RunState state;
   private final Notes notes = new Notes();
   private volatile Optional<Ledger> leader = Optional.empty();
-  private final Progress progress = new Progress();
   /** By the first key or call of a kind in a statement, how many there have been. */
   private final Map<Place, AtomicInteger> counts = new ConcurrentHashMap<>();
   /** The scopes of earlier processes that this one hasn't reached. */
   private final Set<Place> unreached = ConcurrentHashMap.newKeySet();
   /** The first error of the journal: from then on, only settings are restored. */
   private final AtomicReference<IOException> failure = new AtomicReference<>();
-  private final Set<Place> changes = ConcurrentHashMap.newKeySet();
+  /** The places that were left out because they need a node that is gone, and that node. */
+  private final Map<Place, String> leftOut = new ConcurrentHashMap<>();
   /** Scopes that stay, and failed items, that the run has continued past: nothing around them is done. */
   private final Set<Place> unfinished = ConcurrentHashMap.newKeySet();
   private final Verdicts verdicts;
@@ -55,15 +56,10 @@ public final class Ledger {
 
   /** @param connector reaches the machines that have job directories */
   public Ledger(Recording recording, Connector connector, Reporter reporter, Clock clock) {
-    try {
-      recording.journal().entries().forEach(entry -> {
-        status.on(entry);
-        notes.inherit(entry);
-      });
-    } catch (IOException e) {
-      // Then only what this process does is known.
-    }
-    this.journal = recording.journal().heardBy(status::on);
+    var earlier = earlier(recording);
+    earlier.forEach(notes::inherit);
+    this.state = new RunState(earlier);
+    this.journal = recording.journal().heardBy(state::apply);
     this.history = recording.history();
     this.instructions = recording.instructions();
     this.resumeOptions = recording.resumeOptions();
@@ -72,7 +68,15 @@ public final class Ledger {
     this.verdicts = new Verdicts(this, reporter::hideSecrets);
     this.results = new Results(this, reporter);
     this.jobs = new JobFolders(this, recording.name(), connector);
-    unreached.addAll(history.enteredScopes().keySet());
+    history.scopes().forEach(scope -> unreached.add(scope.place()));
+  }
+
+  private static List<Entry> earlier(Recording recording) {
+    try {
+      return recording.journal().entries();
+    } catch (IOException e) {
+      return recording.history().all(Entry.class).toList();
+    }
   }
 
   Instant time() {
@@ -83,9 +87,9 @@ public final class Ledger {
     return instructions;
   }
 
-  /** How the cluster is, as far as this process and those before it know. */
-  public StatusReader status() {
-    return status;
+  /** What this process and those before it have done so far. */
+  public RunState state() {
+    return state;
   }
 
   /** For a thread that probes ahead of this run: it must take the same way, so it knows the run's notes and its given-up nodes. */
@@ -98,8 +102,25 @@ public final class Ledger {
     return notes;
   }
 
-  public Progress progress() {
-    return progress;
+  public void leftOut(Place place, String node) {
+    leftOut.put(place, node);
+  }
+
+  /** The nodes for which something under a place was left out. */
+  public List<String> leftOut(Place around) {
+    return leftOut.keySet().stream().filter(place -> place.isUnder(around)).map(leftOut::get).distinct().sorted()
+        .toList();
+  }
+
+  public boolean isLeftOut(Place place) {
+    return leftOut.keySet().stream().anyMatch(place::isUnder);
+  }
+
+  /** Records the nodes that a {@code where} has left out. */
+  public void excluded(List<String> nodes) {
+    if (!nodes.isEmpty()) {
+      write(now -> new Entry.Moment(now, Entry.Moment.Kind.EXCLUDED, String.join("\n", nodes)));
+    }
   }
 
   /** What earlier processes did. */
@@ -107,7 +128,7 @@ public final class Ledger {
     return history;
   }
 
-  /** The same with what this process has done. Reads the whole journal; empty if that isn't possible. */
+  /** The same with what this process has done, to replay it. Reads the whole journal; empty if that isn't possible. */
   public Optional<History> now() {
     try {
       return Optional.of(History.of(entries(), instructions.rerun()));
@@ -151,39 +172,29 @@ public final class Ledger {
     return counts.computeIfAbsent(first, key -> new AtomicInteger()).getAndIncrement();
   }
 
-  /** The effect with this key may have changed something. */
-  public void sent(Place key) {
-    changes.add(key);
-  }
-
   /** Whether this process may have changed something there. */
   public boolean mayHaveChanged(Position at) {
-    return changes.stream().anyMatch(at::contains);
+    return state.hasProcessChanged(at::contains);
   }
 
   /** The same for any process. */
   public boolean hasChanged(Position at) {
-    return mayHaveChanged(at) || at.recorded() && history.mayHaveChanged(at.place());
+    return at.recorded() && state.mayHaveChanged(at.place());
   }
 
   /** The same for a rollback, unless an earlier process has already recorded what that undid. */
   boolean hasRolledBack(Position branch) {
-    return mayHaveChanged(branch) || hasChanged(branch) && verdicts.isRollbackCut(branch);
+    return mayHaveChanged(branch) || (hasChanged(branch) && verdicts.isRollbackCut(branch));
   }
 
   /** Whether this process may have changed something on the way to a place, or in a loop below it. */
   boolean mayHaveChangedBeside(Position at) {
-    return changes.stream().anyMatch(at.place()::isSameBranch);
+    return state.hasProcessChanged(at.place()::isSameBranch);
   }
 
   /** Whether this process has repeated something that a pause waits for; entering a scope doesn't count. */
   public boolean needsPauseAgain(Position pause) {
-    return changes.stream().anyMatch(key -> !key.isOfScope() && key.isSameBranch(pause.place()));
-  }
-
-  /** A scope has restored what it changed. */
-  public void restored(Place scope) {
-    changes.removeIf(key -> key.isUnder(scope));
+    return state.hasProcessChanged(key -> !key.isOfScope() && key.isSameBranch(pause.place()));
   }
 
   /** Whether a resume has to come back to a scope or an item, whatever else succeeds. */
@@ -195,6 +206,11 @@ public final class Ledger {
     }
   }
 
+  /** Whether this process has continued past a scope that is still in force. */
+  public boolean hasPassedScope() {
+    return unfinished.stream().anyMatch(place -> !place.isItem());
+  }
+
   public Set<Place> unreached() {
     return Set.copyOf(unreached);
   }
@@ -202,7 +218,7 @@ public final class Ledger {
   /** This process takes charge of a scope. Returns whether it is in force already. */
   public boolean reach(Place scope) {
     unreached.remove(scope);
-    return unfinished.remove(scope) || history.isEntered(scope);
+    return unfinished.remove(scope) || history.scope(scope).isPresent();
   }
 
   public boolean isDone(Position at) {
@@ -241,15 +257,14 @@ public final class Ledger {
       return;
     }
     var rescue = attempt.then(Step.Part.RESCUE);
-    boolean hasScopes = Stream.concat(progress.notPutBackByPlace().keySet().stream(), unreached.stream())
-        .anyMatch(attempt::contains);
+    boolean hasScopes = state.isAnyNotRestored(attempt.place()) || unreached.stream().anyMatch(attempt::contains);
     if (!hasScopes && !isStopped && hasRolledBack(rescue)) {
       var entries = new ArrayList<>(rollbacks.entries(attempt, rescue));
-      entries.addAll(drops(List.of(attempt.place()), Entry.Dropped.UNDONE));
+      entries.addAll(drops(List.of(attempt.place()), Reason.UNDONE));
       keep(entries);
     } else {
       var always = attempt.place().then(Step.Part.ALWAYS);
-      keep(drops(isStopped ? List.of(always) : List.of(always, rescue.place()), "the `try` failed"));
+      keep(drops(isStopped ? List.of(always) : List.of(always, rescue.place()), Reason.TRY_FAILED));
     }
   }
 
@@ -260,7 +275,7 @@ public final class Ledger {
    */
   public void requireScopes(Position gate) {
     if (gate.recorded() && history.isAskedAgain(gate.place())) {
-      settle(now -> new Entry.Dropped(now, gate.place(), Entry.Dropped.SCOPES_FIRST));
+      settle(now -> new Entry.Dropped(now, gate.place(), Reason.SCOPES_FIRST));
       throw new Rerun(List.of(gate.place().around(Step.Part.BODY::equals).getFirst().parent()));
     }
   }
@@ -300,7 +315,7 @@ public final class Ledger {
 
   /** The node never received a change, so nothing of it counts. */
   public void neverTold(Place key) {
-    keep(now -> new Entry.Dropped(now, key, Entry.Dropped.NEVER_TOLD));
+    keep(now -> new Entry.Dropped(now, key, Reason.NOT_SENT));
   }
 
   /** Writes what a later process can do without. If that fails, the run says so and continues. */
@@ -329,7 +344,7 @@ public final class Ledger {
   }
 
   /** The entries that void these places. The last comes first, because a check stays valid while a change after it does. */
-  public List<Entry> drops(List<Place> places, String why) {
+  public List<Entry> drops(List<Place> places, Reason why) {
     return places.reversed().stream().<Entry>map(place -> new Entry.Dropped(clock.now(), place, why)).toList();
   }
 
@@ -359,7 +374,7 @@ public final class Ledger {
 
   public void settle(List<Entry> found) {
     synchronized (revision) {
-      history = history.with(found.toArray(Entry[]::new));
+      history = history.with(found);
     }
     keep(found);
   }
@@ -381,7 +396,7 @@ public final class Ledger {
   }
 
   /** The same as {@link #forget}, for later processes too. */
-  public void repeat(Place place, String why) {
+  public void repeat(Place place, Reason why) {
     if (history.isKnown(place)) {
       settle(now -> new Entry.Dropped(now, place, why));
     }
@@ -395,6 +410,17 @@ public final class Ledger {
   public void skip(Position at, String shown, String why) {
     settle(
         now -> new Entry.Skipped(now, at.place(), Optional.of(reporter.hideSecrets(shown)), reporter.hideSecrets(why)));
+  }
+
+  /** Before the replay begins: what this process has done so far counts as an earlier one's. */
+  public void startOver() {
+    now().ifPresent(all -> {
+      history = all;
+      counts.clear();
+      unfinished.clear();
+      unreached.clear();
+      all.scopes().forEach(scope -> unreached.add(scope.place()));
+    });
   }
 
   /** Statements are tried again: what has completed there stays, as if the run were resumed. */

@@ -7,7 +7,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** What the library remembers of a server beyond one call, such as its process. It outlasts a resume. Thread-safe. */
 public final class Notes {
-  private static final String NOTED = "noted";
 
   private final Map<String, Note> notes = new ConcurrentHashMap<>();
   private volatile Optional<Notes> leader = Optional.empty();
@@ -22,7 +21,7 @@ public final class Notes {
 
   /** Reads an entry of an earlier process. */
   void inherit(Entry entry) {
-    if (entry instanceof Entry.Moment moment && moment.what().equals(NOTED)) {
+    if (entry instanceof Entry.Moment moment && moment.what() == Entry.Moment.Kind.NOTED) {
       int end = moment.text().lastIndexOf('\n');
       notes.put(moment.text().substring(0, Math.max(0, end)), new Note(moment.text().substring(end + 1), true));
     }
@@ -36,7 +35,7 @@ public final class Notes {
   public void put(String key, String value, Ledger ledger) {
     if (!get(key).map(Note::value).equals(Optional.of(value))) {
       notes.put(key, new Note(value, false));
-      ledger.write(now -> new Entry.Moment(now, NOTED, key + "\n" + value));
+      ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.NOTED, key + "\n" + value));
     }
   }
 

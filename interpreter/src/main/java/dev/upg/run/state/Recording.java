@@ -1,6 +1,6 @@
 package dev.upg.run.state;
 
-import dev.upg.run.journal.History;
+import dev.upg.run.history.History;
 import dev.upg.run.journal.Journal;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -5,6 +5,7 @@ import dev.upg.run.event.Reporter;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.RunKey;
 import dev.upg.run.journal.Step;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ public final class Results {
   Results(Ledger ledger, Reporter reporter) {
     this.ledger = ledger;
     this.reporter = reporter;
-    files.putAll(ledger.history().files());
+    files.putAll(ledger.state().files());
   }
 
   /** Without a key, an answer that contains a secret isn't saved. */
@@ -132,7 +133,7 @@ public final class Results {
     });
     entries.addAll(
         ledger.drops(changes.values().stream().map(Entry.Intent::key).filter(key -> !changes.containsKey(key)).toList(),
-            Entry.Dropped.MOVED));
+            Reason.MOVED));
     ledger.settle(entries);
   }
 

@@ -2,6 +2,7 @@ package dev.upg.run.state;
 
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,11 +76,11 @@ public final class Rollbacks {
     if (!changes.isEmpty()) {
       rolledBack.put(check.place(), changes);
     }
-    var work = ledger.verdicts().made().work(check.place());
-    var entries = new ArrayList<>(ledger.drops(changes, Entry.Dropped.UNDONE));
+    var work = ledger.state().work(check.place());
+    var entries = new ArrayList<>(ledger.drops(changes, Reason.UNDONE));
     entries.addAll(work.equals(Place.ROOT)
-        ? ledger.drops(List.of(branch.place()), Entry.Dropped.UNDONE)
-        : ledger.drops(List.of(work), Entry.Dropped.ROLLED_BACK));
+        ? ledger.drops(List.of(branch.place()), Reason.UNDONE)
+        : ledger.drops(List.of(work), Reason.ROLLED_BACK));
     return entries;
   }
 

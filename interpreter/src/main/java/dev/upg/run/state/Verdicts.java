@@ -1,11 +1,12 @@
 package dev.upg.run.state;
 
 import dev.upg.language.meaning.CheckMeaning;
+import dev.upg.run.history.Change;
+import dev.upg.run.history.CompletedChanges;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.Step;
-import dev.upg.run.journal.Unconfirmed;
-import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /** What gates said of the changes before them, and what was decided about those that are in doubt. Thread-safe. */
 public final class Verdicts {
@@ -26,7 +26,7 @@ public final class Verdicts {
   /** Earlier changes about which it was decided since whether they are made again. */
   private final Set<Place> settled = ConcurrentHashMap.newKeySet();
   /** Those of them that nobody could be asked about, by key: they weren't made again. */
-  private final Map<Place, Unconfirmed.Change> kept = new ConcurrentSkipListMap<>();
+  private final Map<Place, Change> kept = new ConcurrentSkipListMap<>();
 
   /** Gates that this process asked and that didn't hold, or were still waited for when it was stopped. */
   private final Set<Place> unmet = ConcurrentHashMap.newKeySet();
@@ -37,6 +37,9 @@ public final class Verdicts {
 
   /** By statement, the nodes that it has probed. */
   private final Map<Place, Set<String>> probedNodes = new ConcurrentHashMap<>();
+
+  /** By statement and node, whether any of its {@code @due} probes was true. */
+  private final Map<List<Object>, Boolean> due = new ConcurrentHashMap<>();
 
   Verdicts(Ledger ledger, UnaryOperator<String> hideSecrets) {
     this.ledger = ledger;
@@ -70,6 +73,15 @@ public final class Verdicts {
     return Set.copyOf(probedNodes.getOrDefault(check.purpose().owner(), Set.of()));
   }
 
+  public void due(Place statement, String node, boolean isDue) {
+    due.merge(List.of(statement, node), isDue, Boolean::logicalOr);
+  }
+
+  /** Whether a loop's {@code where} has found that a node needs nothing. */
+  public boolean isUpToDate(Place loop, String node) {
+    return !due.getOrDefault(List.of(loop, node), true);
+  }
+
   public List<String> takeProbes(Place item) {
     return Optional.ofNullable(probes.remove(item)).stream().flatMap(Set::stream).sorted().toList();
   }
@@ -84,7 +96,7 @@ public final class Verdicts {
   public void met(Position gate, String condition, CheckMeaning meaning) {
     boolean isKnown = ledger.history().verdict(gate.place()).equals(Optional.of(Entry.Gate.Verdict.HELD))
         && ledger.history().isActedOn(gate.place());
-    if (!isKnown && (ledger.history().hasGates() || ledger.mayHaveChangedBeside(gate))) {
+    if (!isKnown && (ledger.history().hasVerdicts() || ledger.mayHaveChangedBeside(gate))) {
       gate(gate, condition, meaning, Entry.Gate.Verdict.HELD);
     }
   }
@@ -96,8 +108,8 @@ public final class Verdicts {
   }
 
   /** The changes from before this process, or the person's retry, that no gate has confirmed, and about which nothing was decided yet. */
-  public List<Unconfirmed.Change> unconfirmed(Position gate) {
-    return made().before(gate.place()).stream().filter(this::isOpenToDoubt).toList();
+  public List<Change> unconfirmed(Position gate) {
+    return made().unconfirmed(gate.place()).stream().filter(this::isOpenToDoubt).toList();
   }
 
   /**
@@ -105,48 +117,34 @@ public final class Verdicts {
    *
    * @param named nodes that keep the gate from holding
    */
-  public List<Unconfirmed.Change> repeatable(Position gate, Set<String> named) {
-    return made().allBefore(gate.place(), named).stream().filter(this::isOpenToDoubt).toList();
+  public List<Change> repeatable(Position gate, Set<String> named) {
+    return made().repeatable(gate.place(), named).stream().filter(this::isOpenToDoubt).toList();
   }
 
   /** Such changes that the values of these places were made of, confirmed or not. */
-  public List<Unconfirmed.Change> replayed(Collection<Place> places) {
-    return places.isEmpty() ? List.of() : made().madeOf(places).stream().filter(this::isOpenToDoubt).toList();
+  public List<Change> replayed(Collection<Place> places) {
+    return places.isEmpty() ? List.of() : made().origins(places).stream().filter(this::isOpenToDoubt).toList();
   }
 
   /** Whether a change was begun under a place, whatever became of it, and no gate has held since, or another one there doesn't. */
   public boolean isInDoubt(Position place) {
-    if (unmet.stream().anyMatch(gate -> gate.isUnder(place.place()))) {
-      return true;
-    }
-    try {
-      return Unconfirmed.of(ledger.entries()).isAnyBegun(place.place());
-    } catch (IOException e) {
-      // Nobody knows that it is well.
-      return true;
-    }
+    return unmet.stream().anyMatch(gate -> gate.isUnder(place.place())) || ledger.state().isUnchecked(place.place());
   }
 
-  private boolean isOpenToDoubt(Unconfirmed.Change change) {
-    var key = change.intent().key();
+  private boolean isOpenToDoubt(Change change) {
+    var key = change.key();
     return (earlier.contains(key) || ledger.history().answer(key).isPresent()) && !settled.contains(key);
   }
 
-  /** What was made so far. Reads the whole journal. */
-  public Unconfirmed made() {
-    try {
-      return Unconfirmed.of(ledger.entries());
-    } catch (IOException e) {
-      // Then nothing is made again, and the run ends as it would.
-      return Unconfirmed.of(List.of());
-    }
+  private CompletedChanges made() {
+    return ledger.state().completed();
   }
 
   /** Changes are to be repeated, with the checks after them. */
-  public void makeAgain(List<Unconfirmed.Change> changes) {
+  public void makeAgain(List<Change> changes) {
     changes.forEach(this::settled);
-    changes.forEach(change -> again.add(change.intent().key()));
-    ledger.keep(ledger.drops(changes.stream().map(Unconfirmed.Change::again).toList(), "in doubt"));
+    changes.forEach(change -> again.add(change.key()));
+    ledger.keep(ledger.drops(changes.stream().map(Change::again).toList(), Reason.IN_DOUBT));
   }
 
   /** Whether a change that begins now is one of those; the next time it isn't. */
@@ -157,40 +155,43 @@ public final class Verdicts {
 
   /** What a rollback after a failed check may have undone, as places to be dropped. */
   List<Place> rolledBack(Position check, Position branch) {
-    return made().rolledBack(check.place(), branch.place()).stream().map(Unconfirmed.Change::again).distinct().toList();
+    return made().rolledBack(check.place(), branch.place()).stream().map(Change::again).distinct().toList();
   }
 
   /** Whether changes of a rollback count still: a process died before it could say what they undid. */
   public boolean isRollbackCut(Position branch) {
-    return branch.recorded() && made().isBegunUnder(branch.place());
+    return branch.recorded() && !ledger.state().begun(branch.place()).isEmpty();
   }
 
   /** The completed changes of a {@code try} body that its {@code always} may have undone: those on the same nodes, outside of loops and scopes. */
-  public List<Unconfirmed.Change> cleanedUp(Position attempt) {
+  public List<Change> cleanedUp(Position attempt) {
     var history = ledger.history();
     var place = attempt.place();
     if (!attempt.recorded() || !history.isCleanedUp(place)) {
       return List.of();
     }
-    var machines = history.all(Entry.Intent.class).filter(change -> change.key().isUnder(place.then(Step.Part.ALWAYS)))
-        .map(Entry.Intent::node).collect(Collectors.toSet());
+    var machines = ledger.state().changedNodes(place.then(Step.Part.ALWAYS));
     return made().all().stream()
-        .filter(change -> machines.contains(change.intent().node()) && change.intent().key().isUnder(place)
-            && change.intent().key().branch().equals(place.branch())
-            && !change.intent().key().after(place.depth()).isOfScope() && isOpenToDoubt(change))
+        .filter(change -> change.intent().node().filter(machines::contains).isPresent() && change.key().isUnder(place)
+            && change.key().branch().equals(place.branch())
+            && !change.key().after(place.depth()).isOfScope() && isOpenToDoubt(change))
         .toList();
   }
 
-  public void settled(Unconfirmed.Change change) {
-    settled.add(change.intent().key());
+  public void settled(Change change) {
+    settled.add(change.key());
   }
 
-  public void kept(Unconfirmed.Change change) {
-    kept.put(change.intent().key(), change);
+  public void unsettle(Change change) {
+    settled.remove(change.key());
+  }
+
+  public void kept(Change change) {
+    kept.put(change.key(), change);
   }
 
   /** What nobody could be asked about, as far as it concerns this gate. */
-  public Collection<Unconfirmed.Change> kept(Position gate) {
+  public Collection<Change> kept(Position gate) {
     return kept.entrySet().stream().filter(change -> change.getKey().isSameBranch(gate.place()))
         .map(Map.Entry::getValue)
         .toList();
@@ -198,15 +199,15 @@ public final class Verdicts {
 
   /** Whether {@code --rerun} would make anything again that comes before a gate. */
   public boolean isAnythingLeftToRepeat(Position gate, Set<String> named) {
-    return !made().allBefore(gate.place(), named).isEmpty();
+    return !made().repeatable(gate.place(), named).isEmpty();
   }
 
   /** A person wants a statement tried again, and may have changed his mind about what was done for it: on its node, or anywhere if it has none. */
   public void unsettle(Position statement) {
-    var made = made();
-    var node = made.node(statement.place());
-    Predicate<Place> isConcerned = key -> node.isEmpty() || Set.of("", node).contains(made.node(key));
-    made.keys().stream().filter(isConcerned).forEach(earlier::add);
+    var state = ledger.state();
+    var node = state.node(statement.place());
+    Predicate<Place> isConcerned = key -> node.isEmpty() || Set.of("", node).contains(state.node(key));
+    made().all().stream().map(Change::key).filter(isConcerned).forEach(earlier::add);
     settled.removeIf(isConcerned);
     kept.keySet().removeIf(isConcerned);
   }

@@ -1,13 +1,11 @@
 package dev.upg.run.store;
 
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.DamagedJournal;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.OpenJournal;
-import dev.upg.run.journal.RunRecord;
-import dev.upg.run.journal.RunSummary;
 import dev.upg.run.journal.StoreException;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -64,7 +62,7 @@ public final class StoreJournal implements OpenJournal {
 
   @Override
   public void write(Entry entry) {
-    if (entry instanceof Entry.Moment moment && moment.what().equals(Entry.Moment.STOPPING)) {
+    if (entry instanceof Entry.Moment moment && moment.what() == Entry.Moment.Kind.STOPPING) {
       // Whoever sent SIGTERM may send SIGKILL soon, and settings should be restored before that.
       sender.hurry();
     }
@@ -206,6 +204,6 @@ public final class StoreJournal implements OpenJournal {
   @Override
   public void close() throws IOException {
     var record = backlog.size() == 0 ? Optional.<RunRecord>empty() : Optional.of(RunRecord.of(run, entries(), false));
-    sender.close(record.filter(begun -> !begun.processes().isEmpty()).map(RunSummary::of));
+    sender.close(record.filter(begun -> !begun.processes().isEmpty()).map(RunRecord::summary));
   }
 }

@@ -66,7 +66,8 @@ final class EvidenceBuilder {
       case RunEvent.RunStarted e -> practice = e.practice().or(() -> practice);
       // A loop that only checks doesn't hide why the real work left a node out.
       case RunEvent.LoopStarted e ->
-        e.skipped().forEach(node -> leftOut.merge(node, e.loop(), (old, now) -> e.auxiliary() ? old : now));
+        e.skipped().forEach(node -> leftOut.merge(node, e.upToDate().contains(node) ? "up to date" : e.loop(),
+            (old, now) -> e.auxiliary() ? old : now));
       // What an earlier process saw before stays: a node that was cut half-way is another one already.
       case RunEvent.VersionSeen e -> versions.merge(e.node(), new Evidence.Versions(e.before(), e.after()),
           (known, seen) -> new Evidence.Versions(known.before().or(seen::before), seen.after().or(known::after)));

@@ -2,7 +2,7 @@ package dev.upg.show.notify;
 
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
-import dev.upg.run.journal.Caveats;
+import dev.upg.run.history.Caveats;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

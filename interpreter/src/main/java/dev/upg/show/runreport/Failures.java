@@ -1,8 +1,8 @@
 package dev.upg.show.runreport;
 
 import dev.upg.language.diagnostic.Note;
-import dev.upg.run.journal.Reasons;
-import dev.upg.run.journal.RunRecord;
+import dev.upg.run.history.RunRecord;
+import dev.upg.run.journal.Reason;
 import dev.upg.show.evidence.Evidence;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,15 +35,17 @@ final class Failures {
       section("failures", report.isWaiting() ? "Waiting for an answer" : "What failed", standing,
           report.isWaiting() ? "problem warn" : "problem bad");
     } else if (!report.state().isGood() && report.state() != RunReport.State.RUNNING) {
+      boolean isEndUnknown = report.record().filter(RunRecord::isEndUnknown).isPresent();
       html.open("section", "id", "failures").text("h2", "What failed").open("article", "class", "problem bad").text(
           "h3",
           report.state() == RunReport.State.DIED
-              ? "The process died"
+              ? isEndUnknown ? "The end of the journal is unknown" : "The process died"
               : report.why().isEmpty()
                   ? "Cause unknown"
                   : report.why());
       html.text("p", report.state() == RunReport.State.DIED
-          ? "It was killed, or its machine went down. Work in progress is marked as interrupted below."
+          ? "It was killed, " + (isEndUnknown ? "or lost the store" : "or its machine went down")
+              + ". Work in progress is marked as interrupted below."
           : "No details were recorded.").close().close();
     }
     left();
@@ -106,11 +108,11 @@ final class Failures {
     html.open("section", "id", "left").text("h2", "Remaining work").open("dl", "class", "facts");
     report.caveats().forEach(this::row);
     nodes.forEach((status, names) -> row(status, List.of(names)));
-    row("still set", record.openScopes());
+    row(record.isEndUnknown() ? "may be set" : "still set", record.openScopes());
     row("result unknown", record.cut().stream().map(intent -> intent.node().map(node -> node
         + ": ").orElse("") + intent.what()).toList());
     row("skipped", record.skipped().stream().map(skip -> skip.what().orElse("an interrupted change") + " ("
-        + Reasons.describe(skip.why())
+        + Reason.describe(skip.why())
         + ")").toList());
     html.close();
     next(record);

@@ -1,9 +1,8 @@
 package dev.upg.show.runreport;
 
 import dev.upg.machines.clock.TimeText;
-
-import dev.upg.run.journal.NodeRecord;
-import dev.upg.run.journal.Reasons;
+import dev.upg.run.history.Change;
+import dev.upg.run.journal.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -76,12 +75,12 @@ public final class HtmlReport {
     html.text("h3", "The whole rehearsal").text("pre", rehearsal, "style", "white-space:pre-wrap").close();
   }
 
-  private static String label(NodeRecord.Fate fate) {
-    return switch (fate) {
-      case MADE -> "done";
-      case FAILED -> "failed";
+  private static String label(Change.Outcome outcome) {
+    return switch (outcome) {
+      case COMPLETED -> "done";
+      case FAILED, NEVER_RAN -> "failed";
       case SKIPPED -> "skipped";
-      case CUT -> "interrupted";
+      case UNKNOWN -> "interrupted";
     };
   }
 
@@ -178,9 +177,9 @@ public final class HtmlReport {
               change.at())).text("td", change.intent().node().orElse(node.name())).open("td")
               .text("code", change.intent()
                   .what())
-              .close().text("td", label(change.fate()) + (change.why().isEmpty()
+              .close().text("td", label(change.outcome()) + (change.why().isEmpty()
                   ? ""
-                  : ": " + Reasons.describe(change.why())))
+                  : ": " + Reason.describe(change.why())))
               .close()));
       html.close().close().close().close();
     }

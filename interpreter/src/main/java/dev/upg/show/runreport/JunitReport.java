@@ -1,9 +1,9 @@
 package dev.upg.show.runreport;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.run.history.RunRecord;
 import dev.upg.show.evidence.Evidence;
 import dev.upg.show.report.Xml;
-
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -100,7 +100,9 @@ public final class JunitReport {
     var message = switch (report.state()) {
       case SUCCEEDED -> "";
       case RUNNING -> "it isn't over";
-      case DIED -> "the process died before the run's end";
+      case DIED -> report.record().filter(RunRecord::isEndUnknown).isPresent()
+          ? "the end of the journal is unknown"
+          : "the process died before the run's end";
       case ABORTED, FAILED, STOPPED, DAMAGED ->
         report.why().isEmpty() ? report.state().word() : (report.isWaiting() ? "waiting: " : "") + report.why();
     };

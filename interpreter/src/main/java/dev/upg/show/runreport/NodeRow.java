@@ -1,9 +1,8 @@
 package dev.upg.show.runreport;
 
-import dev.upg.run.journal.NodeRecord;
-import dev.upg.run.journal.RunRecord;
+import dev.upg.run.history.NodeState;
+import dev.upg.run.history.RunRecord;
 import dev.upg.show.evidence.Evidence;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -60,7 +59,7 @@ record NodeRow(String name, Result result, String status, Optional<String> befor
   /** Those that failed first, then as the run came to them. */
   static List<NodeRow> of(Optional<RunRecord> record, Evidence evidence) {
     var results = new LinkedHashMap<String, Result>();
-    record.ifPresent(known -> known.nodes().forEach(node -> results.put(node.name(), result(node.state()))));
+    record.ifPresent(known -> known.nodes().forEach(node -> results.put(node.name(), result(node))));
     evidence.visits().forEach(visit -> {
       var result = results.getOrDefault(visit.node(), Result.HALF_DONE);
       if (result == Result.HALF_DONE && visit.succeeded().isPresent()) {
@@ -83,13 +82,10 @@ record NodeRow(String name, Result result, String status, Optional<String> befor
     return List.copyOf(rows);
   }
 
-  private static Result result(NodeRecord.State state) {
-    return switch (state) {
-      case DONE -> Result.DONE;
-      case HALF_DONE -> Result.HALF_DONE;
-      case NOT_STARTED -> Result.NOT_STARTED;
-      case GIVEN_UP -> Result.GIVEN_UP;
-    };
+  private static Result result(NodeState node) {
+    return node.isGivenUp()
+        ? Result.GIVEN_UP
+        : node.isFinished() ? Result.DONE : node.isUnfinished() ? Result.HALF_DONE : Result.NOT_STARTED;
   }
 
   private static NodeRow row(String node, Result result, String status, Evidence evidence) {

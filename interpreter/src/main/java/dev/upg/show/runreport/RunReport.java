@@ -1,8 +1,8 @@
 package dev.upg.show.runreport;
 
-import dev.upg.run.journal.Caveats;
+import dev.upg.run.history.Caveats;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.GivenAnswer;
-import dev.upg.run.journal.RunRecord;
 import dev.upg.show.evidence.Evidence;
 import dev.upg.show.evidence.ProcessFacts;
 import java.time.Duration;

@@ -19,6 +19,7 @@ final class LiveLoop {
   /** In a process before this one; how long they take in this one says nothing of the others. */
   private final Set<String> begunBefore;
   private final boolean isAuxiliary;
+  private final int finishedBefore;
   /** Empty unless the loop has {@code parallel}. */
   private final List<List<String>> waves;
   /** So many were at work at once. */
@@ -39,6 +40,7 @@ final class LiveLoop {
     this.begunBefore = begunBefore;
     this.isAuxiliary = event.auxiliary();
     this.waves = event.waves();
+    this.finishedBefore = event.finished();
     event.nodes()
         .forEach(name -> nodes.put(name, new Node(name, State.TO_DO, "pending", Optional.empty(), Optional.empty(),
             Optional.empty(), Optional.empty())));
@@ -62,6 +64,11 @@ final class LiveLoop {
   void seen(RunEvent.VersionSeen event) {
     nodes.computeIfPresent(event.node(), (name, node) -> new Node(name, node.state, node.word, node.started, node.took,
         event.before().or(node::before), event.after().or(node::after)));
+  }
+
+  /** Such as {@code 2 of 4 done}. */
+  String progress() {
+    return (finishedBefore + count(State.DONE)) + " of " + (finishedBefore + nodes.size()) + " " + doneWord();
   }
 
   /** What to call a node whose turn is over. */

@@ -5,14 +5,13 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.machines.clock.TimeText;
 import dev.upg.show.view.Screen.Mark;
 import dev.upg.show.view.Screen.Style;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.LinkedHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -81,7 +80,7 @@ final class LivePanel {
   private String header(LiveRun run, Keys keys, Instant now, int width) {
     var parts = new ArrayList<String>();
     run.loop().ifPresent(loop -> {
-      parts.add(loop.count(LiveLoop.State.DONE) + " of " + loop.nodes().size() + " " + loop.doneWord());
+      parts.add(loop.progress());
       int failed = loop.count(LiveLoop.State.FAILED);
       if (failed > 0) {
         parts.add(failed + " failed");

@@ -2,9 +2,10 @@ package dev.upg.show.view;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.upg.run.journal.Caveats;
+import dev.upg.run.history.Caveats;
+import dev.upg.run.history.Change;
+import dev.upg.run.history.NodeState;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.NodeRecord;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.TakenOver;
 import java.util.Locale;
@@ -19,6 +20,7 @@ import java.util.Locale;
  * cluster    only for a run in a store: its {@code --cluster}, or else its first host in parentheses
  * rollout    its {@code --rollout}, if any
  * state      running, succeeded, failed, stopped, aborted or died; damaged, unreadable or unknown (of another upg): then only version, run, state and why are there
+ * endUnknown true if a stored run counts as died: it may also have lost the store, and have ended in order
  * why        the title of what ended it; empty when nothing failed
  * takenOver  {run user host at} who took the cluster from it, for which run; only until it goes on
  * waits      the question whose answer it waits for; only while it does
@@ -57,6 +59,9 @@ public final class RunJson {
     record.rollout().ifPresent(id -> json.put("rollout", id));
     TakenOver.of(record.folder()).ifPresent(taken -> json.putObject("takenOver").put("run", taken.run()).put("user",
         taken.user()).put("host", taken.host()).put("at", taken.at().toString()));
+    if (record.isEndUnknown()) {
+      json.put("endUnknown", true);
+    }
     record.waitingFor().ifPresent(confirm -> json.put("waitingFor", confirm));
     record.waits().ifPresent(question -> json.put("waits", question));
     json.put("stopping", record.stopping()).put("incomplete", record.isIncomplete())
@@ -67,8 +72,7 @@ public final class RunJson {
     record.processes().forEach(process -> processes.addObject().put("how", process.how()).put("user", process.user())
         .put("host", process.host()).put("pid", process.pid()).put("at", process.at().toString()));
     var nodes = json.putArray("nodes");
-    var words = record.words();
-    record.nodes().forEach(node -> node(nodes.addObject(), node).put("status", words.get(node.name())));
+    record.nodes().forEach(node -> node(nodes.addObject(), node).put("status", node.status().word()));
     var set = json.putArray("stillSet");
     record.openScopes().forEach(set::add);
     var unknown = json.putArray("unknown");
@@ -90,12 +94,24 @@ public final class RunJson {
     return json.toString();
   }
 
-  private static ObjectNode node(ObjectNode json, NodeRecord node) {
-    json.put("name", node.name()).put("state", word(node.state()));
+  private static ObjectNode node(ObjectNode json, NodeState node) {
+    json.put("name", node.name()).put("state", node.isGivenUp()
+        ? "given_up"
+        : node.isFinished() ? "done" : node.isUnfinished() ? "half_done" : "not_started");
     var changes = json.putArray("changes");
-    node.changes().forEach(change -> change(changes.addObject(), change.intent()).put("fate", word(change.fate())).put(
-        "why", change.why()));
+    node.changes()
+        .forEach(change -> change(changes.addObject(), change.intent()).put("fate", fate(change.outcome())).put(
+            "why", change.why()));
     return json;
+  }
+
+  private static String fate(Change.Outcome outcome) {
+    return switch (outcome) {
+      case COMPLETED -> "made";
+      case FAILED, NEVER_RAN -> "failed";
+      case SKIPPED -> "skipped";
+      case UNKNOWN -> "cut";
+    };
   }
 
   private static ObjectNode change(ObjectNode json, Entry.Intent intent) {

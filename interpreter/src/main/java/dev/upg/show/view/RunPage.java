@@ -3,12 +3,13 @@ package dev.upg.show.view;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
-import dev.upg.run.journal.Caveats;
+import dev.upg.run.history.Caveats;
+import dev.upg.run.history.Change;
+import dev.upg.run.history.NodeState;
+import dev.upg.run.history.OpenScope;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.NodeRecord;
-import dev.upg.run.journal.OpenScope;
-import dev.upg.run.journal.Reasons;
-import dev.upg.run.journal.RunRecord;
+import dev.upg.run.journal.Reason;
 import dev.upg.run.session.TakenOver;
 import dev.upg.show.view.Screen.Style;
 import java.time.ZoneId;
@@ -68,6 +69,11 @@ public final class RunPage {
     row("state", damage.map(why -> "damaged: " + why).orElseGet(() -> state() + ", last update " + STAMP.format(record
         .last().atZone(zone))));
     damage.ifPresent(why -> row("", "last readable state, from " + STAMP.format(record.last().atZone(zone)) + ":"));
+    if (record.isEndUnknown() && damage.isEmpty()) {
+      row("",
+          "upg was killed, or it lost the store and saved the rest on the nodes, where `upg resume` and `upg abort` "
+              + "read it. What follows may be out of date.");
+    }
     record.waits().ifPresent(question -> row("question", shown(question)));
     TakenOver.of(record.folder()).ifPresent(taken -> {
       row("taken over", "by " + taken.user() + "@" + taken.host() + ", " + STAMP.format(taken.at().atZone(zone))
@@ -84,6 +90,9 @@ public final class RunPage {
     if (record.waitingFor().isPresent()) {
       return "waiting for an answer";
     }
+    if (record.isEndUnknown()) {
+      return "the end of the journal is unknown";
+    }
     var word = record.state().name().toLowerCase(Locale.ROOT);
     if (isRunning()) {
       return word
@@ -96,7 +105,7 @@ public final class RunPage {
   /** What a person may have to look after by hand. */
   private void details() {
     Caveats.of(record).forEach(this::rows);
-    var halfDone = record.nodes(NodeRecord.State.HALF_DONE);
+    var halfDone = record.unfinished();
     halfDone.forEach(this::changes);
     record.cut().stream().filter(intent -> halfDone.stream().noneMatch(node -> last(node).stream().anyMatch(
         change -> change.intent().equals(intent)))).forEach(intent -> row(isRunning() ? "running" : "unknown",
@@ -104,28 +113,28 @@ public final class RunPage {
     rows("answered", record.answers().stream().map(answer -> CLOCK.format(answer.at().atZone(zone)) + " " + shown(answer
         .text())).toList());
     record.skipped().forEach(skip -> row("skipped", skip.key().itemName().map(node -> node + ": ").orElse("")
-        + what(skip) + " (" + Reasons.describe(skip.why()) + ")"));
+        + what(skip) + " (" + Reason.describe(skip.why()) + ")"));
   }
 
-  private static List<NodeRecord.Change> last(NodeRecord node) {
+  private static List<Change> last(NodeState node) {
     return node.changes().subList(Math.max(0, node.changes().size() - CHANGES), node.changes().size());
   }
 
-  private void changes(NodeRecord node) {
+  private void changes(NodeState node) {
     var changes = last(node);
     changes.forEach(change -> row(change == changes.getFirst() ? "last changes" : "", CLOCK.format(change.at().atZone(
         zone)) + " " + node.name() + ": " + where(node, change.intent()) + shown(change.intent().title())
-        + switch (change.fate()) {
-          case MADE -> ": done";
-          case FAILED -> ": " + Reasons.describe(change.why());
-          case SKIPPED -> ": skipped: " + Reasons.describe(change.why());
-          case CUT -> isRunning()
+        + switch (change.outcome()) {
+          case COMPLETED -> ": done";
+          case FAILED, NEVER_RAN -> ": " + Reason.describe(change.why());
+          case SKIPPED -> ": skipped: " + Reason.describe(change.why());
+          case UNKNOWN -> isRunning()
               ? ": running"
               : ": result unknown" + (canGoOn() ? "; `upg resume` checks the node" : "");
         }));
   }
 
-  private static String where(NodeRecord node, Entry.Intent intent) {
+  private static String where(NodeState node, Entry.Intent intent) {
     return intent.node().filter(name -> !name.equals(node.name())).map(name -> "on " + name + ": ").orElse("");
   }
 
@@ -150,10 +159,11 @@ public final class RunPage {
         new Command("report", "upg report " + record.folder().name() + record.folder().storeOption(),
             "generates an HTML report")),
         screen));
-    lines.addAll(Ending.lines(StatusBlock.lines(status, screen, zone),
-        record.cause()
-            .map(cause -> new CauseText(record.waitingFor().isPresent() ? "waiting" : "failed", cause, screen)),
-        below, 0, screen));
+    lines.addAll(
+        Ending.lines(StatusBlock.lines(status, record.isEndUnknown() ? "may be set" : "still set", screen, zone),
+            record.cause()
+                .map(cause -> new CauseText(record.waitingFor().isPresent() ? "waiting" : "failed", cause, screen)),
+            below, 0, screen));
   }
 
   /** A check that passed when the run ended says nothing of now. */

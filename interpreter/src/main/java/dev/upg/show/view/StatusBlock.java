@@ -5,7 +5,7 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.event.ClusterStatus.Node;
-import dev.upg.run.journal.Caveats;
+import dev.upg.run.history.Caveats;
 import dev.upg.show.view.Screen.Style;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -39,19 +39,25 @@ public final class StatusBlock {
   public static List<String> plain(ClusterStatus status, ZoneId zone) {
     var screen = Screen.plain(true);
     return Stream
-        .concat(lines(status, status.settings(), screen, zone).stream(), commands(status.commands(), screen).stream())
+        .concat(lines(status, "still set", status.settings(), screen, zone).stream(),
+            commands(status.commands(), screen).stream())
         .toList();
   }
 
-  /** Without the commands. */
-  static List<String> lines(ClusterStatus status, Screen screen, ZoneId zone) {
-    return lines(status, status.briefSettings(), screen, zone);
+  /**
+   * Without the commands.
+   *
+   * @param title that of the settings
+   */
+  static List<String> lines(ClusterStatus status, String title, Screen screen, ZoneId zone) {
+    return lines(status, title, status.briefSettings(), screen, zone);
   }
 
-  private static List<String> lines(ClusterStatus status, List<String> settings, Screen screen, ZoneId zone) {
+  private static List<String> lines(ClusterStatus status, String title, List<String> settings, Screen screen,
+      ZoneId zone) {
     var block = new StatusBlock(screen);
     block.nodes(status.nodes());
-    block.rows("still set", settings.isEmpty() ? List.of("nothing") : settings,
+    block.rows(title, settings.isEmpty() ? List.of("nothing") : settings,
         settings.isEmpty() ? Style.PLAIN : Style.YELLOW);
     status.health().ifPresent(health -> block.row("health check", health.passes().map(passes -> passes
         ? "passes: "

@@ -6,7 +6,7 @@ import dev.upg.machines.clock.TimeText;
 import dev.upg.run.event.Cause;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.RunEvent;
-import dev.upg.run.journal.Caveats;
+import dev.upg.run.history.Caveats;
 import dev.upg.show.view.Screen.Style;
 import dev.upg.show.view.Table.Cell;
 import java.time.Duration;
@@ -38,6 +38,8 @@ final class Summary {
   private static final class Row {
     /** Whether the last loop that wanted to work on it left it out. */
     private boolean isExcluded;
+    /** Whether each loop that left it out has found that it needs nothing. */
+    private boolean isUpToDate = true;
     private Duration took = Duration.ZERO;
     private Optional<String> before = Optional.empty();
     private Optional<String> after = Optional.empty();
@@ -70,10 +72,13 @@ final class Summary {
       case RunEvent.GivenUp e -> row(e.node());
       case RunEvent.LoopStarted e when !e.auxiliary() -> {
         e.nodes().forEach(node -> row(node).isExcluded = false);
-        e.skipped().forEach(node -> row(node).isExcluded = true);
+        e.skipped().forEach(node -> {
+          row(node).isExcluded = true;
+          row(node).isUpToDate &= e.upToDate().contains(node);
+        });
       }
       case RunEvent.NodeEnded e -> row(e.node()).took = row(e.node()).took.plus(e.took());
-      case RunEvent.StepEnded e -> e.node().ifPresent(node -> step(node, e));
+      case RunEvent.StepEnded e when !e.replayed() -> e.node().ifPresent(node -> step(node, e));
       case RunEvent.VersionSeen e -> {
         var row = row(e.node());
         row.before = e.before().or(() -> row.before);
@@ -138,7 +143,7 @@ final class Summary {
     }
     end.status().ifPresent(status -> {
       state.add("");
-      state.addAll(StatusBlock.lines(status, screen, zone));
+      state.addAll(StatusBlock.lines(status, "still set", screen, zone));
     });
     // The view adds the log's name, and whether nothing was changed.
     lines.addAll(Ending.lines(state,
@@ -160,9 +165,11 @@ final class Summary {
           new ClusterStatus.Node(name, ClusterStatus.State.NOT_TOUCHED, Optional.empty(), false));
       boolean isExcluded = row.isExcluded && (node.unchanged() || node.state() == ClusterStatus.State.NOT_TOUCHED);
       table.row(Cell.of(Cells.visible(name)),
-          isExcluded ? Cell.of("skipped", Style.DIM) : Cell.of(node.word(), StatusBlock.style(node)),
+          isExcluded
+              ? Cell.of(row.isUpToDate ? "up to date" : "skipped", Style.DIM)
+              : Cell.of(node.word(), StatusBlock.style(node)),
           Cell.of(version(row, screen)), Cell.of(row.took.isZero() ? "" : TimeText.whole(row.took)),
-          Cell.of(isExcluded ? "excluded by `where`" : String.join(", ", row.steps)));
+          Cell.of(isExcluded && !row.isUpToDate ? "excluded by `where`" : String.join(", ", row.steps)));
     });
     return table.lines(screen, width);
   }

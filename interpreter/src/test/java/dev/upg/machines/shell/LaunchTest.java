@@ -7,22 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.HostFailure;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import org.junit.jupiter.api.Test;
-
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 final class LaunchTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final ShellProfile POSIX = new ShellProfile("bash --posix", true, true, ShellProfile.Group.GIVEN,
-      true, "/home/ops");
-  private static final ShellProfile FISH = new ShellProfile("sh", true, false, ShellProfile.Group.BY_SETSID, true, "");
-  private static final ShellProfile DASH = new ShellProfile("sh", false, true, ShellProfile.Group.GIVEN, true, "");
+      true, "/home/ops", "");
+  private static final ShellProfile FISH = new ShellProfile("sh", true, false, ShellProfile.Group.BY_SETSID, true, "",
+      "");
+  private static final ShellProfile DASH = new ShellProfile("sh", false, true, ShellProfile.Group.GIVEN, true, "", "");
 
   @Test
   void sendsTheCommandByStdinWhenTheLoginShellIsAnother() throws Exception {
@@ -95,8 +95,11 @@ final class LaunchTest {
   void readsWhatTheMachineSaysOfItsShell() {
     var profile = ShellProfile.of("motd\n\u0001upg-shell bash --posix/yes/given/builtin//home/ops\n").orElseThrow();
     assertEquals(POSIX, profile);
-    assertEquals(new ShellProfile("sh", false, false, ShellProfile.Group.NONE, false, ""),
+    assertEquals(new ShellProfile("sh", false, false, ShellProfile.Group.NONE, false, "", ""),
         ShellProfile.of("\u0001upg-shell /no/none/external/\n").orElseThrow());
+    assertEquals("0f".repeat(16), ShellProfile
+        .of("\n\u0001upg-machine " + "0f".repeat(16) + "\n\u0001upg-shell /no/none/external/\n").orElseThrow()
+        .machineId());
     assertTrue(ShellProfile.of("This account is closed.\n").isEmpty());
   }
 }

@@ -8,11 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Thorough;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.postgres.PostgresServer;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunFiles;
-import dev.upg.run.journal.RunRecord;
-import dev.upg.run.journal.RunSummary;
 import dev.upg.run.journal.StoreException;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,7 +22,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -121,7 +118,7 @@ final class SchemaTest extends StoreFixture {
     var read = client("reader").list("").getFirst();
     assertArrayEquals(bytes, read.open(RunFiles.LOG).readAllBytes());
     assertEquals(done("\0 节点"), stored().getLast());
-    assertEquals(Optional.of(RunSummary.of(RunRecord.of(read))), read.summary());
+    assertEquals(Optional.of(RunRecord.of(read).summary()), read.summary());
     assertEquals(List.of(), client("reader").list("节"));
   }
 }

@@ -11,12 +11,10 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.StoreException;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,7 +86,7 @@ final class StoreJournalTest extends StoreFixture {
     try (var relay = new FaultyRelay(database.server().port());
         var journal = begin(client(ANN, database.url(relay), LONG))) {
       relay.refuse();
-      journal.write(new Entry.Moment(Instant.EPOCH, Entry.Moment.STOPPING, "SIGTERM"));
+      journal.write(new Entry.Moment(Instant.EPOCH, Entry.Moment.Kind.STOPPING, "SIGTERM"));
       assertThrows(StoreException.class, () -> journal.keep(done("1")));
       assertEquals(StoreJournal.Saved.NOWHERE, journal.secure());
       journal.fallBackTo(text -> saved.compareAndSet(null, text));

@@ -72,25 +72,26 @@ final class PackagesTest {
           json: diagnostic source
           event: clock diagnostic host json source value
           journal: clock diagnostic event json meaning value
-          store: clock host journal postgres
+          history: diagnostic event journal meaning value
+          store: clock history host journal postgres
           lock: clock host
-          revision: check journal source tree type
-          state: clock event host journal meaning value
-          effect: clock command diagnostic event host journal meaning source state tree value
-          eval: bind check clock command diagnostic effect event host journal meaning source state tree type value
+          revision: check history journal source tree type
+          state: clock event history host journal meaning value
+          effect: clock command diagnostic event history host journal meaning source state tree value
+          eval: bind check clock command diagnostic effect event history host journal meaning source state tree type value
           builtin: dolphindb effect eval host http state value
-          execute: bind check clock diagnostic effect eval event host journal meaning revision source state tree type value
+          execute: bind check clock diagnostic effect eval event history host journal meaning revision source state tree type value
           plan: bind check clock diagnostic effect eval event host journal meaning source state tree value
           worstcase: bind check effect eval source tree type value
-          session: bind builtin check clock compile diagnostic effect eval event execute host journal library lock plan revision source state store tree value worstcase
+          session: bind builtin check clock compile diagnostic effect eval event execute history host journal library lock plan revision source state store tree value worstcase
           practice: clock diagnostic dolphindb host local parse shell source
-          view: clock diagnostic event host journal plan session source
+          view: clock diagnostic event history host journal plan session source
           evidence: event host journal json
           report: diagnostic json source
-          runreport: clock diagnostic event evidence journal json report
-          notify: diagnostic event journal
+          runreport: clock diagnostic event evidence history journal json report
+          notify: diagnostic event history
           rehearse: bind builtin check clock diagnostic effect eval event evidence execute host inventory journal json local meaning practice report runreport session shell source tree type value view
-          cases: ansible bind builtin check clock compile diagnostic eval event evidence execute host inventory journal library report source state tree value vault
+          cases: ansible bind builtin check clock compile diagnostic eval event evidence execute history host inventory journal library report source state tree value vault
           lsp: check compile diagnostic format inventory library lint parse source tree type worstcase
           """);
 
@@ -136,7 +137,7 @@ final class PackagesTest {
     only("org.eclipse.lsp4j..", "dev.upg.lsp..");
     only("com.google.gson..", "dev.upg.lsp..");
     only("com.fasterxml..", "dev.upg.run.json..", "dev.upg.run.event..", "dev.upg.run.session..", "dev.upg.show.view..",
-        "dev.upg.run.builtin..", "dev.upg.run.journal..", "dev.upg.cli..",
+        "dev.upg.run.builtin..", "dev.upg.run.journal..", "dev.upg.run.history..", "dev.upg.cli..",
         "dev.upg.show.notify..", "dev.upg.practice.openmldb.http..", "dev.upg.show.report..", "dev.upg.show.evidence..",
         "dev.upg.show.runreport..", "dev.upg.rehearse.report..");
   }

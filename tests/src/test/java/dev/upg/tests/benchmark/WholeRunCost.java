@@ -21,12 +21,11 @@ import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
+import dev.upg.run.history.History;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.state.Recording;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

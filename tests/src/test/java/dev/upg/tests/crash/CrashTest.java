@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.execute.Run;
-import dev.upg.run.journal.History;
+import dev.upg.run.history.History;
 import dev.upg.run.journal.JournalFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ final class CrashTest {
   void anAbortThatIsStoppedWhileItLooksForAnEndFails() throws IOException {
     var state = new State(Files.createDirectories(folder.resolve("stopped")));
     var history = History.none();
-    for (int at = 2; history.open().isEmpty() || history.enteredScopes().isEmpty(); at++) {
+    for (int at = 2; history.open().isEmpty() || history.scopes().isEmpty(); at++) {
       state = new State(Files.createDirectories(folder.resolve("stopped-" + at)));
       state.run.runAndDie(at, true);
       history = History.of(JournalFile.read(state.run.journal()).entries());

@@ -11,11 +11,10 @@ import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.event.RunEvent.Outcome;
+import dev.upg.run.history.History;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.JournalFile;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,14 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.run.event.RunEvent.Outcome;
-import dev.upg.run.journal.History;
+import dev.upg.run.history.History;
 import dev.upg.run.journal.JournalFile;
-import org.junit.jupiter.api.function.ThrowingConsumer;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** Kills a playbook before each of its journal entries, then resumes or aborts it. Its group {@code web} has the nodes a and b. */
 public final class EveryKill {

@@ -20,8 +20,10 @@ import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
+import dev.upg.run.history.History;
+import dev.upg.run.history.NodeState;
+import dev.upg.run.history.RunState;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.state.Instructions;
@@ -33,6 +35,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A run inside of this process, over nodes that are folders of this machine, and its journal. */
 final class FolderRun {
@@ -111,7 +114,9 @@ final class FolderRun {
 
   /** What the journal says of them. */
   Map<String, Entry.Node.State> nodes() throws IOException {
-    return History.of(JournalFile.read(journal).entries()).nodes();
+    return new RunState(JournalFile.read(journal).entries()).nodes(false).stream()
+        .filter(node -> node.lastTurn().isPresent())
+        .collect(Collectors.toMap(NodeState::name, node -> node.lastTurn().orElseThrow()));
   }
 
   void assertNoJobs() throws IOException {

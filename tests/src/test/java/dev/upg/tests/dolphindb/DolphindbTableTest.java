@@ -7,10 +7,8 @@ import dev.upg.cases.CaseFile;
 import dev.upg.cases.CaseFile.Exchange;
 import dev.upg.cases.CaseFile.Line;
 import dev.upg.cases.CaseRun;
+import dev.upg.cases.PlannedCase;
 import dev.upg.tests.library.LibraryCase;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 
 /** Module {@code dolphindb} against recorded answers: one {@code .case} file for each function and state. */
 class DolphindbTableTest {
@@ -40,6 +40,7 @@ class DolphindbTableTest {
       exchanges.add(expanded(exchange));
     }
     assertEquals(List.of(), CaseRun.problems(new CaseFile(file, settings, exchanges)), file::toString);
+    PlannedCase.check(new CaseFile(file, settings, exchanges));
   }
 
   /** These cases name a server by its alias, such as {@code agent43} for the agent on the first host, and give the whole script. */

@@ -8,7 +8,7 @@ import dev.upg.cases.ListJournal;
 import dev.upg.practice.openmldb.OpenmldbSnapshot;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
-import dev.upg.run.journal.History;
+import dev.upg.run.history.History;
 import dev.upg.run.state.Recording;
 import java.io.IOException;
 import java.time.Duration;
@@ -141,7 +141,7 @@ final class OpenmldbRun implements AutoCloseable {
   }
 
   void assertScopesLeft() {
-    assertEquals(Map.of(), journal.history().enteredScopes());
+    assertEquals(List.of(), journal.history().scopes());
   }
 
   void assertSettingsRestored() {

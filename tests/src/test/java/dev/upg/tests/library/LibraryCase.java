@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.compile.Compiler;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
@@ -14,6 +16,7 @@ import dev.upg.machines.host.Connector;
 import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.builtin.Natives;
 import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent;
@@ -21,15 +24,19 @@ import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
+import dev.upg.run.plan.Planning;
 import dev.upg.run.state.Recording;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Statements in a playbook, run on the hosts that a test provides.
@@ -38,6 +45,7 @@ import java.util.Optional;
  */
 public record LibraryCase(Path file, String playbook) {
   private static final Library LIBRARY = Library.standard();
+  private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
   /** How a run went: what it said, and its failures as people see them. */
   public record Told(Outcome outcome, List<String> said, List<String> failed) {
@@ -76,6 +84,26 @@ public record LibraryCase(Path file, String playbook) {
 
   public static Told run(Bound bound, Map<String, NativeFunction> natives, Connector connector, Clock clock) {
     return run(bound, natives, connector, clock, Recording.none());
+  }
+
+  /**
+   * If the run fails before its first change, so does the plan, with the same title.
+   *
+   * @param hosts makes them afresh, once for each
+   */
+  public static void assertPlanFailsLikeRun(Bound bound, Function<Clock, Connector> hosts) {
+    var program = new Program(bound, Natives.all(), 1);
+    var events = new ConcurrentLinkedQueue<RunEvent>();
+    var clock = Clock.virtual(START);
+    new Run(program, Cluster.of(hosts.apply(clock)), clock, events::add, Operator.answering(question -> false),
+        Recording.none()).execute();
+    events.stream().takeWhile(event -> !(event instanceof RunEvent.CommandStarted command && command.changes()))
+        .flatMap(event -> event instanceof RunEvent.Failed failed ? Stream.of(failed.cause()) : Stream.empty())
+        .filter(failure -> failure.code() != Code.UNANSWERED).findFirst().ifPresent(failure -> {
+          var again = Clock.virtual(START);
+          assertEquals(Optional.of(failure.title()),
+              new Planning(program, hosts.apply(again), again, event -> {}).execute().failure().map(Diagnostic::title));
+        });
   }
 
   static Told run(Bound bound, Map<String, NativeFunction> natives, Connector connector, Clock clock,

@@ -4,20 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.machines.ssh.MachineConnector;
 import dev.upg.machines.ssh.SshOptions;
 import dev.upg.run.builtin.Natives;
 import dev.upg.tests.check.Programs;
-
-import com.sun.net.httpserver.HttpServer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -30,9 +23,15 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BinaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Module {@code patroni} against responses recorded from Patroni 4.0.7 in synchronous mode, and a script in place of psql. Each case edits them. */
 class PatroniTest {
+  private static final String PREFLIGHT = "let found = service.lasting(() -> cluster.upgrade_findings(service.Release(version: ";
   private static final String PLAYBOOK = """
       playbook "Patroni"
       use patroni
@@ -75,6 +74,9 @@ class PatroniTest {
     var result = run(file, pattern, replacement,
         "say cluster.upgrade_findings(service.Release(version: version(\"15.18\"), command: \"true\")).join(\"; \")");
     assertEquals(List.of(expected), result.said(), result::toString);
+    run(file, pattern, replacement,
+        PREFLIGHT + "version(\"15.18\"), command: \"true\")), 2s)\nrequire found.is_empty() else found[0]")
+        .assertEnds(Optional.of(expected).filter(finding -> !finding.isEmpty()));
   }
 
   @ParameterizedTest
@@ -217,6 +219,9 @@ class PatroniTest {
     var inventory = Files.writeString(folder.resolve("hosts.ini"), hosts);
     var program = new LibraryCase(inventory, PLAYBOOK).program(statements, statements);
     try (var connector = new MachineConnector(SshOptions.ofUser())) {
+      if (statements.startsWith(PREFLIGHT)) {
+        LibraryCase.assertPlanFailsLikeRun(LibraryCase.bind(program, inventory, Map.of()), clock -> connector);
+      }
       return LibraryCase.run(LibraryCase.bind(program, inventory, Map.of()), Natives.all(), connector,
           new LeapingClock());
     }

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.cases.CaseFile;
 import dev.upg.cases.CaseRun;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
-
+import dev.upg.cases.PlannedCase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 
 /** Does what {@code upg test} does, in each directory of the library's cases that has a {@code preamble.txt}. */
 class RecordedOutputTest {
@@ -23,6 +23,9 @@ class RecordedOutputTest {
     return LibraryCase.files(DATABASES, 1).stream()
         .filter(file -> Files.exists(file.resolveSibling("preamble.txt")) && file.toString().contains(only))
         .map(file -> DynamicTest.dynamicTest(DATABASES.relativize(file).toString(), file.toUri(),
-            () -> assertEquals(List.of(), CaseRun.problems(CaseFile.read(file)), file::toString)));
+            () -> {
+              assertEquals(List.of(), CaseRun.problems(CaseFile.read(file)), file::toString);
+              PlannedCase.check(CaseFile.read(file));
+            }));
   }
 }

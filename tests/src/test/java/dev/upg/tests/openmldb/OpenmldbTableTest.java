@@ -7,16 +7,16 @@ import dev.upg.cases.CaseFile;
 import dev.upg.cases.CaseFile.Exchange;
 import dev.upg.cases.CaseFile.Line;
 import dev.upg.cases.CaseRun;
+import dev.upg.cases.PlannedCase;
 import dev.upg.tests.library.LibraryCase;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 
 /** Module {@code openmldb} against the samples: one {@code .case} file for each function and state. */
 class OpenmldbTableTest {
@@ -50,6 +50,10 @@ class OpenmldbTableTest {
     }
     assertEquals(List.of(), CaseRun.problems(new CaseFile(written.path(), settings, exchanges)),
         written.path()::toString);
+    // These repairs fail in a `repeating` block, which a plan only lists.
+    if (!written.path().getFileName().toString().matches("(delete_copy|follow|recover_replicas)-.*")) {
+      PlannedCase.check(new CaseFile(written.path(), settings, exchanges));
+    }
   }
 
   /** These cases name a node by its host, and a request as {@code $ PART OF A COMMAND}, {@code GET PATH} or {@code METHOD BODY}. */

@@ -8,14 +8,11 @@ import dev.upg.cases.Response;
 import dev.upg.cases.ScriptedHosts;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.value.Value;
+import dev.upg.machines.clock.Clock;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.builtin.Natives;
 import dev.upg.tests.library.LeapingClock;
 import dev.upg.tests.library.LibraryCase;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +24,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Module {@code pegasus} against recorded answers: one {@code .case} file for each function and state. */
 class PegasusTableTest {
@@ -72,14 +72,10 @@ class PegasusTableTest {
     var bound = LibraryCase.bind(program(wanted, file), inventory(wanted, generation), Map.of());
     var sent = new ArrayList<String>();
     var clock = new LeapingClock();
-    // Stricter than `upg test`: probes, too, must come in the order listed, and none may be repeated.
-    var hosts = new ScriptedHosts(request -> {
-      sent.add(line(request.node(), request.text().replaceFirst("# admin shell: .*\n|^# send .*\ncat > \\S+ && ", ""),
-          request.input()));
-      return wanted.exchanges().stream().skip(sent.size() - 1).findFirst()
-          .map(next -> Response.of(next.code(), next.stdout(), next.stderr())).orElse(Response.of(0, "", ""));
-    }, clock);
-    var told = LibraryCase.run(bound, Natives.all(), hosts, clock);
+    var told = LibraryCase.run(bound, Natives.all(), hosts(wanted, sent, clock), clock);
+    if (wanted.failure().isPresent()) {
+      LibraryCase.assertPlanFailsLikeRun(bound, fresh -> hosts(wanted, new ArrayList<>(), fresh));
+    }
     var shell = shell(bound);
     var expected = wanted.exchanges().stream().map(exchange -> line(exchange.node(),
         exchange.text().isEmpty() ? shell : exchange.text(), exchange.input())).toList();
@@ -93,6 +89,16 @@ class PegasusTableTest {
     told.assertEnds(wanted.failure());
     wanted.value()
         .ifPresent(value -> assertEquals(List.of(wanted.isExpression() ? "[" + value + "]" : value), told.said()));
+  }
+
+  /** Stricter than {@code upg test}: probes, too, must come in the order listed, and none may be repeated. */
+  private static ScriptedHosts hosts(Case wanted, List<String> sent, Clock clock) {
+    return new ScriptedHosts(request -> {
+      sent.add(line(request.node(), request.text().replaceFirst("# admin shell: .*\n|^# send .*\ncat > \\S+ && ", ""),
+          request.input()));
+      return wanted.exchanges().stream().skip(sent.size() - 1).findFirst()
+          .map(next -> Response.of(next.code(), next.stdout(), next.stderr())).orElse(Response.of(0, "", ""));
+    }, clock);
   }
 
   private static String line(String host, String text, String input) {

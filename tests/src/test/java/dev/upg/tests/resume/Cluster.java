@@ -16,7 +16,7 @@ import java.util.TreeSet;
 final class Cluster {
   static final String PASSWORD = "hunter2-xyz";
   private static final Set<String> PROBES = Set.of("version", "role", "leader", "pid", "up", "awaited", "healthy",
-      "fixed", "drained", "get", "read", "tasks", "turn");
+      "fixed", "drained", "get", "read", "tasks", "turn", "problems");
 
   /** A command without its {@code kv}. */
   record Words(String verb, String key, String value, boolean edited) {
@@ -86,6 +86,8 @@ final class Cluster {
       case "pid" -> Integer.toString(node.pid);
       case "up", "awaited" -> yes(node.isUp());
       case "healthy" -> yes(!unhealthy);
+      case "problems" ->
+        words.key.isEmpty() && nodes().stream().allMatch(other -> other.isUp() || other.dead) ? "" : "degraded";
       case "fixed" -> yes(node.marks.contains(words.key));
       case "drained" -> yes(node.drained.contains(words.key));
       case "get" -> node.setting(words.key);

@@ -11,15 +11,16 @@ import java.util.Optional;
  * @param playbook its text
  * @param inventory the nodes, in order
  * @param edited the value of {@code --edited}
+ * @param reruns whether it has {@code --rerun}
  */
 record CommandLine(Verb verb, String playbook, List<String> inventory, Map<String, Object> parameters,
-    List<String> limit, boolean acceptsChanges, List<String> givenUp, Optional<String> edited) {
+    List<String> limit, boolean acceptsChanges, List<String> givenUp, Optional<String> edited, boolean reruns) {
   enum Verb { RUN, RESUME, ABORT }
 
   @Override
   public String toString() {
     return "upg " + verb.name().toLowerCase(Locale.ROOT) + (acceptsChanges ? " --accept-changes" : "")
         + (givenUp.isEmpty() ? "" : " --give-up " + String.join(",", givenUp))
-        + edited.map(choice -> " --edited " + choice).orElse("");
+        + (reruns ? " --rerun" : "") + edited.map(choice -> " --edited " + choice).orElse("");
   }
 }

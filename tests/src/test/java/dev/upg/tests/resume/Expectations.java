@@ -201,7 +201,8 @@ final class Expectations {
 
   /** After a kill or an outage, upg may count an item as begun although no node has seen it. */
   private void checkWhere(Statement loop, Context item, Node node) {
-    if (!loop.has(Option.WHERE) || wasKilled || cluster.hadOutage || !repeats.rollbacks().isEmpty()) {
+    if (!loop.has(Option.WHERE) || wasKilled || cluster.hadOutage || node.machine > 0
+        || !repeats.rollbacks().isEmpty()) {
       return;
     }
     cluster.log.first(Topic.CHANGE, Change.Kind.UPGRADED_BY_HAND + " " + node.name).ifPresent(
@@ -254,12 +255,14 @@ final class Expectations {
     return applied.isEmpty() ? gap.or(() -> Optional.of(verb + " " + at.key(it))) : gap;
   }
 
-  /** A later statement has started the server that this one stopped, so its {@code ensure} has nothing to do. */
+  /** The operator or a later statement has started the server that this one stopped, so its {@code ensure} has nothing to do. */
   private boolean isStartedSince(String key) {
     var applied = requests.stream().filter(Request::isApplied).toList();
     return applied.stream().filter(stop -> stop.verb().equals("stop") && stop.key().equals(key))
-        .anyMatch(stop -> applied.stream().anyMatch(
-            start -> start.verb().equals("start") && start.node().equals(stop.node()) && start.time() > stop.time()));
+        .anyMatch(stop -> cluster.log.first(Topic.CHANGE, Change.Kind.STARTED_BY_HAND + " " + stop.node()).isPresent()
+            || applied.stream().anyMatch(
+                start -> start.verb().equals("start") && start.node().equals(stop.node())
+                    && start.time() > stop.time()));
   }
 
   private boolean mayBeDead(Statement it, Context at) {

@@ -16,6 +16,8 @@ final class Invocation {
   private int entriesLeft;
   private volatile boolean killed;
   private volatile boolean suspending;
+  private volatile boolean storeIsDown;
+  private Optional<Disaster.Kind> terminal = Optional.empty();
   private volatile Runnable ctrlC = () -> {};
 
   Invocation(List<Disaster> disasters, Log log) {
@@ -61,9 +63,34 @@ final class Invocation {
       entriesLeft = disaster.entries();
     } else if (disaster.kind() == Disaster.Kind.SUSPENSION) {
       suspending = true;
+    } else if (disaster.kind().isTerminal()) {
+      terminal = Optional.of(disaster.kind());
     } else {
+      storeIsDown |= disaster.kind() == Disaster.Kind.STORE_OUTAGE;
       log.note(Event.Topic.DISASTER, disaster.kind());
     }
+  }
+
+  boolean isStoreDown() {
+    return storeIsDown;
+  }
+
+  synchronized boolean hasTerminal() {
+    return terminal.isPresent();
+  }
+
+  /** Whether the operator does this at the prompt. It happens once. */
+  synchronized boolean atPrompt(Disaster.Kind reaction) {
+    if (!terminal.equals(Optional.of(reaction))) {
+      return false;
+    }
+    terminal = Optional.empty();
+    log.note(Event.Topic.DISASTER, reaction);
+    return true;
+  }
+
+  void ctrlC() {
+    ctrlC.run();
   }
 
   /** Counts a journal entry, and returns the kill that strikes at it. */

@@ -6,6 +6,7 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.OpenJournal;
+import dev.upg.run.journal.Renumbering;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import dev.upg.tests.resume.Story.Disaster;
@@ -144,14 +145,13 @@ record MemoryStore(String name, Map<String, ByteArrayOutputStream> files, Invoca
   }
 
   private final class Writer implements OpenJournal {
-    private final List<Entry> before;
-    private final List<Entry> written = new ArrayList<>();
+    private List<Entry> entries;
     private final ByteArrayOutputStream file;
     private String last;
     private int synced;
 
     Writer(List<Entry> before, String last, ByteArrayOutputStream file) {
-      this.before = before;
+      this.entries = new ArrayList<>(before);
       this.last = last;
       this.file = file;
       this.synced = file.size();
@@ -164,13 +164,21 @@ record MemoryStore(String name, Map<String, ByteArrayOutputStream> files, Invoca
       if (kill.isEmpty() || kill.get() == Disaster.Kind.KILL_AFTER_ENTRY) {
         last = JournalFile.line(last, entry);
         file.write(last.getBytes(UTF_8));
-        written.addAll(entry.parts());
+        if (entry instanceof Entry.Revised revised) {
+          entries = new ArrayList<>(Renumbering.revised(entries, revised));
+        } else {
+          entries.addAll(entry.parts());
+        }
       } else if (kill.get() == Disaster.Kind.POWER_LOSS) {
         var bytes = file.toByteArray();
         file.reset();
         file.write(bytes, 0, synced);
       }
       requireAlive();
+      if (invocation.isStoreDown()) {
+        synced = file.size();
+        throw new IOException("the store is unavailable");
+      }
     }
 
     @Override
@@ -181,9 +189,7 @@ record MemoryStore(String name, Map<String, ByteArrayOutputStream> files, Invoca
 
     @Override
     public synchronized List<Entry> entries() {
-      var all = new ArrayList<>(before);
-      all.addAll(written);
-      return all;
+      return List.copyOf(entries);
     }
 
     @Override

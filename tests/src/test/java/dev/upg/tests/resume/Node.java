@@ -12,7 +12,11 @@ final class Node {
 
   /** How a job ended. */
   sealed interface Job {
-    record Exited(int code, String output) implements Job {}
+    record Exited(int code, String output, boolean isHuge) implements Job {
+      Exited(int code, String output) {
+        this(code, output, false);
+      }
+    }
 
     record Rebooted() implements Job {}
 
@@ -41,6 +45,8 @@ final class Node {
   /** Whether upg has tried to change it or to read one of its settings. */
   boolean involved;
   int pid = 100;
+  /** Counts its replacements. */
+  int machine;
 
   Node(String name) {
     this.name = name;

@@ -11,9 +11,11 @@ import dev.upg.tests.resume.Story.Disaster;
 import java.io.ByteArrayOutputStream;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -35,6 +37,7 @@ final class Oracle {
   private final Map<Integer, Statement> statements;
   private int checked;
   private boolean wasKilled;
+  private volatile Optional<Violation> atPrompt = Optional.empty();
 
   Oracle(Scenario scenario, Cluster cluster) {
     this.scenario = scenario;
@@ -47,6 +50,9 @@ final class Oracle {
   void check(CommandLine line, Exit exit, Collection<ByteArrayOutputStream> stored) {
     if (exit.status() == Status.CRASHED) {
       throw new Violation("no dead end: upg crashed", exit.errors());
+    }
+    if (atPrompt.isPresent()) {
+      throw atPrompt.get();
     }
     wasKilled |= exit.killed();
     var requests = log.requests();
@@ -65,6 +71,7 @@ final class Oracle {
         throw new Violation("success: work is unfinished", change);
       });
       checkEdits(requests);
+      checkReplacedMachines(requests);
     }
     if (exit.endsRun()) {
       checkRestored(exit.status() == Status.SUCCEEDED ? "success" : "abort", Set.of());
@@ -77,6 +84,50 @@ final class Oracle {
     checkSecrets(stored);
     if (log.notes(Topic.DISASTER).isEmpty() && cluster.longestAwaited.toSeconds() > Printer.WAIT_SECONDS) {
       throw new Violation("waits: a probe may outlast its wait", "its timeout is " + cluster.longestAwaited);
+    }
+  }
+
+  /** Call it from the thread that waits for an answer. In a batch, the other items may still be on their way out of a scope. */
+  void checkPrompt(boolean isOfGuard) {
+    int began = log.notes(Topic.COMMAND).getLast().time();
+    var last = new HashMap<String, Request>();
+    log.requests().stream()
+        .filter(request -> request.verb().equals("restore") || (request.verb().equals("set") && request.isApplied()))
+        .forEach(request -> last.put(request.key() + " " + request.node(), request));
+    for (var request : last.values()) {
+      var scope = statements.get(request.statement());
+      boolean mustBeLeft = scope.isHarmful() || (isOfGuard && !scope.has(Option.STAYS) && request.time() > began);
+      if (request.verb().equals("set") && mustBeLeft && cluster.node(request.node()).answers()
+          && scenario.playbook().all().noneMatch(Statement::isBatched)) {
+        atPrompt = Optional.of(new Violation(
+            scope.isHarmful()
+                ? "waiting: a harmful scope is set at a prompt"
+                : "waiting: a scope is set after its guard failed",
+            request.text()));
+      }
+    }
+  }
+
+  /** If the work on a node continues on a new machine, that gets all of it. */
+  private void checkReplacedMachines(List<Request> requests) {
+    for (var node : cluster.nodes()) {
+      var time = log.notes(Topic.CHANGE).stream().filter(note -> note.text().equals("MACHINE_REPLACED " + node.name))
+          .mapToInt(Event.Note::time).max();
+      for (var loop : scenario.playbook().statements()) {
+        var work = requests.stream()
+            .filter(request -> time.isPresent() && request.isApplied() && request.node().equals(node.name)
+                && request.items().equals(List.of(node.name))
+                && Set.of("stop", "start", "work").contains(request.verb())
+                && loop.all().anyMatch(it -> it.id() == request.statement() && !it.has(Option.DUPLICATES)))
+            .collect(Collectors.partitioningBy(request -> request.time() > time.getAsInt()));
+        work.get(false).stream()
+            .filter(old -> loop.kind() == Statement.Kind.NODES && !work.get(true).isEmpty()
+                && work.get(true).stream()
+                    .noneMatch(again -> again.verb().equals(old.verb()) && again.key().equals(old.key())))
+            .findFirst().ifPresent(old -> {
+              throw new Violation("success: a replaced machine lacks a change", old.text());
+            });
+      }
     }
   }
 

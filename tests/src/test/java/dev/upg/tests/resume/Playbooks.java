@@ -76,7 +76,13 @@ final class Playbooks {
 
   static Playbook generate(RandomGenerator random, boolean secrets) {
     var top = new Position(0, List.of(), List.of(), 0, Set.of());
-    return new Playbook(new Playbooks(random, secrets, random.nextInt(2, MOST_STATEMENTS + 1)).block(top, 1, 2));
+    var generator = new Playbooks(random, secrets, random.nextInt(2, MOST_STATEMENTS + 1));
+    var statements = generator.block(top, 1, 2);
+    if (generator.chance(12)) {
+      statements
+          .addFirst(new Statement(++generator.ids, Kind.CHECK, 0, Set.of(Option.SLOW_PREFLIGHT), List.of(), List.of()));
+    }
+    return new Playbook(statements);
   }
 
   private List<Statement> block(Position at, int least, int most) {
@@ -123,6 +129,7 @@ final class Playbooks {
       case WORK -> {
         maybe(options, 35, Option.RERUN, Option.SKIP);
         maybe(options, secrets ? 50 : 10, secrets ? Option.SECRET : Option.CLAUSES);
+        maybe(options, 12, Option.READS_OUTPUT);
         yield List.<Statement>of();
       }
       case UPLOAD -> List.<Statement>of();
@@ -130,11 +137,13 @@ final class Playbooks {
         maybe(options, 50, Option.WAIT);
         if (kind == Kind.ENSURE && id % 3 == 0) {
           options.add(Option.FIX_IN_SCOPE);
+          maybe(options, 40, Option.HARMFUL);
         }
         yield List.<Statement>of();
       }
       case RESTART -> {
-        maybe(options, 30, Option.RERUN);
+        maybe(options, 45, Option.RERUN, Option.RERUN, Option.IN_MODULE);
+        maybe(options, 30, Option.AWAITS_EXIT);
         maybe(options, 85, Option.WAIT, Option.WAIT, Option.WAIT_THRICE, Option.WAIT_IN_LAMBDA, Option.WAIT_ROLLS_BACK,
             Option.IF_ROLLS_BACK, Option.ENSURE_STARTED);
         yield block(at.inside(Rule.NO_RESTART, Rule.NO_RESCUE, Rule.NO_ROLES), 0, 1);
@@ -151,7 +160,7 @@ final class Playbooks {
             false), 1, 2);
       }
       case SCOPE -> {
-        maybe(options, 40, Option.STAYS);
+        maybe(options, 70, Option.STAYS, Option.STAYS, Option.HARMFUL, Option.HARMFUL, Option.IN_MODULE);
         maybe(options, 40, Option.ENTER_RERUN, Option.ENTER_ENSURE);
         maybe(options, target > 0 ? 30 : 0, Option.DRAINS);
         yield block(at.inside(), 1, 3);

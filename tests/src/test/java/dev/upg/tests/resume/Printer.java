@@ -23,6 +23,26 @@ final class Printer {
   private static final Set<Statement.Kind> RUN_ONCE = Set.of(Statement.Kind.SCOPE, Statement.Kind.TRY,
       Statement.Kind.GUARD, Statement.Kind.BRANCH, Statement.Kind.STEP);
 
+  /** The user's module, beside every playbook. */
+  static final String MODULE = """
+      module ops
+
+      ## @disrupts
+      action stop(node: node, key: string) { remote node "kv stop ${key}" }
+
+      action start(node: node, key: string) { remote node "kv start ${key}" }
+
+      scope setting(node: node, key: string) {
+        let before = (probe node "kv get ${key}").stdout.trim()
+        enter { remote node "kv set ${key}" }
+        leave { remote node "kv restore ${key} ${before}" }
+      }
+
+      probe lasting(node: node) -> list<string> {
+        wait until (probe node "kv problems slowly").lines.is_empty()%s else { return (probe node "kv problems").lines }
+        return []
+      }
+      """.formatted(TIMEOUT);
   /** Declared if the playbook calls them. */
   private static final List<Map.Entry<String, String>> HELPERS = List.of(
       Map.entry("require_turn(", """
@@ -36,6 +56,7 @@ final class Printer {
             let name = ask(kv[0], ["leader"])
             return kv.where(one -> one.name == name)[0]
           }"""),
+      Map.entry("running(", "probe running(node: node) -> bool { return ask(node, [\"up\"]) == \"yes\" }"),
       Map.entry("leads(", "probe leads(node: node) -> bool { return ask(node, [\"role\"]) == \"leader\" }"),
       Map.entry("outdated(", "probe outdated(node: node) -> bool { return is_old(ask(node, [\"version\"])) }"),
       Map.entry("is_old(", "fun is_old(found: string) -> bool { return found != \"2\" }"),
@@ -60,7 +81,7 @@ final class Printer {
     for (var helper : HELPERS) {
       text = text.contains(helper.getKey()) ? helper.getValue() + "\n" + text : text;
     }
-    return "playbook \"Generated\"\n"
+    return "playbook \"Generated\"\n" + (text.contains("ops.") ? "use \"./ops.upg\" as ops\n" : "")
         + (playbook.has(Statement.Kind.UPLOAD) ? "use package\nparam archive: path\n" : "")
         + (playbook.has(Option.SECRET) ? "param password: secret\n" : "")
         + "inventory { group kv { nodes 3..; zone: string } }\n" + text;
@@ -83,9 +104,11 @@ final class Printer {
       case UPLOAD -> List.of("package.upload(" + node + ", archive, \"" + key + "\")");
       case RESTART -> restart(it, node, key, block(it.body(), scope));
       case SAVE -> save(it, node, key, block(it.body(), scope));
-      case CHECK -> List.of(it.has(Option.WAIT)
-          ? "wait until " + yes(node, "healthy") + TIMEOUT
-          : "require " + yes(node, "healthy"));
+      case CHECK -> List.of(it.has(Option.SLOW_PREFLIGHT)
+          ? "require ops.lasting(" + node + ").is_empty()"
+          : it.has(Option.WAIT)
+              ? "wait until " + yes(node, "healthy") + TIMEOUT
+              : "require " + yes(node, "healthy"));
       case ENSURE -> {
         var fix = List.of(remote(node, "fix", key));
         yield braces(
@@ -134,9 +157,12 @@ final class Printer {
         + (it.has(Option.CLAUSES) ? " as \"kv\" in \"/srv\"" : "") + onResume(it) + " \""
         + (isEdited(it, Change.Kind.COMMAND_PREFIXED) ? "nice " : "") + "kv work " + key
         + (edits.stream().anyMatch(edit -> edit.kind() == Change.Kind.COMMANDS_REPLACED) ? " --new" : "") + "\"";
-    var lines = it.has(Option.CLAUSES)
-        ? braces("step \"with clauses\"", List.of("env { KEY: \"" + key + "\" }", command))
+    var own = it.has(Option.READS_OUTPUT)
+        ? List.of("let output" + it.id() + " = " + command, "say \"${output" + it.id() + ".stdout.size()}\"")
         : List.of(command);
+    var lines = it.has(Option.CLAUSES)
+        ? braces("step \"with clauses\"", join(List.of("env { KEY: \"" + key + "\" }"), own))
+        : own;
     return isEdited(it, Change.Kind.COMMAND_INSERTED) ? join(List.of(remote(node, "insert", key)), lines) : lines;
   }
 
@@ -149,7 +175,9 @@ final class Printer {
   }
 
   private static List<String> restart(Statement it, String node, String key, List<String> body) {
-    var start = remote(node + onResume(it), "start", key);
+    var start = control(it, "start", node, key);
+    var stop = join(List.of(control(it, "stop", node, key)),
+        it.has(Option.AWAITS_EXIT) ? List.of("wait until not running(" + node + ")" + TIMEOUT) : List.of());
     var undo = " { " + remote(node, "undo", key) + "; fail \"rolled back\" }";
     var checks = new LinkedHashMap<Option, String>();
     checks.put(Option.WAIT, "wait until " + yes(node, "awaited") + TIMEOUT);
@@ -159,9 +187,15 @@ final class Printer {
     checks.put(Option.IF_ROLLS_BACK, "if not (" + yes(node, "up") + ")" + undo);
     var check = it.options().stream().filter(checks::containsKey).map(checks::get).findFirst()
         .orElse("require " + yes(node, "up"));
-    return join(join(List.of(remote(node + onResume(it), "stop", key)), body), it.has(Option.ENSURE_STARTED)
+    return join(join(stop, body), it.has(Option.ENSURE_STARTED)
         ? List.of("ensure " + yes(node, "up") + " { " + start + " }")
         : List.of(start, check));
+  }
+
+  private static String control(Statement it, String verb, String node, String key) {
+    return it.has(Option.IN_MODULE)
+        ? "ops." + verb + "(" + node + ", \"" + key + "\")"
+        : remote(node + onResume(it), verb, key);
   }
 
   private static List<String> save(Statement it, String node, String key, List<String> body) {
@@ -220,19 +254,21 @@ final class Printer {
 
   private List<String> scope(Statement it, String node, String key, List<String> body) {
     var name = "setting" + it.id();
+    var called = it.has(Option.IN_MODULE) ? "ops.setting" : name;
     var value = "ask(node, [\"get\", key])";
     var reentry = it.has(Option.ENTER_RERUN)
         ? " on resume rerun"
         : it.has(Option.ENTER_ENSURE) ? " on resume ensure " + value + " == \"off\"" : "";
     boolean expires = !reentry.isEmpty() && !it.has(Option.DRAINS);
-    declarations.add(String.join("\n", braces("scope " + name + "(node: node, key: string)", List.of(
-        "let before = " + value,
-        "enter" + reentry + " { " + remote("node", "set", "${key}" + (expires ? " expiring" : "")) + " }",
-        "leave" + (it.has(Option.STAYS) ? " on failure skip" : "") + " { "
-            + remote("node", "restore", "${key} ${before}") + " }"))));
+    declarations.add(String.join("\n",
+        braces((it.isHarmful() ? "## @harmful\n" : "") + "scope " + name + "(node: node, key: string)", List.of(
+            "let before = " + value,
+            "enter" + reentry + " { " + remote("node", "set", "${key}" + (expires ? " expiring" : "")) + " }",
+            "leave" + (it.has(Option.STAYS) ? " on failure skip" : "") + " { "
+                + remote("node", "restore", "${key} ${before}") + " }"))));
     var drain = "wait until " + yes(node, "drained", key) + TIMEOUT + " repeating { " + remote(node, "drain", key)
         + " }";
-    return braces("with " + name + "(" + node + ", \"" + key + "\")",
+    return braces("with " + called + "(" + node + ", \"" + key + "\")",
         it.has(Option.DRAINS) ? join(List.of(drain), body) : body);
   }
 

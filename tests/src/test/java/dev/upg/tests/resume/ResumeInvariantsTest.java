@@ -46,7 +46,8 @@ final class ResumeInvariantsTest {
         report(findings.report(upg, Math.max(1, EXAMPLES)));
       }
     } finally {
-      for (var file : List.of(directory.resolve("hosts.ini"), directory.resolve("archive"), directory)) {
+      for (var file : List.of(directory.resolve("hosts.ini"), directory.resolve("archive"),
+          directory.resolve("ops.upg"), directory)) {
         Files.deleteIfExists(file);
       }
     }

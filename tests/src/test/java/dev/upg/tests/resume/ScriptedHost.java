@@ -6,6 +6,7 @@ import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.Host;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.JobAnswer;
+import dev.upg.machines.host.MachineIdentity;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.tests.resume.Cluster.Words;
 import dev.upg.tests.resume.Event.Outcome;
@@ -111,7 +112,10 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
         var exited = cluster.change(node, words);
 
         if (!disasters.contains(Kind.REBOOT_AFTER_EFFECT)) {
-          ended = disasters.contains(Kind.SHUTDOWN) ? new Job.Exited(TERMINATED, "") : exited;
+          ended = disasters.contains(Kind.SHUTDOWN)
+              ? new Job.Exited(TERMINATED, "")
+              : new Job.Exited(exited.code(), exited.output(),
+                  disasters.contains(Kind.HUGE_OUTPUT) && words.verb().equals("work"));
         }
       }
       if (job.isPresent()) {
@@ -173,6 +177,14 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
     }
   }
 
+  @Override
+  public MachineIdentity identity() throws HostFailure {
+    synchronized (cluster) {
+      connect();
+      return new MachineIdentity("key-" + node.machine, "");
+    }
+  }
+
   /** A bare id means the home directory of the current login. */
   private String folder(String job) {
     return job.startsWith("/") ? job : "/home/" + cluster.login + "/.upg/jobs/" + job;
@@ -205,6 +217,6 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
 
   private static CommandResult result(Job.Exited exited, OutputListener output) {
     exited.output().lines().forEach(line -> output.line(OutputListener.Stream.STDOUT, line));
-    return new CommandResult(exited.code(), exited.output(), "", false, Duration.ZERO);
+    return new CommandResult(exited.code(), exited.output(), "", exited.isHuge(), Duration.ZERO);
   }
 }

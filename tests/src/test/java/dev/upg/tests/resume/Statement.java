@@ -36,6 +36,14 @@ record Statement(int id, Kind kind, int target, Set<Option> options, List<Statem
     RERUN, SKIP, SECRET, FROM_REMOTE, AS_ARGUMENT,
     /** With {@code as}, {@code in} and the variables of an {@code env} statement. */
     CLAUSES,
+    /** The playbook reads its output. */
+    READS_OUTPUT,
+    /** A restart or a scope that a module of the user declares. */
+    IN_MODULE,
+    /** A wait for the server to be gone follows the stop. */
+    AWAITS_EXIT,
+    /** The playbook's first check. Its probes are so slow that its wait times out, and only its {@code else} finds the cluster healthy. */
+    SLOW_PREFLIGHT,
     // Checks; the default is `require`
     WAIT, WAIT_THRICE, WAIT_IN_LAMBDA, WAIT_ROLLS_BACK, IF_ROLLS_BACK, ENSURE_STARTED,
     /** The block that makes the condition true has a scope. */
@@ -49,7 +57,7 @@ record Statement(int id, Kind kind, int target, Set<Option> options, List<Statem
     // Picks and branches
     LEADER,
     // Scopes
-    STAYS, ENTER_RERUN, ENTER_ENSURE,
+    STAYS, HARMFUL, ENTER_RERUN, ENTER_ENSURE,
     /** The body begins with a drain, which undoes itself when the setting is restored. */
     DRAINS,
     // Handlers
@@ -70,6 +78,10 @@ record Statement(int id, Kind kind, int target, Set<Option> options, List<Statem
 
   boolean has(Option option) {
     return options.contains(option);
+  }
+
+  boolean isHarmful() {
+    return has(Option.HARMFUL) && !has(Option.STAYS);
   }
 
   boolean isBatched() {

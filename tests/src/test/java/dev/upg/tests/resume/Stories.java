@@ -12,10 +12,11 @@ import java.util.stream.Stream;
 final class Stories {
   /** More than are written between two changes, so a kill can strike at any entry. */
   private static final int MOST_ENTRIES = 24;
-  private static final List<Disaster.Kind> DISASTERS = Stream.concat(Stream.of(Disaster.Kind.values()),
-      Stream.of(Disaster.Kind.KILL_BEFORE_ENTRY, Disaster.Kind.KILL_BEFORE_ENTRY, Disaster.Kind.KILL_AFTER_ENTRY,
-          Disaster.Kind.KILL_AFTER_ENTRY, Disaster.Kind.FAILED_COMMAND, Disaster.Kind.FAILED_COMMAND,
-          Disaster.Kind.FAILED_COMMAND, Disaster.Kind.FAILED_START))
+  private static final List<Disaster.Kind> DISASTERS = Stream
+      .concat(Stream.of(Disaster.Kind.values()).filter(kind -> !kind.isTerminal()),
+          Stream.of(Disaster.Kind.KILL_BEFORE_ENTRY, Disaster.Kind.KILL_BEFORE_ENTRY, Disaster.Kind.KILL_AFTER_ENTRY,
+              Disaster.Kind.KILL_AFTER_ENTRY, Disaster.Kind.FAILED_COMMAND, Disaster.Kind.FAILED_COMMAND,
+              Disaster.Kind.FAILED_COMMAND, Disaster.Kind.FAILED_START))
       .toList();
 
   private final RandomGenerator random;
@@ -44,9 +45,16 @@ final class Stories {
     var rounds = new ArrayList<Round>();
     for (int left = chance(60) ? 1 : random.nextInt(2, 4); left > 0; left--) {
       var world = Stream.generate(this::change).limit(chance(35) ? 0 : chance(75) ? 1 : 2).toList();
-      rounds.add(new Round(chance(70), world, chance(22), left > 1 ? List.of(disaster(chance(30))) : List.of()));
+      rounds.add(
+          new Round(chance(70), world, chance(22), withTerminal(left > 1 ? List.of(disaster(chance(30))) : List.of())));
     }
-    return new Story(undisturbed.size(), undisturbed.leader(), undisturbed.limit(), disasters, rounds, chance(50));
+    return new Story(undisturbed.size(), undisturbed.leader(), undisturbed.limit(), withTerminal(disasters), rounds,
+        chance(50));
+  }
+
+  private List<Disaster> withTerminal(List<Disaster> disasters) {
+    var terminal = new Disaster(chance(60) ? Disaster.Kind.NO_ANSWER : Disaster.Kind.RETRY, Disaster.START, 0, 0);
+    return chance(25) ? Stream.concat(disasters.stream(), Stream.of(terminal)).toList() : disasters;
   }
 
   /** @param anywhere false for one soon after the start, where a resume or an abort does its own work */
@@ -69,6 +77,7 @@ final class Stories {
     return switch (kind) {
       case FAILED_START, SUSPENSION -> playbook.has(Statement.Kind.RESTART);
       case UNHEALTHY -> playbook.has(Statement.Kind.CHECK) || playbook.has(Statement.Kind.GUARD);
+      case HUGE_OUTPUT -> playbook.has(Statement.Option.READS_OUTPUT);
       default -> true;
     };
   }
@@ -80,6 +89,11 @@ final class Stories {
       case SETTINGS_EXPIRED -> playbook.has(Statement.Kind.SCOPE);
       // Each edit costs two compilations.
       case COMMAND_PREFIXED, COMMANDS_REPLACED, COMMAND_INSERTED -> !work.isEmpty() && chance(25);
+      case STARTED_BY_HAND -> playbook.has(Statement.Kind.RESTART);
+      // Work that starts over decides afresh, and the oracle couldn't tell that from a wrong decision.
+      case MACHINE_REPLACED ->
+        Stream.of(Statement.Kind.BRANCH, Statement.Kind.PICK, Statement.Kind.SAVE, Statement.Kind.TRY)
+            .noneMatch(playbook::has);
       case NODE_DEAD, OTHER_LOGIN -> chance(50);
       default -> true;
     }).findFirst().orElseThrow();

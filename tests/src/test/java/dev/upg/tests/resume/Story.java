@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
  * @param leader the number of the node that leads at first, from 1
  * @param limit the value of {@code --limit}; empty for none
  * @param disasters those of {@code upg run}
- * @param rerunsEdits the operator's choice if a resume fails after an edit: {@code --edited rerun}, or else {@code --edited skip}
+ * @param rerunsEdits the operator's choice if a resume fails after an edit: {@code --edited rerun}, or else {@code --edited skip}. With the first, the operator also
+ *        gives up a dead node at once, and otherwise only when upg offers that
  */
 record Story(int size, int leader, List<String> limit, List<Disaster> disasters, List<Round> rounds,
     boolean rerunsEdits) {
@@ -49,7 +50,19 @@ record Story(int size, int leader, List<String> limit, List<Disaster> disasters,
       /** The command has its effect, and then gets SIGTERM. */
       SHUTDOWN, FULL_DISK,
       /** The control machine sleeps for an hour during the next wait. */
-      SUSPENSION;
+      SUSPENSION,
+      /** The command succeeds, and prints more than upg keeps. */
+      HUGE_OUTPUT,
+      /** From now on, this process can't write to the store. It saves the rest of its journal on the nodes, where the next one finds it. */
+      STORE_OUTAGE,
+      /** The process has a terminal, and nobody answers its first prompt. In the end it gets Ctrl-C. */
+      NO_ANSWER,
+      /** The process has a terminal. At its first failure prompt, the operator fixes the cause and retries. */
+      RETRY;
+
+      boolean isTerminal() {
+        return this == NO_ANSWER || this == RETRY;
+      }
 
       boolean kills() {
         return this == KILL_BEFORE_ENTRY || this == KILL_AFTER_ENTRY || this == POWER_LOSS;
@@ -69,7 +82,11 @@ record Story(int size, int leader, List<String> limit, List<Disaster> disasters,
     enum Kind {
       LEADER_MOVED, NODE_DOWN, NODE_DEAD, UPGRADED_BY_HAND, INVENTORY_REVERSED, FILE_REPLACED, OTHER_LOGIN, SETTINGS_EXPIRED, COMMAND_PREFIXED, COMMAND_INSERTED,
       /** Every {@code work} command does something else now. */
-      COMMANDS_REPLACED;
+      COMMANDS_REPLACED,
+      /** The operator starts a server that is down, with the new version. */
+      STARTED_BY_HAND,
+      /** The node keeps its name, and gets a machine from the old image. */
+      MACHINE_REPLACED;
 
       boolean isEdit() {
         return this == COMMAND_PREFIXED || this == COMMANDS_REPLACED || this == COMMAND_INSERTED;
@@ -79,7 +96,7 @@ record Story(int size, int leader, List<String> limit, List<Disaster> disasters,
     @Override
     public String toString() {
       return kind + switch (kind) {
-        case LEADER_MOVED, NODE_DOWN, NODE_DEAD, UPGRADED_BY_HAND -> " n" + subject;
+        case LEADER_MOVED, NODE_DOWN, NODE_DEAD, UPGRADED_BY_HAND, STARTED_BY_HAND, MACHINE_REPLACED -> " n" + subject;
         case COMMAND_PREFIXED, COMMAND_INSERTED -> " s" + subject;
         case INVENTORY_REVERSED, FILE_REPLACED, OTHER_LOGIN, SETTINGS_EXPIRED, COMMANDS_REPLACED -> "";
       };

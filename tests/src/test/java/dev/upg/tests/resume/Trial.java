@@ -16,11 +16,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Plays the operator of one scenario, and asks the oracle after each command. */
 final class Trial {
-  /** A resume may fail once to ask for {@code --edited}, once to finish a rollback, and once to learn that a node must go last. */
-  private static final int ATTEMPTS = 5;
+  /** After the cause is fixed, the screen leads to an end in so many commands. */
+  private static final int COMMANDS = 3;
+  private static final Pattern GIVE_UP = Pattern.compile("--give-up (\\S+)");
   /** Longer than a suspension, so time never goes back. */
   private static final Duration BETWEEN_COMMANDS = Duration.ofHours(2);
 
@@ -36,6 +40,7 @@ final class Trial {
   private String text;
   private List<String> inventory;
   private Optional<String> edited = Optional.empty();
+  private boolean reruns;
   private Instant now = Instant.parse("2026-01-01T00:00:00Z");
   private int builds;
 
@@ -97,24 +102,43 @@ final class Trial {
     finish(verb, exit);
   }
 
-  private void finish(Verb verb, Exit last) {
+  private void finish(Verb wanted, Exit last) {
     var exit = last;
-    for (int attempt = 0; attempt < ATTEMPTS && !exit.endsRun(); attempt++) {
+    for (int typed = 0; typed < COMMANDS && !exit.endsRun(); typed++) {
       fix();
-
-      if (attempt > 0 && !edits.isEmpty()) {
-        edited = Optional.of(story.rerunsEdits() ? "rerun" : "skip");
-      }
-      // Without the dead node, the playbook may be unable to continue.
-      exit = resumeOrAbort(attempt > 1 && !givenUp.isEmpty() ? Verb.ABORT : verb, List.of());
+      exit = resumeOrAbort(read(exit, wanted, typed > 0), List.of());
     }
     if (!exit.endsRun()) {
-      throw new Violation(givenUp.isEmpty() ? "no dead end: the cause is fixed" : "no dead end: the node is given up",
+      throw new Violation(
+          cluster.nodes().stream().noneMatch(node -> node.dead)
+              ? "no dead end: the cause is fixed"
+              : "no dead end: a node is dead",
           exit.toString());
     }
     if (!exit.killed() && cluster.nodes().stream().anyMatch(node -> !node.answers())) {
       startNextRun();
     }
+  }
+
+  /**
+   * Takes the next command from the screen alone, and returns its verb.
+   *
+   * @param wasFixed whether the last command has failed although the causes had been fixed
+   */
+  private Verb read(Exit screen, Verb wanted, boolean wasFixed) {
+    var text = Stream.concat(screen.commands().stream().map(Exit.Line::command), Stream.of(screen.errors()))
+        .collect(Collectors.joining(" "));
+    boolean hadGivenUp = !givenUp.isEmpty();
+    GIVE_UP.matcher(text).results().map(option -> option.group(1))
+        .filter(node -> cluster.node(node) != null && cluster.node(node).dead && !givenUp.contains(node))
+        .forEach(givenUp::add);
+    var next = screen.commands().stream().filter(line -> line.title().equals("continue")).map(Exit.Line::command)
+        .findFirst().orElse("");
+    reruns = next.contains("--rerun") || (wasFixed && text.contains("upg resume --rerun"));
+    edited = Optional.of(story.rerunsEdits() ? "rerun" : "skip").filter(any -> next.contains("--edited"))
+        .or(() -> edited);
+    // Without the dead node, the playbook may be unable to continue.
+    return wasFixed && hadGivenUp && !next.contains("--edited") ? Verb.ABORT : wanted;
   }
 
   /** On another control machine, after the missing nodes have come back. It is killed as soon as it has the lock. */
@@ -125,16 +149,18 @@ final class Trial {
     cluster.log.note(Topic.COMMAND, "upg run, on another machine");
     var kill = new Disaster(Disaster.Kind.KILL_BEFORE_ENTRY, Disaster.START, 0, 0);
     var exit = upg.execute(line(Verb.RUN, false), cluster, "20260102-000000-next", MemoryStore.empty(),
-        new Invocation(List.of(kill), new Log()), now.plus(BETWEEN_COMMANDS));
+        new Invocation(List.of(kill), new Log()), now.plus(BETWEEN_COMMANDS), any -> {});
     if (exit.status() == Status.HELD) {
       throw new Violation("no dead end: a finished run blocks the next", exit.toString());
     }
   }
 
-  /** Accepts changes only after upg has refused them. */
+  /** Accepts changes only after upg has refused them, as a terminal would ask within the same command. */
   private Exit resumeOrAbort(Verb verb, List<Disaster> disasters) {
     var exit = invoke(verb, false, disasters);
-    return exit.status() == Status.REFUSED ? invoke(verb, true, disasters) : exit;
+    return exit.status() == Status.REFUSED && exit.errors().contains("--accept-changes")
+        ? invoke(verb, true, disasters)
+        : exit;
   }
 
   private Exit invoke(Verb verb, boolean acceptsChanges, List<Disaster> disasters) {
@@ -142,7 +168,8 @@ final class Trial {
     cluster.log.note(Topic.COMMAND, line);
     now = now.plus(BETWEEN_COMMANDS);
     cluster.justStarted.clear();
-    var exit = upg.execute(line, cluster, "20260101-000000-test", files, new Invocation(disasters, cluster.log), now);
+    var exit = upg.execute(line, cluster, "20260101-000000-test", files, new Invocation(disasters, cluster.log), now,
+        oracle::checkPrompt);
     cluster.log.note(Topic.EXIT, exit);
     oracle.check(line, exit, files.values());
     return exit;
@@ -150,7 +177,7 @@ final class Trial {
 
   private CommandLine line(Verb verb, boolean acceptsChanges) {
     return new CommandLine(verb, text, inventory, parameters, story.limit(), acceptsChanges, List.copyOf(givenUp),
-        verb == Verb.RESUME ? edited : Optional.empty());
+        verb == Verb.RESUME ? edited : Optional.empty(), verb == Verb.RESUME && reruns);
   }
 
   private void fix() {
@@ -164,6 +191,8 @@ final class Trial {
     boolean othersAnswer = cluster.nodes().stream().allMatch(other -> other.answers() || other.name.equals(node.name));
     boolean isPossible = switch (change.kind()) {
       case LEADER_MOVED, UPGRADED_BY_HAND -> node.isUp() && !node.dead;
+      case STARTED_BY_HAND -> !node.isUp() && !node.dead;
+      case MACHINE_REPLACED -> !node.dead;
       case NODE_DOWN, NODE_DEAD -> othersAnswer && !node.dead;
       default -> true;
     };
@@ -179,10 +208,21 @@ final class Trial {
       case NODE_DOWN -> node.unreachable = true;
       case NODE_DEAD -> {
         node.dead = true;
-        givenUp.add(node.name);
+        givenUp.addAll(story.rerunsEdits() ? List.of(node.name) : List.of());
         cluster.elect();
       }
       case UPGRADED_BY_HAND -> node.upgrade();
+      case STARTED_BY_HAND -> {
+        node.stopped = false;
+        node.crashed = false;
+        node.upgrade();
+      }
+      case MACHINE_REPLACED -> {
+        node.machine++;
+        node.upgraded = false;
+        node.jobs.clear();
+        node.locks.clear();
+      }
       case INVENTORY_REVERSED -> inventory = List.copyOf(inventory.reversed());
       case FILE_REPLACED -> build();
       case OTHER_LOGIN -> cluster.login = "bob";

@@ -17,13 +17,15 @@ import dev.upg.run.bind.Binder;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.effect.Stoppable;
 import dev.upg.run.eval.NativeFunction;
+import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
+import dev.upg.run.execute.FailurePolicy;
 import dev.upg.run.execute.Operator;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunKey;
-import dev.upg.run.journal.RunRecord;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.FrontEnd;
 import dev.upg.run.session.RunRequest;
@@ -43,6 +45,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -61,8 +64,9 @@ final class Upg {
   private final Map<List<String>, Optional<Inventory>> inventories = new HashMap<>();
 
   /** @param directory for inventories and archives */
-  Upg(Path directory) {
+  Upg(Path directory) throws IOException {
     this.directory = directory;
+    Files.writeString(directory.resolve("ops.upg"), Printer.MODULE);
   }
 
   Path archive() {
@@ -83,11 +87,14 @@ final class Upg {
     return compiled.program().isPresent() ? Optional.empty() : Optional.of(compiled.diagnostics().toString());
   }
 
-  /** @param files those of the run, which a {@code run} creates */
+  /**
+   * @param files those of the run, which a {@code run} creates
+   * @param waiting runs at a prompt that nobody answers; true if a guard has failed
+   */
   Exit execute(CommandLine line, Cluster cluster, String run, Map<String, ByteArrayOutputStream> files,
-      Invocation invocation, Instant now) {
+      Invocation invocation, Instant now, Consumer<Boolean> waiting) {
     var store = new MemoryStore(run, files, invocation);
-    var front = new Terminal(invocation, cluster);
+    var front = new Terminal(invocation, cluster, waiting);
     Status status;
     try {
       status = execute(line, cluster, store, front, new SuspendingClock(now, invocation));
@@ -98,8 +105,9 @@ final class Upg {
     boolean killed = invocation.isKilled();
     invocation.exit();
     return killed
-        ? new Exit(afterKill(store), true, "")
-        : new Exit(front.sawBug ? Status.CRASHED : status, false, String.join("; ", front.errors));
+        ? afterKill(store)
+        : new Exit(front.sawBug ? Status.CRASHED : status, false, String.join("; ", front.errors),
+            lines(front.commands));
   }
 
   private Status execute(CommandLine line, Cluster cluster, MemoryStore store, Terminal front, Clock clock)
@@ -119,10 +127,11 @@ final class Upg {
     var continuation = line.verb() == CommandLine.Verb.RUN
         ? Optional.<Continuation>empty()
         : Optional
-            .of(Continuation.of(store, line.verb() == CommandLine.Verb.ABORT, line.acceptsChanges(), false).deciding(
-                line.edited().map(choice -> Entry.Edited.Choice.valueOf(choice.toUpperCase(Locale.ROOT)))
-                    .orElse(Entry.Edited.Choice.DEFAULT),
-                line.givenUp().stream().collect(Collectors.toMap(node -> node, node -> "dead"))));
+            .of(Continuation.of(store, line.verb() == CommandLine.Verb.ABORT, line.acceptsChanges(), line.reruns())
+                .deciding(
+                    line.edited().map(choice -> Entry.Edited.Choice.valueOf(choice.toUpperCase(Locale.ROOT)))
+                        .orElse(Entry.Edited.Choice.DEFAULT),
+                    line.givenUp().stream().collect(Collectors.toMap(node -> node, node -> "dead"))));
     var request = new RunRequest(bound.get(), directory, PLAYBOOK, List.of(Path.of("hosts.ini")),
         Map.of("title", "Generated", RunKey.ROUNDS, "1"), Optional.empty(), Optional.empty(), List.of(), continuation,
         Optional.empty(),
@@ -133,13 +142,20 @@ final class Upg {
   }
 
   /** What {@code upg show} says: the kill may have come after the end of the run. */
-  private static Status afterKill(RunFiles run) {
+  private static Exit afterKill(RunFiles run) {
     try {
-      var state = RunRecord.of(run).state();
-      return state.canGoOn() ? Status.KILLED : state == RunRecord.State.SUCCEEDED ? Status.SUCCEEDED : Status.ABORTED;
+      var record = RunRecord.of(run);
+      var state = record.state();
+      return new Exit(
+          state.canGoOn() ? Status.KILLED : state == RunRecord.State.SUCCEEDED ? Status.SUCCEEDED : Status.ABORTED,
+          true, "", state.canGoOn() ? lines(record.commands()) : List.of());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static List<Exit.Line> lines(List<ClusterStatus.Command> commands) {
+    return commands.stream().map(command -> new Exit.Line(command.purpose(), command.text())).toList();
   }
 
   private Optional<Inventory> inventory(List<String> nodes) {
@@ -167,9 +183,12 @@ final class Upg {
     private final Invocation invocation;
     private final Cluster cluster;
     private final Collection<String> errors = new ConcurrentLinkedQueue<>();
+    private final Consumer<Boolean> waiting;
+    private volatile List<ClusterStatus.Command> commands = List.of();
     private volatile boolean sawBug;
 
-    Terminal(Invocation invocation, Cluster cluster) {
+    Terminal(Invocation invocation, Cluster cluster, Consumer<Boolean> waiting) {
+      this.waiting = waiting;
       this.invocation = invocation;
       this.cluster = cluster;
     }
@@ -228,9 +247,14 @@ final class Upg {
 
     @Override
     public Operator operator() {
-      return new Operator("operator@control", question -> true, true, question -> {
-        if (invocation.isKilled()) {
-          throw new InterruptedException();
+      return new Operator("operator@control", question -> {
+        prompt(false);
+        return true;
+      }, true, question -> {
+        prompt(false);
+        if (question.endsWith("Start its work over?")) {
+          cluster.log.note(Event.Topic.YES, question.replace('\n', ' '));
+          return true;
         }
         if (question.contains("Override the check")) {
           // The operator inspects the node, and agrees only if upg has stopped the server.
@@ -245,13 +269,37 @@ final class Upg {
         }
         cluster.log.note(Event.Topic.YES, question.replace('\n', ' '));
         return true;
-      }, Optional.empty());
+      }, Optional.<FailurePolicy>of(this::decide).filter(any -> invocation.hasTerminal()));
+    }
+
+    private void prompt(boolean isOfGuard) throws InterruptedException {
+      if (!invocation.isKilled() && invocation.atPrompt(Story.Disaster.Kind.NO_ANSWER)) {
+        waiting.accept(isOfGuard);
+        invocation.ctrlC();
+        throw new InterruptedException();
+      }
+      if (invocation.isKilled()) {
+        throw new InterruptedException();
+      }
+    }
+
+    private FailurePolicy.Decision decide(FailurePolicy.Matter matter) throws InterruptedException {
+      prompt(matter.failure().code() == Code.GUARD_BROKEN);
+      if (!invocation.atPrompt(Story.Disaster.Kind.RETRY)) {
+        return FailurePolicy.Decision.STOP;
+      }
+      synchronized (cluster) {
+        cluster.fix();
+      }
+      return FailurePolicy.Decision.RETRY;
     }
 
     @Override
     public void on(RunEvent event) {
       if (event instanceof RunEvent.Failed failed) {
         show(List.of(failed.cause()));
+      } else if (event instanceof RunEvent.RunEnded end) {
+        commands = end.status().map(ClusterStatus::commands).orElse(List.of());
       }
     }
   }

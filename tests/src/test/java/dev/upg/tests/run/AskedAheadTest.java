@@ -22,18 +22,14 @@ import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
+import dev.upg.run.history.History;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.History;
 import dev.upg.run.plan.Planning;
 import dev.upg.run.state.Recording;
 import dev.upg.show.view.PlanText;
 import dev.upg.show.view.Screen;
 import dev.upg.tests.check.Programs;
 import dev.upg.tests.library.JoblessHost;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import org.junit.jupiter.api.Test;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +42,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 /** Nodes are asked side by side for the items of a list, and nothing but the time it takes is different. */
 final class AskedAheadTest {

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.cases.ListJournal;
 import dev.upg.Golden;
 import dev.upg.Thorough;
+import dev.upg.cases.ListJournal;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.run.bind.Binder;
@@ -20,14 +20,9 @@ import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Retrying;
 import dev.upg.run.execute.Run;
-import dev.upg.run.journal.History;
+import dev.upg.run.history.History;
 import dev.upg.run.state.Recording;
 import dev.upg.tests.check.Programs;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +33,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The golden files under {@code run/}: a playbook, what its hosts answer, and all that happens then. No time passes. */
 final class RunTest {

@@ -17,8 +17,8 @@ import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
+import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.OpenScope;
 import dev.upg.run.state.Recording;
 import dev.upg.tests.library.JoblessHost;
 import java.io.IOException;
@@ -318,7 +318,7 @@ final class ScopesAfterFailureTest {
 
   private void assertStillSet(String... scopes) {
     assertEquals(List.of(scopes),
-        journal.history().enteredScopes().values().stream().map(OpenScope::of).map(OpenScope::text).toList());
+        journal.history().scopes().stream().map(OpenScope::of).map(OpenScope::text).toList());
   }
 
   private List<String> about(String node) {

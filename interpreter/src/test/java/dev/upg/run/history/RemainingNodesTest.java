@@ -1,10 +1,17 @@
-package dev.upg.run.journal;
+package dev.upg.run.history;
 
-import static dev.upg.run.journal.NodeRecord.State.DONE;
-import static dev.upg.run.journal.NodeRecord.State.HALF_DONE;
-import static dev.upg.run.journal.NodeRecord.State.NOT_STARTED;
+import static dev.upg.run.event.ClusterStatus.State.DONE;
+import static dev.upg.run.event.ClusterStatus.State.NOT_TOUCHED;
+import static dev.upg.run.event.ClusterStatus.State.PENDING;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.run.event.ClusterStatus;
+import dev.upg.run.journal.Answer;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.RunFolder;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,7 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A playbook goes through the nodes {@code a} and {@code b} in one loop, then in another one. */
-final class LoopsLeftTest {
+final class RemainingNodesTest {
   private static final Instant AT = Instant.EPOCH;
 
   private final List<Entry> entries = new ArrayList<>();
@@ -28,7 +35,7 @@ final class LoopsLeftTest {
     assertEquals(List.of(DONE, DONE), states());
     loop("1", "a", "b");
     finish("1", "a");
-    assertEquals(List.of(DONE, HALF_DONE), states());
+    assertEquals(List.of(DONE, PENDING), states());
     finish("1", "b");
     assertEquals(List.of(DONE, DONE), states());
   }
@@ -39,17 +46,17 @@ final class LoopsLeftTest {
     entries.add(new Entry.Done(AT, Place.parse("0[a]")));
     entries.add(new Entry.Node(AT, "a", Entry.Node.State.DONE));
     loop("1", "a", "b");
-    assertEquals(List.of(NOT_STARTED, NOT_STARTED), states());
+    assertEquals(List.of(NOT_TOUCHED, NOT_TOUCHED), states());
   }
 
   @Test
   void aLoopThatIsToComeCounts() {
-    facts = Map.of(LoopsLeft.FACT + "0", "kv", LoopsLeft.FACT + "2", "kv");
+    facts = Map.of(RemainingNodes.FACT + "0", "kv", RemainingNodes.FACT + "2", "kv");
     loop("0", "a", "b");
     finish("0", "a");
-    assertEquals(List.of(HALF_DONE, NOT_STARTED), states());
+    assertEquals(List.of(PENDING, NOT_TOUCHED), states());
     loop("2", "b");
-    assertEquals(List.of(DONE, NOT_STARTED), states(), "the later loop leaves it out");
+    assertEquals(List.of(DONE, NOT_TOUCHED), states(), "the later loop leaves it out");
   }
 
   @Test
@@ -62,10 +69,33 @@ final class LoopsLeftTest {
       finish("0", "a");
       finish("0", "b");
       loop("1/action~0/0", "a", "b");
-      assertEquals(List.of(HALF_DONE, HALF_DONE), states());
+      assertEquals(List.of(PENDING, PENDING), states());
       entries.add(end);
       assertEquals(List.of(DONE, DONE), states());
     }
+  }
+
+  @Test
+  void aNodeThatIsListedTwiceIsDoneAfterItsSecondTurn() {
+    loop("0", "a", "b", "a");
+    finish("0", "a");
+    finish("0", "b");
+    assertEquals(List.of(PENDING, DONE), states());
+    entries.add(new Entry.Done(AT, Place.parse("0[a#1]")));
+    assertEquals(List.of(DONE, DONE), states());
+  }
+
+  @Test
+  void aLoopDoesNotVouchForAServerThatWasStoppedBeforeIt() {
+    entries.add(new Entry.Intent(AT, Place.parse("0#0"), Optional.of("b"), "stop", "a.upg:1", Optional.empty(),
+        List.of("0"), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.DISRUPTS,
+        Optional.of("b")));
+    loop("1", "a", "b");
+    finish("1", "a");
+    finish("1", "b");
+    assertEquals(List.of(DONE, ClusterStatus.State.MAY_BE_DOWN), states());
+    entries.add(new Entry.Moment(AT, Entry.Moment.Kind.UP, "b"));
+    assertEquals(List.of(DONE, DONE), states());
   }
 
   private void loop(String place, String... nodes) {
@@ -82,10 +112,11 @@ final class LoopsLeftTest {
     entries.add(new Entry.Node(AT, node, Entry.Node.State.DONE));
   }
 
-  private List<NodeRecord.State> states() {
+  private List<ClusterStatus.State> states() {
     var all = new ArrayList<Entry>();
     all.add(new Entry.Opened(AT, JournalFile.FORMAT, "0.1.0", Map.of("group kv", "a b", "limit", "none"), facts));
     all.addAll(entries);
-    return RunRecord.of(new RunFolder(Path.of("run")), all, false).nodes().stream().map(NodeRecord::state).toList();
+    return RunRecord.of(new RunFolder(Path.of("run")), all, false).nodes().stream().map(node -> node.status().state())
+        .toList();
   }
 }

@@ -1,4 +1,4 @@
-package dev.upg.run.journal;
+package dev.upg.run.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -6,6 +6,10 @@ import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Node;
 import dev.upg.run.event.ClusterStatus.State;
+import dev.upg.run.journal.Answer;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class StatusReaderTest {
+class RunStateTest {
   private static final Instant AT = Instant.EPOCH;
 
   private final List<Entry> entries = new ArrayList<>(List.of(new Entry.Opened(AT, 1, "0.1.0", Map.of("group web",
@@ -47,11 +51,12 @@ class StatusReaderTest {
     entries.add(new Entry.Gate(AT, Place.parse("1[web-1]/0/scope0/enter/1"), "level() == steady", CheckMeaning.HEALTHY,
         Entry.Gate.Verdict.HELD, List.of()));
     assertEquals(List.of(State.MAY_BE_DOWN, 1),
-        List.of(state("web-1"), Unconfirmed.of(entries).before(Place.parse("1[web-1]/0/body/1")).size()));
+        List.of(state("web-1"),
+            new RunState(entries).completed().unconfirmed(Place.parse("1[web-1]/0/body/1")).size()));
     entries
         .add(new Entry.Gate(AT, Place.parse("1[web-1]/0/body/1"), "healthy(node)", CheckMeaning.HEALTHY,
             Entry.Gate.Verdict.HELD, List.of()));
-    assertEquals(List.of(), Unconfirmed.of(entries).before(Place.parse("1[web-1]/0/body/2")));
+    assertEquals(List.of(), new RunState(entries).completed().unconfirmed(Place.parse("1[web-1]/0/body/2")));
   }
 
   @Test
@@ -67,7 +72,7 @@ class StatusReaderTest {
     begin("web-1");
     change("1[web-1]/0/enter/0#0", "web-1");
     change("1[web-1]/0/body/0#0", "web-1");
-    entries.add(new Entry.Dropped(AT, Place.parse("1[web-1]/0/body/0#0"), Entry.Dropped.NEVER_TOLD));
+    entries.add(new Entry.Dropped(AT, Place.parse("1[web-1]/0/body/0#0"), Reason.NOT_SENT));
     assertEquals(State.NOT_TOUCHED, state("web-1"));
   }
 
@@ -75,7 +80,7 @@ class StatusReaderTest {
   void noNodeIsDownForAJobThatNeverStarted() {
     begin("web-1");
     change("1[web-1]/0#0", "web-1");
-    entries.add(new Entry.Dropped(AT, Place.parse("1[web-1]/0#0"), Entry.Dropped.NEVER_STARTED));
+    entries.add(new Entry.Dropped(AT, Place.parse("1[web-1]/0#0"), Reason.NOT_STARTED));
     assertEquals(State.NOT_TOUCHED, state("web-1"));
   }
 
@@ -143,7 +148,7 @@ class StatusReaderTest {
   }
 
   private ClusterStatus status() {
-    return StatusReader.of(entries).status(false, Map.of());
+    return new RunState(entries).status(false);
   }
 
   private State state(String node) {

@@ -1,5 +1,6 @@
-package dev.upg.run.journal;
+package dev.upg.run.history;
 
+import dev.upg.run.journal.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,31 +17,29 @@ import java.util.stream.Stream;
  * @param enterText what its {@code enter as} says; may be empty
  * @param leaveText the same of {@code leave as}
  * @param isUnsure whether no change of its {@code enter} is known to have succeeded
+ * @param failure why the latest process couldn't restore it; may be empty
  */
 public record OpenScope(String shown, Optional<String> node, Map<String, String> before, String enterText,
-    String leaveText, boolean isUnsure) {
+    String leaveText, boolean isUnsure, String failure) {
   /** A longer value isn't shown on the screen. */
   private static final int LONGEST = 40;
 
-  /** A scope that couldn't be left. */
-  public record Unrestored(OpenScope scope, String why) {
-    public String text(Function<OpenScope, String> shown) {
-      return shown.apply(scope) + ": " + why;
-    }
-  }
-
   public static OpenScope of(Entry.ScopeEntered entered) {
-    return new OpenScope(entered.shown(), entered.node().or(entered.place()::itemName), entered.before(),
-        entered.enterText(), entered.leaveText(), false);
+    return of(entered, false, "");
   }
 
-  OpenScope unsure(boolean unsure) {
-    return new OpenScope(shown, node, before, enterText, leaveText, unsure);
+  static OpenScope of(Entry.ScopeEntered entered, boolean isUnsure, String failure) {
+    return new OpenScope(entered.shown(), entered.node().or(entered.place()::itemName), entered.before(),
+        entered.enterText(), entered.leaveText(), isUnsure, failure);
+  }
+
+  public String withFailure(Function<OpenScope, String> shown) {
+    return shown.apply(this) + (failure.isEmpty() ? "" : ": " + failure);
   }
 
   /** Its texts go too, since they may hold values. */
   public OpenScope withoutValues() {
-    return new OpenScope(shown, node, Map.of(), "", "", isUnsure);
+    return new OpenScope(shown, node, Map.of(), "", "", isUnsure, "");
   }
 
   /** For files and programs: the call with every saved value, as {@code drained(node) (on kv-2, weight was 100)}. */

@@ -1,11 +1,14 @@
-package dev.upg.run.journal;
+package dev.upg.run.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.language.value.Value;
-import java.nio.file.Path;
+import dev.upg.run.journal.Answer;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -40,16 +43,13 @@ final class HistoryTest {
   void aChangeItsNodeWasNeverToldOfBeginsNothing() {
     var key = "3/body[web-1]/0#0";
     var told = List.of(new Entry.Planned(AT, Place.parse("3/body"), List.of("web-1")), new Entry.Node(AT, "web-1",
-        Entry.Node.State.STARTED), intent(key), new Entry.Dropped(AT, Place.parse(key), Entry.Dropped.NEVER_TOLD));
+        Entry.Node.State.STARTED), intent(key), new Entry.Dropped(AT, Place.parse(key), Reason.NOT_SENT));
     var history = History.of(told);
     assertFalse(history.isStarted(Place.parse("3/body[web-1]")));
-    assertFalse(history.hasChanged("web-1"));
     assertTrue(history.open().isEmpty());
-    var opened = new Entry.Opened(AT, JournalFile.FORMAT, "0.1.0", Map.of(), Map.of());
-    assertEquals(NodeRecord.State.NOT_STARTED, RunRecord.of(new RunFolder(Path.of("run")), Stream.concat(
-        Stream.of(opened), told.stream()).toList(), false).nodes().getFirst().state());
-    assertTrue(History.of(Stream.concat(told.stream(), Stream.of(intent(key), result(key))).toList()).hasChanged(
-        "web-1"));
+    assertFalse(new RunState(told).nodes(false).getFirst().isUnfinished());
+    assertTrue(new RunState(Stream.concat(told.stream(), Stream.of(intent(key), result(key))).toList()).nodes(false)
+        .getFirst().isUnfinished());
   }
 
   @Test
@@ -70,7 +70,7 @@ final class HistoryTest {
   void whatAChangeDependedOnIsntAskedAgainOnceItIsKnownToHaveBeenMade() {
     var cut = History.of(List.of(look("2#0"), intent("3#0")));
     assertTrue(cut.answer(Place.parse("2#0")).isEmpty());
-    var settled = cut.with(result("3#0"));
+    var settled = cut.with(List.of(result("3#0")));
     assertTrue(settled.answer(Place.parse("2#0")).isPresent());
     assertTrue(settled.answer(Place.parse("3#0")).isPresent());
     assertTrue(settled.open().isEmpty());
@@ -83,8 +83,8 @@ final class HistoryTest {
         intent("2/scope0/enter/0#0"), new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false, false),
         intent("2/scope0/leave/0#0"), result("2/scope0/leave/0#0"),
         new Entry.ScopeLeft(AT, Place.parse("2/scope0"), "meta_level", false, true)));
-    var settled = cut.with(result("2/scope0/enter/0#0"));
-    assertTrue(settled.isEntered(Place.parse("2/scope0")));
+    var settled = cut.with(List.of(result("2/scope0/enter/0#0")));
+    assertTrue(settled.scope(Place.parse("2/scope0")).isPresent());
     assertTrue(settled.answer(Place.parse("2/scope0/0#0")).isPresent());
     assertTrue(settled.answer(Place.parse("2/scope0/enter/0#0")).isEmpty());
     assertTrue(settled.answer(Place.parse("2/scope0/leave/0#0")).isEmpty());
@@ -95,7 +95,7 @@ final class HistoryTest {
     var cut = History.of(List.of(intent("2/scope0/enter/0#0"), result("2/scope0/enter/0#0"),
         new Entry.ScopeEntered(AT, Place.parse("2/scope0"), Optional.empty(), "meta_level", Map.of(), Optional.empty()),
         new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false, false), intent("2/scope0/leave/0#0")));
-    assertTrue(cut.with(result("2/scope0/leave/0#0")).answer(Place.parse("2/scope0/leave/0#0")).isEmpty());
+    assertTrue(cut.with(List.of(result("2/scope0/leave/0#0"))).answer(Place.parse("2/scope0/leave/0#0")).isEmpty());
   }
 
   @Test
@@ -117,7 +117,7 @@ final class HistoryTest {
     assertTrue(history.answer(Place.parse("2/scope0/enter/0#0")).isEmpty());
     assertTrue(history.answer(Place.parse("2/scope0/leave/0#0")).isEmpty());
     assertTrue(history.isDone(Place.parse("2/body/0[a]")));
-    assertTrue(history.enteredScopes().isEmpty());
+    assertTrue(history.scopes().isEmpty());
   }
 
   @Test
@@ -130,7 +130,7 @@ final class HistoryTest {
     assertTrue(history.answer(Place.parse("2/scope0/enter/0#0")).isEmpty());
     assertTrue(history.answer(Place.parse("2/scope0/leave/0#0")).isEmpty());
     assertEquals(List.of("meta_level"),
-        history.enteredScopes().values().stream().map(Entry.ScopeEntered::shown).toList());
+        history.scopes().stream().map(Entry.ScopeEntered::shown).toList());
   }
 
   @Test
@@ -155,7 +155,7 @@ final class HistoryTest {
   @Test
   void whatIsDroppedCountsNoLonger() {
     var history = History.of(List.of(intent("1/0#0"), result("1/0#0"), intent("10/0#0"), result("10/0#0"), intent(
-        "1/1#0"), new Entry.Dropped(AT, Place.parse("1"), "retried")));
+        "1/1#0"), new Entry.Dropped(AT, Place.parse("1"), Reason.IN_DOUBT)));
     assertTrue(history.answer(Place.parse("1/0#0")).isEmpty());
     assertTrue(history.answer(Place.parse("10/0#0")).isPresent());
     assertTrue(history.open().isEmpty());

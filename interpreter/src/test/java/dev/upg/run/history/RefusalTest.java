@@ -1,17 +1,20 @@
-package dev.upg.run.journal;
+package dev.upg.run.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.language.meaning.CheckMeaning;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node is prepared and checked, upg is killed at its stop, and the check before the stop fails on resume. */
-final class RefusedWorkTest {
+final class RefusalTest {
   private static final Instant AT = Instant.EPOCH;
   private static final Place ITEM = Place.parse("1[a]");
   private static final Place STOP = Place.parse("1[a]/3#0");
@@ -24,16 +27,16 @@ final class RefusedWorkTest {
       List.of("leader"));
 
   @ParameterizedTest
-  @ValueSource(strings = {Entry.Dropped.NEVER_STARTED, Entry.Dropped.NEVER_TOLD})
-  void aStopThatNeverStartedLeavesTheNodeInGoodOrder(String why) {
-    assertEquals(Optional.of(new RefusedWork(List.of("leader"), List.of())),
-        RefusedWork.of(ITEM, List.of(PREPARED, HEALTHY, intent(STOP), new Entry.Dropped(AT, STOP, why), LEADS)));
+  @EnumSource(names = {"NOT_STARTED", "NOT_SENT"})
+  void aStopThatNeverStartedLeavesTheNodeInGoodOrder(Reason why) {
+    assertEquals(Optional.of(new History.Refusal(List.of("leader"), List.of())),
+        History.of(List.of(PREPARED, HEALTHY, intent(STOP), new Entry.Dropped(AT, STOP, why), LEADS)).refusal(ITEM));
   }
 
   @Test
   void anEarlierAttemptStillCounts() {
-    assertEquals(Optional.empty(), RefusedWork.of(ITEM, List.of(PREPARED, HEALTHY, intent(STOP), intent(STOP),
-        new Entry.Dropped(AT, STOP, Entry.Dropped.NEVER_STARTED), LEADS)));
+    assertEquals(Optional.empty(), History.of(List.of(PREPARED, HEALTHY, intent(STOP), intent(STOP),
+        new Entry.Dropped(AT, STOP, Reason.NOT_STARTED), LEADS)).refusal(ITEM));
   }
 
   private static Entry intent(Place key) {

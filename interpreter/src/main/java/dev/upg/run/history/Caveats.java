@@ -1,7 +1,8 @@
-package dev.upg.run.journal;
+package dev.upg.run.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.Entry;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,14 +18,19 @@ public final class Caveats {
     var caveats = new Caveats();
     run.givenUp().forEach(
         node -> caveats.on(new RunEvent.GivenUp(node.at(), node.node(), node.by(), node.reason(), node.notRestored())));
-    run.edited().stream()
-        .collect(Collectors.groupingBy(edit -> edit.key().pattern(), LinkedHashMap::new, Collectors.toList())).values()
-        .forEach(edits -> {
-          var first = edits.getFirst();
-          caveats.on(new RunEvent.Edited(first.at(), edits.stream().map(Entry.Edited::node).distinct().toList(),
-              first.where(), first.was(), first.now()));
-        });
+    edits(run.edited()).forEach(caveats::on);
     return caveats;
+  }
+
+  /** One event for each statement. */
+  public static List<RunEvent.Edited> edits(List<Entry.Edited> all) {
+    return all.stream()
+        .collect(Collectors.groupingBy(edit -> edit.key().pattern(), LinkedHashMap::new, Collectors.toList())).values()
+        .stream().map(edits -> {
+          var first = edits.getFirst();
+          return new RunEvent.Edited(first.at(), edits.stream().map(Entry.Edited::node).distinct().toList(),
+              first.where(), first.was(), first.now());
+        }).toList();
   }
 
   /** Ignores other events. */

@@ -1,8 +1,13 @@
-package dev.upg.run.journal;
+package dev.upg.run.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.language.meaning.CheckMeaning;
+import dev.upg.run.journal.Answer;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.JournalFile;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-final class UnconfirmedTest {
+final class CompletedChangesTest {
   private static final Instant AT = Instant.EPOCH;
   private final List<Entry> entries = new ArrayList<>();
 
@@ -46,7 +51,7 @@ final class UnconfirmedTest {
     held("1[a]/1");
     assertEquals("1[a]/0#0",
         String.join(" ",
-            Unconfirmed.of(entries).allBefore(Place.parse("1[a]/2"), Set.of()).stream().map(change -> change
+            new RunState(entries).completed().repeatable(Place.parse("1[a]/2"), Set.of()).stream().map(change -> change
                 .intent().key().toString()).toList()));
   }
 
@@ -72,7 +77,7 @@ final class UnconfirmedTest {
     changed("0/0#0");
     entries.add(new Entry.Rescued(AT, Place.parse("0/rescue"), "it failed"));
     changed("0/rescue/0#0");
-    assertEquals("0", Unconfirmed.of(entries).before(Place.parse("1")).getLast().again().toString());
+    assertEquals("0", new RunState(entries).completed().unconfirmed(Place.parse("1")).getLast().again().toString());
   }
 
   @Test
@@ -80,13 +85,14 @@ final class UnconfirmedTest {
     changed("0#0");
     entries.add(new Entry.Failed(AT, Place.parse("0#0"), "exit status 1"));
     changed("1#0");
-    entries.add(new Entry.Dropped(AT, Place.parse("1"), "in doubt"));
+    entries.add(new Entry.Dropped(AT, Place.parse("1"), Reason.IN_DOUBT));
     assertEquals("", before("2"));
   }
 
   private String before(String gate) {
     return String.join(" ",
-        Unconfirmed.of(entries).before(Place.parse(gate)).stream().map(change -> change.intent().key().toString())
+        new RunState(entries).completed().unconfirmed(Place.parse(gate)).stream()
+            .map(change -> change.intent().key().toString())
             .toList());
   }
 
@@ -111,7 +117,7 @@ final class UnconfirmedTest {
     entries.add(new Entry.Done(AT, Place.parse("0")));
     entries.add(new Entry.Done(AT, Place.parse("1")));
     changed("2/scope0/enter/0#0");
-    entries.add(new Entry.Dropped(AT, Place.parse("0/0#0"), "in doubt"));
+    entries.add(new Entry.Dropped(AT, Place.parse("0/0#0"), Reason.IN_DOUBT));
     var history = History.of(entries);
     assertEquals(List.of(false, false, Optional.empty(), true),
         List.of(history.isDone(Place.parse("0")), history.isDone(Place.parse("1")), history
@@ -124,7 +130,7 @@ final class UnconfirmedTest {
     changed("0#0");
     held("1");
     changed("2#0");
-    entries.add(new Entry.Dropped(AT, Place.parse("0#0"), "in doubt"));
+    entries.add(new Entry.Dropped(AT, Place.parse("0#0"), Reason.IN_DOUBT));
     assertEquals(Optional.of(Entry.Gate.Verdict.HELD), History.of(entries).verdict(Place.parse("1")));
   }
 
@@ -135,10 +141,11 @@ final class UnconfirmedTest {
     entries.add(
         new Entry.Intent(AT, Place.parse("0/1#0"), Optional.of("a"), "./install", "a.upg:1", Optional.of("job"),
             List.of("0"), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
-    entries.add(new Entry.Dropped(AT, Place.parse("0"), Entry.Dropped.UNDONE));
+    entries.add(new Entry.Dropped(AT, Place.parse("0"), Reason.UNDONE));
     var history = History.of(entries);
     assertEquals(1, history.open().size());
-    var settled = history.with(new Entry.Result(AT, Place.parse("0/1#0"), new Answer.OfCommand(0, "", "", false)));
+    var settled = history
+        .with(List.of(new Entry.Result(AT, Place.parse("0/1#0"), new Answer.OfCommand(0, "", "", false))));
     assertEquals(List.of(true, false, false),
         List.of(settled.open().isEmpty(), settled.answer(Place.parse("0/0#0")).isPresent(), settled
             .answer(Place.parse("0/1#0")).isPresent()));

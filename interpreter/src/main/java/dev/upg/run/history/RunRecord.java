@@ -1,11 +1,17 @@
-package dev.upg.run.journal;
+package dev.upg.run.history;
 
 import dev.upg.run.event.Cause;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
+import dev.upg.run.journal.DamagedJournal;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.GivenAnswer;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.RunFiles;
+import dev.upg.run.journal.RunSummary;
+import dev.upg.run.journal.Step;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +42,7 @@ import java.util.stream.Stream;
  * @param options what else leads past its failure
  */
 public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> processes, State state, Instant last,
-    String why, List<NodeRecord> nodes, List<OpenScope> scopes, List<Entry.Intent> cut, List<Entry.Skipped> skipped,
+    String why, List<NodeState> nodes, List<OpenScope> scopes, List<Entry.Intent> cut, List<Entry.Skipped> skipped,
     List<GivenAnswer> answers, Optional<String> waits, boolean stopping, boolean isIncomplete, ClusterStatus status,
     List<Entry.GivenUp> givenUp, List<Entry.Edited> edited, Optional<Cause> cause, Optional<String> waitingFor,
     List<ClusterStatus.Option> options) {
@@ -72,69 +78,32 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
 
   /** @param held whether a process works on the run */
   public static RunRecord of(RunFiles folder, List<Entry> entries, boolean held) {
-    var history = History.of(entries);
-    var nodes = new LinkedHashMap<String, NodeRecord>();
-    var processes = new ArrayList<Entry.Began>();
-    var skipped = new ArrayList<Entry.Skipped>();
-    var status = StatusReader.of(entries);
-    var scopes = history.enteredScopes().values().stream()
-        .map(scope -> OpenScope.of(scope).unsure(status.isUnsure(scope.place()))).toList();
-    var questions = new ArrayList<String>();
-    var answers = new ArrayList<GivenAnswer>();
-    boolean stopping = false;
-    Optional<Entry.Ended> ended = Optional.empty();
-    for (var entry : entries) {
-      switch (entry) {
-        case Entry.Planned planned -> planned.nodes().forEach(node -> nodes.putIfAbsent(node, new NodeRecord(node)));
-        case Entry.Node node -> nodes.computeIfAbsent(node.node(), NodeRecord::new).is(node);
-        case Entry.GivenUp node -> nodes.computeIfAbsent(node.node(), NodeRecord::new).giveUp();
-        case Entry.Intent intent -> of(intent.key(), nodes).ifPresent(node -> node.began(intent));
-        case Entry.Result result -> tell(result.key(), NodeRecord.Fate.MADE, result.at(), "", nodes);
-        case Entry.Failed failed -> tell(failed.key(), NodeRecord.Fate.FAILED, failed.at(), failed.why(), nodes);
-        case Entry.Skipped skip -> {
-          skipped.add(skip);
-          tell(skip.key(), NodeRecord.Fate.SKIPPED, skip.at(), skip.why(), nodes);
-        }
-        case Entry.Dropped dropped -> nodes.values().forEach(node -> node.dropped(dropped));
-        case Entry.Moment moment -> {
-          GivenAnswer.of(moment).ifPresent(answers::add);
-          switch (moment.what()) {
-            case Entry.Moment.QUESTION -> questions.add(moment.text());
-            case Entry.Moment.ANSWER -> questions.remove(moment.text());
-            default -> stopping |= moment.what().equals(Entry.Moment.STOPPING);
-          }
-        }
-        case Entry.Ended end -> ended = Optional.of(end);
-        case Entry.Began began -> {
-          processes.add(began);
-          ended = Optional.empty();
-          questions.clear();
-          stopping = false;
-        }
-        default -> {
-        }
-      }
-    }
-
+    var run = new RunState(entries);
+    var processes = run.processes();
+    var ended = processes.ended;
+    var nodes = run.loopNodes(held);
     // Those of a batch are entered in any order.
-    var order = List.copyOf(nodes.keySet());
-    var open = scopes.stream().sorted(Comparator.comparing(scope -> scope.node().map(order::indexOf).orElse(
-        -1))).toList();
+    var order = nodes.stream().map(NodeState::name).toList();
+    var scopes = run.scopes().stream()
+        .sorted(Comparator.comparing(scope -> scope.node().map(order::indexOf).orElse(-1))).toList();
     var state = state(ended, held);
-    nodes.values().stream().filter(node -> status.hasMoreToCome(node.name())).forEach(NodeRecord::hasMoreToCome);
-    // Such a run has put everything back, or it would have failed: what says so is missing, as on a full disk.
+    // Such a run has restored everything, or it would have failed: what says so is missing, as on a full disk.
     boolean endedWell = state == State.SUCCEEDED || state == State.ABORTED;
     boolean isIncomplete = state == State.SUCCEEDED && !scopes.isEmpty();
-    var cut = history.open().stream().filter(intent -> !isIncomplete || !intent.key().isIn(Step.Part.LEAVE)).toList();
-    return new RunRecord(folder, (Entry.Opened) entries.getFirst(), List.copyOf(processes), state,
-        entries.getLast().at(), ended.map(Entry.Ended::why).orElse(""), List.copyOf(nodes.values()),
-        endedWell ? List.of() : open, cut, List.copyOf(skipped),
-        List.copyOf(answers),
-        questions.stream().findFirst().filter(question -> state == State.RUNNING),
-        stopping && state == State.RUNNING, isIncomplete, status.status(held, Map.of()),
-        List.copyOf(history.givenUp().values()), List.copyOf(history.edited().values()),
+    var cut = run.open(Place.ROOT).stream().filter(intent -> !isIncomplete || !intent.key().isIn(Step.Part.LEAVE))
+        .toList();
+    return new RunRecord(folder, (Entry.Opened) entries.getFirst(), processes.all, state, entries.getLast().at(),
+        ended.map(Entry.Ended::why).orElse(""), nodes, endedWell ? List.of() : scopes, cut, processes.skipped,
+        processes.answers, processes.questions.stream().findFirst().filter(question -> held),
+        processes.isStopping && held, isIncomplete, run.status(held), run.givenUp(), run.edited(),
         ended.flatMap(Entry.Ended::cause).filter(any -> !held),
         ended.flatMap(Entry.Ended::waitingFor).filter(any -> !held), ended.map(Entry.Ended::options).orElse(List.of()));
+  }
+
+  public RunSummary summary() {
+    return new RunSummary(word(), last,
+        nodes.isEmpty() ? "" : nodes.stream().filter(NodeState::isFinished).count() + "/" + nodes.size(),
+        cluster().orElse(""), rollout().orElse(""), opened.facts().getOrDefault("title", ""));
   }
 
   /** What was entered and not put back: each with its node and its old values, as far as they are known. */
@@ -147,15 +116,6 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
         .toList();
   }
 
-  private static void tell(Place key, NodeRecord.Fate fate, Instant at, String why, Map<String, NodeRecord> nodes) {
-    of(key, nodes).ifPresent(node -> node.ended(key, fate, at, why));
-  }
-
-  /** The node in whose loop item a key is: the innermost one. */
-  private static Optional<NodeRecord> of(Place key, Map<String, NodeRecord> nodes) {
-    return key.itemNames().filter(nodes::containsKey).findFirst().map(nodes::get);
-  }
-
   private static State state(Optional<Entry.Ended> ended, boolean held) {
     if (held) {
       return State.RUNNING;
@@ -163,8 +123,16 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     return ended.map(end -> State.valueOf(end.outcome().toUpperCase(Locale.ROOT))).orElse(State.DIED);
   }
 
+  /** Whether its journal in a store has no end. The process may have died, or have lost the store and ended in order. */
+  public boolean isEndUnknown() {
+    return state == State.DIED && cluster().isPresent();
+  }
+
   /** Its state, for people. */
   public String word() {
+    if (isEndUnknown()) {
+      return RunSummary.END_UNKNOWN;
+    }
     return waits.isPresent() || waitingFor.isPresent() ? RunSummary.WAITING : state.name().toLowerCase(Locale.ROOT);
   }
 
@@ -181,8 +149,8 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     return words;
   }
 
-  public List<NodeRecord> nodes(NodeRecord.State state) {
-    return nodes.stream().filter(node -> node.state() == state).toList();
+  public List<NodeState> unfinished() {
+    return nodes.stream().filter(NodeState::isUnfinished).toList();
   }
 
   /** The secret parameters that were given on the command line: who goes on has to give them again. */
@@ -209,7 +177,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
   /** Whether the cluster isn't as it should be, before or after this run: a node half done, a setting not put back. */
   public boolean isHalfDone() {
     return state.canGoOn()
-        && !(nodes(NodeRecord.State.HALF_DONE).isEmpty() && scopes.isEmpty() && cut.isEmpty());
+        && !(unfinished().isEmpty() && scopes.isEmpty() && cut.isEmpty());
   }
 
   /** A practice cluster is gone after its run, and a read-only playbook is run again instead. */

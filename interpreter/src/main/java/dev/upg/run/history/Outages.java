@@ -1,0 +1,132 @@
+package dev.upg.run.history;
+
+import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.language.meaning.CheckMeaning;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The one definition of "down": the servers that a change has taken down, or may have, and that aren't known to be back. */
+final class Outages {
+  enum Cause {
+    /** A {@code @disrupts} function. A health check ends it. */
+    MARKED,
+    /** An unmarked stop. A start ends it, and so does a check after another change: one that follows directly may only wait for the stop. */
+    STOPPED,
+    /** Any other change that isn't known to be harmless. The next check ends it, and so does the end of the work. */
+    POSSIBLE
+  }
+
+  private static final class Outage {
+    final ChangeAttempt change;
+    final Cause cause;
+    /** Its node, or for a stop the names of all items around it. */
+    final Set<String> subject;
+    boolean mayBeBack;
+
+    Outage(ChangeAttempt change, Cause cause, Set<String> subject) {
+      this.change = change;
+      this.cause = cause;
+      this.subject = subject;
+      this.mayBeBack = change.intent.meaning().kind() == ChangeMeaning.Kind.REBOOTS;
+    }
+
+    boolean isStopOf(Set<String> other) {
+      return cause == Cause.STOPPED && !other.isEmpty() && (subject.containsAll(other) || other.containsAll(subject));
+    }
+
+    String name() {
+      return change.key.itemName().filter(any -> cause == Cause.STOPPED).orElseGet(() -> subject.iterator().next());
+    }
+  }
+
+  private final List<Outage> outages = new ArrayList<>();
+  /** By item, its last change if nothing says that it leaves the server up. */
+  private final Map<Place, ChangeAttempt> suspects = new HashMap<>();
+
+  void add(ChangeAttempt change, Cause cause, String node) {
+    outages.add(new Outage(change, cause, Set.of(node)));
+  }
+
+  /** Follows the stops and starts. */
+  void began(ChangeAttempt change) {
+    var subject = subject(change);
+    var meaning = change.intent.meaning();
+    outages.forEach(outage -> outage.mayBeBack |= outage.isStopOf(subject));
+    suspects.remove(change.branch);
+    switch (meaning.kind()) {
+      case STARTS, RESTARTS -> outages.removeIf(outage -> outage.isStopOf(subject));
+      case STOPS, REBOOTS -> {
+        if (!meaning.isMarked()) {
+          outages.add(new Outage(change, Cause.STOPPED, subject));
+        }
+      }
+      default -> {
+        if (meaning.mayTakeDown()) {
+          suspects.put(change.branch, change);
+        }
+      }
+    }
+  }
+
+  void held(Entry.Gate gate) {
+    var place = gate.place();
+    if (gate.findsUp()) {
+      var names = names(place);
+      outages.removeIf(outage -> outage.cause == Cause.STOPPED && outage.mayBeBack
+          && (outage.isStopOf(names) || place.branch().equals(outage.change.branch)));
+    } else if (gate.meaning() == CheckMeaning.STOPPED) {
+      Optional.ofNullable(suspects.remove(place.branch())).filter(change -> change.key.isBefore(place))
+          .ifPresent(change -> outages.add(new Outage(change, Cause.STOPPED, subject(change))));
+    }
+  }
+
+  /** Returns whether there was one. */
+  boolean end(Cause cause, String node) {
+    return outages.removeIf(outage -> outage.cause == cause && outage.subject.contains(node));
+  }
+
+  /** A change outside of loops has no work that could end. */
+  void completedOutsideLoops(Place key) {
+    outages.removeIf(outage -> outage.cause == Cause.POSSIBLE && outage.change.key.equals(key));
+  }
+
+  private static Set<String> names(Place place) {
+    return place.itemNames().collect(Collectors.toSet());
+  }
+
+  private static Set<String> subject(ChangeAttempt change) {
+    return change.key.itemName().isPresent() ? names(change.key) : Set.of(change.intent.node().orElse(""));
+  }
+
+  private Stream<Outage> with(Cause cause) {
+    return outages.stream().filter(outage -> outage.cause == cause && outage.change.wasSent());
+  }
+
+  boolean has(Cause cause, String node) {
+    return with(cause).anyMatch(outage -> outage.subject.contains(node));
+  }
+
+  /** The nodes whose last marked outage began at such a place. */
+  Stream<String> marked(Predicate<Place> by) {
+    var last = new LinkedHashMap<String, Place>();
+    with(Cause.MARKED).forEach(outage -> last.put(outage.name(), outage.change.key));
+    return last.entrySet().stream().filter(node -> by.test(node.getValue())).map(Map.Entry::getKey);
+  }
+
+  /** The same with the servers that were stopped there, except on those nodes. */
+  Stream<String> down(Predicate<Place> by, Predicate<String> except) {
+    return Stream.concat(marked(by).filter(except.negate()), with(Cause.STOPPED)
+        .filter(outage -> by.test(outage.change.key) && outage.subject.stream().noneMatch(except)).map(Outage::name))
+        .distinct();
+  }
+}

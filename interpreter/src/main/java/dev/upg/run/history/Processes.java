@@ -1,0 +1,55 @@
+package dev.upg.run.history;
+
+import dev.upg.run.event.ClusterStatus.Health;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Entry.Moment.Kind;
+import dev.upg.run.journal.GivenAnswer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Follows the processes of a run, and what the latest one is doing besides its work. */
+final class Processes {
+  final List<Entry.Began> all = new ArrayList<>();
+  final List<GivenAnswer> answers = new ArrayList<>();
+  final List<Entry.Skipped> skipped = new ArrayList<>();
+  /** The questions that have no answer yet. */
+  final List<String> questions = new ArrayList<>();
+  /** The call of each scope that it has restored. */
+  final List<String> restored = new ArrayList<>();
+  boolean isStopping;
+  Optional<Health> health = Optional.empty();
+  Optional<Entry.Ended> ended = Optional.empty();
+
+  void apply(Entry entry) {
+    switch (entry) {
+      case Entry.Began process -> {
+        all.add(process);
+        questions.clear();
+        restored.clear();
+        isStopping = false;
+        health = Optional.empty();
+        ended = Optional.empty();
+      }
+      case Entry.Ended end -> ended = Optional.of(end);
+      case Entry.Skipped skip -> skipped.add(skip);
+      case Entry.Moment moment -> moment(moment);
+      default -> {
+      }
+    }
+  }
+
+  private void moment(Entry.Moment moment) {
+    switch (moment.what()) {
+      case QUESTION -> questions.add(moment.text());
+      case ANSWER -> questions.remove(moment.text());
+      case ANSWERED -> GivenAnswer.of(moment).ifPresent(answers::add);
+      case STOPPING -> isStopping = true;
+      case HEALTHY, UNHEALTHY, HEALTH_UNKNOWN -> health = Optional.of(new Health(moment.at(),
+          Optional.of(moment.what()).filter(kind -> kind != Kind.HEALTH_UNKNOWN).map(Kind.HEALTHY::equals),
+          moment.text()));
+      default -> {
+      }
+    }
+  }
+}

@@ -1,0 +1,250 @@
+package dev.upg.run.history;
+
+import dev.upg.language.diagnostic.Names;
+import dev.upg.language.value.Value;
+import dev.upg.run.event.ClusterStatus;
+import dev.upg.run.event.ClusterStatus.Health;
+import dev.upg.run.event.ClusterStatus.State;
+import dev.upg.run.journal.Answer;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The state of a run, kept up to date entry by entry. It holds no output of commands; {@link History} does. Thread-safe. */
+public final class RunState {
+  private static final Answer NO_OUTPUT = new Answer.OfValue(Value.NOTHING);
+
+  private final Fold fold = new Fold();
+  private final PlaceTree tree = fold.tree;
+  private final int lastEarlierEntry;
+
+  /** @param earlier the entries from before this process */
+  public RunState(List<Entry> earlier) {
+    earlier.forEach(this::apply);
+    lastEarlierEntry = fold.index;
+  }
+
+  public synchronized void apply(Entry entry) {
+    fold.apply(switch (entry) {
+      case Entry.Look look ->
+        new Entry.Look(look.at(), look.key(), NO_OUTPUT, look.request(), look.owner(), look.use());
+      case Entry.Result result -> new Entry.Result(result.at(), result.key(),
+          result.answer().exitStatus().<Answer>map(code -> new Answer.OfCommand(code, "", "", false))
+              .orElse(NO_OUTPUT));
+      default -> entry;
+    });
+  }
+
+  Processes processes() {
+    return fold.processes;
+  }
+
+  /** The SHA-256 of each local file that the run has read, by name. */
+  public synchronized Map<String, String> files() {
+    return new LinkedHashMap<>(fold.files);
+  }
+
+  // Changes
+
+  /** Whether a change under this place may have reached a node. */
+  public synchronized boolean hasSent(Place place) {
+    return tree.is(place, state -> state.sent > 0);
+  }
+
+  /** The same, unless its scope has been restored. */
+  public synchronized boolean mayHaveChanged(Place place) {
+    return attempts(place).anyMatch(ChangeAttempt::mayHaveChanged);
+  }
+
+  /** The same for the changes of this process with such a key. */
+  public synchronized boolean hasProcessChanged(Predicate<Place> key) {
+    return fold.attempts.reversed().stream().takeWhile(attempt -> attempt.index > lastEarlierEntry)
+        .anyMatch(attempt -> attempt.mayHaveChanged() && key.test(attempt.key));
+  }
+
+  /** Whether this process has sent a change or made a check under a place. */
+  public synchronized boolean hasProcessWorked(Place place) {
+    return tree.under(place).stream().anyMatch(state -> (state.check != null && state.check.index() > lastEarlierEntry)
+        || state.lastAttempt().filter(attempt -> attempt.index > lastEarlierEntry).isPresent());
+  }
+
+  /** Whether a change was sent under a place, whatever its result, and no check has held since. */
+  public synchronized boolean isUnchecked(Place place) {
+    return attempts(place).anyMatch(attempt -> attempt.wasSent() && attempt.isUnchecked);
+  }
+
+  /** The changes under a place that were sent, whatever their result, and haven't been dropped. */
+  public synchronized List<Entry.Intent> begun(Place place) {
+    return attempts(place).filter(attempt -> !attempt.isVoid).map(attempt -> attempt.intent).toList();
+  }
+
+  /** The nodes that changes under a place may have reached. */
+  public synchronized Set<String> changedNodes(Place place) {
+    return attempts(place).filter(ChangeAttempt::wasSent).flatMap(attempt -> attempt.intent.node().stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** The index of the entry with which the last change under a place has ended. */
+  synchronized int lastResult(Place place) {
+    return attempts(place)
+        .mapToInt(attempt -> attempt.endIndex == PlaceState.NEVER ? Integer.MAX_VALUE : attempt.endIndex)
+        .max().orElse(Integer.MAX_VALUE);
+  }
+
+  private Stream<ChangeAttempt> attempts(Place place) {
+    return tree.under(place).stream().flatMap(state -> state.attempts.stream());
+  }
+
+  public synchronized CompletedChanges completed() {
+    return new CompletedChanges(this, fold.attempts);
+  }
+
+  /** The changes with an unknown result, in the order of the run. */
+  public synchronized List<Entry.Intent> open(Place place) {
+    return fold.open(tree.under(place)).toList();
+  }
+
+  /** The completed changes that were edited and not repeated. */
+  public synchronized List<Entry.Edited> edited() {
+    return List.copyOf(fold.edited.values());
+  }
+
+  // Nodes
+
+  /** The item of the innermost loop over nodes, or else the outermost that holds one; the root outside of those. */
+  public synchronized Place work(Place place) {
+    return tree.work(place);
+  }
+
+  /** The node of that work; may be empty. */
+  public synchronized String node(Place place) {
+    return tree.node(place);
+  }
+
+  /** The node that its loop takes next. */
+  public synchronized Optional<String> nextNode(Place place) {
+    var item = tree.work(place);
+    return item.itemName().flatMap(node -> tree.find(item.parent()).map(loop -> loop.planned)
+        .flatMap(planned -> planned.stream().dropWhile(name -> !name.equals(node)).skip(1)
+            .filter(name -> !tree.isFinished(item.parent().then(new Step.Item(name, 0)))).findFirst()));
+  }
+
+  /** The items that were begun, and neither completed nor rescued nor skipped. */
+  public synchronized List<Place> unfinished() {
+    return tree.all().stream().filter(item -> item.isUnfinished).map(item -> item.place).toList();
+  }
+
+  /**
+   * In the order of the inventory.
+   *
+   * @param isRunning whether a process works on the run
+   */
+  public List<NodeState> nodes(boolean isRunning) {
+    return nodes(false, isRunning);
+  }
+
+  /** Those that loops have taken or that were given up, in that order. */
+  public List<NodeState> loopNodes(boolean isRunning) {
+    return nodes(true, isRunning);
+  }
+
+  private synchronized List<NodeState> nodes(boolean onlyInLoops, boolean isRunning) {
+    return fold.nodes.states(onlyInLoops, isRunning, fold.remaining.nodes(false),
+        scopes().stream().flatMap(scope -> scope.node().stream()).collect(Collectors.toSet()));
+  }
+
+  /** Empty before the node's first command, and in journals up to 0.2.0. */
+  public synchronized Optional<Machine> machine(String node) {
+    return Optional.ofNullable(fold.machines.get(node));
+  }
+
+  public synchronized List<Entry.GivenUp> givenUp() {
+    return List.copyOf(fold.givenUp.values());
+  }
+
+  /** Whether no loop is known to have other nodes left; with an empty name, any. */
+  public synchronized boolean isAllDoneBut(String node) {
+    return fold.remaining.nodes(true).stream().allMatch(name -> name.equals(node) || fold.givenUp.containsKey(name));
+  }
+
+  /** The nodes that a {@code @disrupts} function at such a place has taken down, and that haven't passed a health check since. */
+  public synchronized List<String> disrupted(Predicate<Place> by) {
+    return fold.outages.marked(by).toList();
+  }
+
+  /** The same with the servers that unmarked commands have stopped, and without the nodes that were given up. */
+  public synchronized List<String> down(Predicate<Place> by) {
+    return fold.outages.down(by, fold.givenUp::containsKey).toList();
+  }
+
+  /** Whether there is one of those, or a node whose work was interrupted after an unchecked change. */
+  public boolean isAnyDown() {
+    return !down(key -> true).isEmpty()
+        || nodes(false).stream().anyMatch(node -> node.status().state() == State.MAY_BE_DOWN);
+  }
+
+  /** With the nodes that were given up. */
+  public List<String> mayBeDown() {
+    return nodes(false).stream().filter(node -> node.isGivenUp() || node.status().state() == State.MAY_BE_DOWN)
+        .map(NodeState::name).toList();
+  }
+
+  // Scopes
+
+  /** Those in force, in the order of their entering. */
+  public synchronized List<OpenScope> scopes() {
+    return fold.scopes.stream().flatMap(state -> Stream.ofNullable(state.scope))
+        .map(scope -> OpenScope.of(scope.entered(), isUnsure(scope.entered().place()), scope.failure())).toList();
+  }
+
+  /** Whether this process has failed to restore one under a place. */
+  public synchronized boolean isAnyNotRestored(Place place) {
+    return fold.scopes.stream()
+        .anyMatch(state -> state.scope != null && !state.scope.failure().isEmpty() && state.place.isUnder(place));
+  }
+
+  /** Whether a scope was being left after its block had completed. */
+  public synchronized boolean isLeavingAfterSuccess(Place scope) {
+    return tree.is(scope, state -> state.leaving == PlaceState.Leaving.AFTER_SUCCESS);
+  }
+
+  /** The call of each that it has restored, once for each time. */
+  public synchronized List<String> restored() {
+    return List.copyOf(fold.processes.restored);
+  }
+
+  /** Whether a scope's {@code enter} has sent changes, and none is known to have succeeded. */
+  public synchronized boolean isUnsure(Place scope) {
+    var outcomes = attempts(scope.then(Step.Part.ENTER)).filter(ChangeAttempt::mayHaveChanged)
+        .map(attempt -> attempt.outcome).toList();
+    return !outcomes.isEmpty() && !outcomes.contains(Change.Outcome.COMPLETED);
+  }
+
+  /** Each setting that is in force, also those that only a given-up node could have restored. */
+  public List<String> stillSet(Function<OpenScope, String> shown) {
+    return Stream.concat(scopes().stream().map(scope -> scope.withFailure(shown)),
+        givenUp().stream().flatMap(node -> node.notRestored().stream()).distinct()).toList();
+  }
+
+  public synchronized ClusterStatus status(boolean isRunning) {
+    return new ClusterStatus(nodes(isRunning).stream().map(NodeState::status).toList(), stillSet(OpenScope::text),
+        fold.processes.health.map(this::doubted), List.of(), stillSet(OpenScope::brief));
+  }
+
+  /** A check that passes doesn't outweigh a node that may be down. */
+  private Health doubted(Health last) {
+    var down = mayBeDown();
+    return last.passes().orElse(false) && !down.isEmpty()
+        ? new Health(last.at(), Optional.empty(), last.text() + " holds, but " + Names.of(down) + " may be down")
+        : last;
+  }
+}

@@ -1,0 +1,87 @@
+package dev.upg.run.effect;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.upg.machines.clock.Clock;
+import dev.upg.machines.host.Command;
+import dev.upg.machines.host.CommandResult;
+import dev.upg.machines.host.Connector;
+import dev.upg.machines.host.Host;
+import dev.upg.machines.host.HostAddress;
+import dev.upg.machines.host.HostFailure;
+import dev.upg.machines.host.JobAnswer;
+import dev.upg.machines.host.OutputListener;
+import dev.upg.machines.host.SudoPasswords;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import dev.upg.run.state.Recording;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A job of another login can't be followed, only seen in the process table. */
+final class OtherLoginTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+  private final Clock clock = Clock.virtual(Instant.EPOCH);
+
+  private JobAnswer attach(Duration runs) throws HostFailure, InterruptedException {
+    var host = new Host() {
+      @Override
+      public JobAnswer attach(String job, Duration timeout, OutputListener output) throws HostFailure {
+        if (clock.since(Instant.EPOCH).compareTo(runs) < 0) {
+          throw new HostFailure.OtherLoginBusy("n1", "It was sent under another login.");
+        }
+        return new JobAnswer.Unknown("over");
+      }
+
+      @Override
+      public CommandResult execute(Command command, OutputListener output) {
+        throw new AssertionError(command);
+      }
+
+      @Override
+      public boolean forget(List<String> jobs) {
+        return false;
+      }
+
+      @Override
+      public void close() {}
+    };
+    var connector = new Connector() {
+      @Override
+      public Host host(HostAddress address) {
+        return host;
+      }
+
+      @Override
+      public void close() {}
+    };
+    var address = new HostAddress("n1", Optional.empty(), Optional.empty(), Optional.empty(), false);
+    var run = RunServices.of(new Hosts(connector, Map.of("n1", address), new SudoPasswords(Map.of()), true), clock,
+        event -> {},
+        Recording.none());
+    run.stopping().entered(Thread.currentThread(), false);
+    return new Reconnection(run, "n1", run.stopping()::sleep).attach(
+        new Entry.Intent(Instant.EPOCH, Place.parse("0#0"), Optional.of("n1"), "stop", "a.upg:1",
+            Optional.of("/home/alice/.upg/jobs/1"), List.of("0"), TIMEOUT.toMillis(), "ask", Optional.empty(),
+            Optional.empty(), Optional.empty()),
+        OutputListener.NONE);
+  }
+
+  @Test
+  void itsEndIsAwaited() throws Exception {
+    assertEquals(new JobAnswer.Unknown("over"), attach(Duration.ofMinutes(3)));
+    assertEquals(Duration.ofMinutes(3), clock.since(Instant.EPOCH));
+  }
+
+  @Test
+  void notLongerThanItsTimeout() {
+    assertThrows(HostFailure.OtherLoginBusy.class, () -> attach(Duration.ofDays(1)));
+    assertEquals(TIMEOUT, clock.since(Instant.EPOCH));
+  }
+}
