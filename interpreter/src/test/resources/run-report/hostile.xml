@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="upg run" tests="3" failures="2" errors="0" skipped="1" time="30.000">
-  <testsuite name="Upgrade the store" timestamp="2026-11-21T14:02:11" tests="3" failures="2" errors="0" skipped="1" time="30.000">
+<testsuites name="upg run" tests="3" failures="3" errors="0" skipped="0" time="30.000">
+  <testsuite name="Upgrade the store" timestamp="2026-11-21T14:02:11" tests="3" failures="3" errors="0" skipped="0" time="30.000">
     <properties>
       <property name="run" value="20261121-140211-abcd"/>
       <property name="state" value="failed"/>
@@ -10,7 +10,7 @@
       <failure message="&lt;script&gt;alert('x')&lt;/script&gt; &amp; &quot;&#65533;[31mred&#65533;[0m&quot; &#65533;&#8238;]]&gt;" type="failed"></failure>
     </testcase>
     <testcase name="the node as a whole" classname="&lt;script&gt;alert('x')&lt;/script&gt; &amp; &quot;&#65533;[31mred&#65533;[0m&quot; &#65533;&#8238;]]&gt;" time="17.000">
-      <skipped message="not started"/>
+      <failure message="&lt;script&gt;alert('x')&lt;/script&gt; &amp; &quot;&#65533;[31mred&#65533;[0m&quot; &#65533;&#8238;]]&gt;" type="failed"></failure>
     </testcase>
     <testcase name="restart &lt;script&gt;alert('x')&lt;/script&gt; &amp; &quot;&#65533;[31mred&#65533;[0m&quot; &#65533;&#8238;]]&gt;" classname="&lt;script&gt;alert('x')&lt;/script&gt; &amp; &quot;&#65533;[31mred&#65533;[0m&quot; &#65533;&#8238;]]&gt;" time="14.000">
       <failure message="it failed" type="failed"></failure>

@@ -215,7 +215,7 @@ final class ShownRunsTest extends CommandsInFolder {
     var page = run("show").out();
     assertFalse(page.contains("upg resume"), page);
     assertTrue(page.contains("./kv restart: result unknown\n"), page);
-    assertTrue(page.contains("./kv restart: never started\n"), page);
+    assertEquals(1, page.lines().filter(line -> line.contains("./kv restart")).count(), page);
   }
 
   @Test

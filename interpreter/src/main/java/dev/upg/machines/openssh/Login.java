@@ -159,8 +159,11 @@ final class Login {
     return new Diagnosis(destination, through.map(Connection::name), said, key);
   }
 
+  /** {@code LogVerbose} puts their place in the source before some errors too. */
   private String said() throws IOException {
-    return Files.exists(log()) ? Files.readString(log()) : "";
+    return Files.exists(log())
+        ? Files.readString(log()).replaceAll("\\S+\\.c:\\w+\\(\\):\\d+( \\(pid=\\d+\\))?: ", "")
+        : "";
   }
 
   private Path log() {

@@ -29,9 +29,10 @@ import java.util.stream.Stream;
  * @param clusterLost whether a change was refused, as another run may hold the cluster
  * @param waitingFor the {@code confirm} that it stopped at
  * @param options what else leads past the failure
+ * @param tolerated the failed nodes that a loop has continued without
  */
 record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isReal, boolean clusterLost,
-    Optional<String> waitingFor, List<Option> options) {
+    Optional<String> waitingFor, List<Option> options, List<String> tolerated) {
   ClusterStatus status(Code code) {
     var known = bound.groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name).collect(Collectors
         .toSet());
@@ -77,7 +78,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
     var restored = ledger.state().restored();
     var facts = new LinkedHashMap<String, List<String>>();
     facts.put("done", nodes.stream().filter(NodeState::isDone).map(NodeState::name).toList());
-    facts.put("not finished", nodes.stream().filter(FinalReport::isNotFinished).map(NodeState::name).toList());
+    facts.put("not finished", nodes.stream().filter(this::isNotFinished).map(NodeState::name).toList());
     facts.put("left", left(nodes));
     facts.put("put back", restored.stream().distinct().map(scope -> {
       int times = Collections.frequency(restored, scope);
@@ -90,8 +91,8 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
         Names.of(fact.getValue()))).toList();
   }
 
-  private static boolean isNotFinished(NodeState node) {
-    return node.isUnfinished()
+  private boolean isNotFinished(NodeState node) {
+    return node.isUnfinished() || tolerated.contains(node.name())
         || (node.lastTurn().equals(Optional.of(Entry.Node.State.FAILED)) && !node.isGivenUp() && !node.isExcluded());
   }
 
@@ -137,7 +138,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
     bound.groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name)
         .filter(name -> bound.limit().map(limit -> limit.contains(name)).orElse(true)).forEach(left::add);
     left.retainAll(bound.addresses().keySet());
-    Stream.concat(inLoops.stream().filter(FinalReport::isNotFinished),
+    Stream.concat(inLoops.stream().filter(this::isNotFinished),
         ledger.state().nodes(false).stream().filter(node -> node.isDone() || node.isExcluded() || node.isGivenUp()))
         .map(NodeState::name).forEach(left::remove);
     return List.copyOf(left);

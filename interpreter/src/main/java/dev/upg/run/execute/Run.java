@@ -282,7 +282,7 @@ public final class Run implements Stoppable {
 
   private FinalReport report() {
     return new FinalReport(program.bound(), ledger, recording, cluster.practice().isEmpty(), permit.clusterLost(),
-        waitingFor, options);
+        waitingFor, options, NodeFailures.names(nodeFailures.and(List.of())).toList());
   }
 
   private Outcome end(Outcome outcome, Instant start) {

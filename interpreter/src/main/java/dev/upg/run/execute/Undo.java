@@ -162,6 +162,7 @@ final class Undo {
               + selector + "` in a terminal to confirm"));
       return;
     }
+    ledger.unfinished(scope.place(), false);
     ledger.keep(now -> new Entry.ScopeLeft(now, scope.place(), scope.shown(), false, true,
         "it was left to the operator"));
     if (givenUp.isEmpty()) {

@@ -61,14 +61,14 @@ final class RemainingNodesTest {
 
   @Test
   void aLoopThatWasLeftEarlyHasNothingLeft() {
-    for (var end : List.of(new Entry.Done(AT, Place.parse("1/action~0/0")),
+    for (var end : List.of(new Entry.Done(AT, Place.parse("1/0/action~0/0")),
         new Entry.Skipped(AT, Place.parse("1"), Optional.of("foreach"), "why"),
         new Entry.Rescued(AT, Place.parse("1/rescue"), "why"))) {
       entries.clear();
       loop("0", "a", "b");
       finish("0", "a");
       finish("0", "b");
-      loop("1/action~0/0", "a", "b");
+      loop("1/0/action~0/0", "a", "b");
       assertEquals(List.of(PENDING, PENDING), states());
       entries.add(end);
       assertEquals(List.of(DONE, DONE), states());
