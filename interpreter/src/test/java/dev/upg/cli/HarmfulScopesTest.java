@@ -1,6 +1,7 @@
 package dev.upg.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -80,11 +81,13 @@ final class HarmfulScopesTest extends CommandsInFolder {
     playbook("""
         with quiet() {
           with fenced() {
-            foreach node in kv { log("move"); confirm "Continue?"; log("moved") }
+            foreach node in kv { step "move" { log("move"); confirm "Continue?"; log("moved") } }
           }
         }
         """);
-    assertEnds(operator("y").run("run", "a.upg", "-i", "hosts.ini"), Exit.FINE,
+    var result = operator("y").run("run", "a.upg", "-i", "hosts.ini");
+    assertFalse(result.out().contains("failed") || result.out().contains("✗"), result.out());
+    assertEnds(result, Exit.FINE,
         "Still set while upg waits: alerts off");
     assertEquals("quiet fence move open (y) fence moved open loud", changes());
   }
@@ -105,6 +108,17 @@ final class HarmfulScopesTest extends CommandsInFolder {
     write("repaired", "");
     assertEnds(run("resume"), Exit.FINE);
     assertEquals("quiet fence move loud open quiet fence moved open loud", changes());
+  }
+
+  @Test
+  void aScopeThatAnEditMakesItEnterAgainIsLeftAgain() throws IOException {
+    playbook("with fenced() { log(\"move\") }\n");
+    write("stuck", "");
+    assertEnds(run("run", "a.upg", "-i", "hosts.ini"), Exit.STOPPED, "writes refused");
+    Files.delete(folder.resolve("stuck"));
+    playbook("with fenced() { remote kv[0] \"echo new >> DIR/log\"; log(\"move\") }\n");
+    assertEnds(run("resume", "--accept-changes"), Exit.FINE);
+    assertEquals("fence move open fence new open", changes());
   }
 
   @Test

@@ -42,6 +42,23 @@ final class ResumedWordsTest extends CommandsInFolder {
   }
 
   @Test
+  void aServerThatEnsureHasStartedIsNotAwaitedAsStoppedAgain() throws IOException {
+    assertEnds(start("""
+        probe running() -> bool { return (probe kv[0] accept [0, 1] "test ! -e DIR/down").code == 0 }
+        scope quiet() { enter { remote kv[0] "true" }; leave { remote kv[0] "true" } }
+        with quiet() {
+          remote kv[0] "echo stop >> DIR/log; touch DIR/down"
+          wait until not running() every 100ms timeout 1s
+          ensure running() { remote kv[0] "echo start >> DIR/log; rm DIR/down" }
+          remote kv[0] "test -e DIR/repaired"
+        }
+        """), Exit.STOPPED, "UPG9001");
+    write("repaired", "");
+    assertEnds(run("resume"), Exit.FINE);
+    assertEquals("stop start", changes());
+  }
+
+  @Test
   void onlyANodeThatNeedsNothingIsUpToDate() throws IOException {
     var result = start("""
         ## @due

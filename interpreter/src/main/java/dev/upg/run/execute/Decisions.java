@@ -77,7 +77,7 @@ final class Decisions {
         if (!isAsked(statement, frame, failure)) {
           throw failure;
         }
-        questions.harmful().leaveFor(() -> {
+        questions.harmful().leaveFor(true, () -> {
           switch (decide(statement, frame, failure)) {
             case RETRY, GIVE_UP -> tryAgain(frame);
             case SKIP -> {

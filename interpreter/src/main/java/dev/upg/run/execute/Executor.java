@@ -382,6 +382,9 @@ final class Executor implements Interpreter {
     } catch (Failure failure) {
       unanswered = failure.unanswered().isPresent();
       throw failure;
+    } catch (Rerun rerun) {
+      unanswered = rerun.isWaiting();
+      throw rerun;
     } finally {
       boolean waiting = unanswered;
       boolean ended = succeeded;

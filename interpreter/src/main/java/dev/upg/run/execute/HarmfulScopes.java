@@ -44,11 +44,11 @@ final class HarmfulScopes {
    *
    * @throws Rerun otherwise; {@code wait} runs when they have been left
    */
-  void leaveFor(Runnable wait) {
+  void leaveFor(boolean hasFailed, Runnable wait) {
     var around = held.get();
     if (around != null) {
       around.waits().add(wait);
-      throw new Rerun(List.of(around.with()));
+      throw new Rerun(List.of(around.with()), !hasFailed);
     }
   }
 }

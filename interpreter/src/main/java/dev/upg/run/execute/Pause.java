@@ -39,7 +39,7 @@ final class Pause {
     if (!isWanted || frame.shielded() || (harmful.isHeld() && frame.isInLibrary())) {
       return;
     }
-    harmful.leaveFor(() -> await(node, frame.unguarded()));
+    harmful.leaveFor(false, () -> await(node, frame.unguarded()));
     var start = clock.now();
     reporter.report(now -> new RunEvent.Paused(now, node));
     while (isWanted) {

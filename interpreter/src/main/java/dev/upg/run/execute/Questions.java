@@ -83,7 +83,7 @@ final class Questions {
       if (stopping.isUndisturbed()) {
         throw new Confirmation.CannotAsk("upg doesn't wait for an answer while it restores a harmful setting");
       }
-      harmful.leaveFor(() -> askAhead(question, who));
+      harmful.leaveFor(false, () -> askAhead(question, who));
     }
     return stopping.unlessStopped(() -> inTurn(question, who));
   }

@@ -163,6 +163,7 @@ final class Turns {
       return returned;
     } catch (Stopped | Rerun stop) {
       stopped = true;
+      unanswered = stop instanceof Rerun rerun && rerun.isWaiting();
       throw stop;
     } catch (Failure failure) {
       unanswered = failure.unanswered().isPresent();
@@ -347,7 +348,8 @@ final class Turns {
       throw question.get();
     }
     if (!again.isEmpty() && other.filter(bug -> !(bug instanceof Stopped)).isEmpty()) {
-      throw new Rerun(List.copyOf(again));
+      throw new Rerun(List.copyOf(again),
+          outcomes.values().stream().anyMatch(outcome -> outcome instanceof Rerun rerun && rerun.isWaiting()));
     }
     if (other.isPresent()) {
       throw other.get();

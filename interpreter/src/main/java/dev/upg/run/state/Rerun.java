@@ -10,11 +10,22 @@ import java.util.List;
 public final class Rerun extends RuntimeException {
   private static final long serialVersionUID = 1;
   private final transient List<Place> places;
+  private final boolean isWaiting;
 
   /** @param places as they are in the journal */
   public Rerun(List<Place> places) {
+    this(places, false);
+  }
+
+  /** @param isWaiting whether nothing has failed, and the run only has to wait for a person first */
+  public Rerun(List<Place> places, boolean isWaiting) {
     super("changes are made again", null, false, false);
     this.places = List.copyOf(places);
+    this.isWaiting = isWaiting;
+  }
+
+  public boolean isWaiting() {
+    return isWaiting;
   }
 
   public List<Place> places() {

@@ -78,7 +78,7 @@ final class Summary {
         });
       }
       case RunEvent.NodeEnded e -> row(e.node()).took = row(e.node()).took.plus(e.took());
-      case RunEvent.StepEnded e when !e.replayed() -> e.node().ifPresent(node -> step(node, e));
+      case RunEvent.StepEnded e when !e.replayed() && !e.waiting() -> e.node().ifPresent(node -> step(node, e));
       case RunEvent.VersionSeen e -> {
         var row = row(e.node());
         row.before = e.before().or(() -> row.before);
