@@ -77,7 +77,8 @@ final class RepeatPolicy {
         throw failure;
       }
 
-      var causes = inReach(withLater(causesOf(statement, frame), frame));
+      var origins = originsOf(statement, frame);
+      var causes = inReach(withLater(ledger.verdicts().replayed(origins), frame));
       rerun(decide(causes,
           "The run fails on a result: " + failure.getMessage(),
           change -> isRepeatable(change) || !isOwnSuccess(change)));
@@ -96,6 +97,9 @@ final class RepeatPolicy {
       var judged = failure.judged(isOthers
           ? failure.bare().help("Fix the nodes listed above, then run `upg resume`.")
           : overrides.explain(failure.bare(), frame.place()).orElseGet(() -> withKept(failure.bare(), frame, seen)));
+      if (isNeverRepeated(origins)) {
+        throw judged.resumable(ClusterStatus.Option.RERUN_SKIPPED);
+      }
       boolean canRepeat = !causes.isEmpty() || !ledger.verdicts().kept(frame.position()).isEmpty()
           || (ledger.verdicts().hasFailed(frame.position()) && !ledger.rollbacks().has(frame.position())
               && ledger.verdicts().isAnythingLeftToRepeat(frame.position(), named(seen)));
@@ -324,13 +328,19 @@ final class RepeatPolicy {
         + " at " + (today ? TIME : DAY).format(at);
   }
 
-  /** Changes of earlier processes that made the values which a statement found wanting. */
-  private List<Change> causesOf(Statement statement, Frame frame) {
+  /** Whether a resume would replay the same rejected results, because their commands are marked {@code on resume skip}. */
+  private boolean isNeverRepeated(Set<Place> origins) {
+    var changes = origins.isEmpty() ? List.<Change>of() : ledger.state().completed().origins(origins);
+    return !changes.isEmpty() && changes.stream().allMatch(change -> change.intent().onResume().equals("skip"));
+  }
+
+  /** The statements that gave the values which this one has rejected. */
+  private Set<Place> originsOf(Statement statement, Frame frame) {
     var places = new LinkedHashSet<Place>();
     for (var used : used(statement, frame)) {
       origins(used, places);
     }
-    return ledger.verdicts().replayed(places);
+    return places;
   }
 
   /** A condition that looks at the cluster says nothing of an answer, although it may have been asked with one. */

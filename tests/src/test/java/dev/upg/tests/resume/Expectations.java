@@ -67,6 +67,8 @@ final class Expectations {
   private final List<Request> requests;
   private final Repeats repeats;
   private final Map<String, List<Request>> unexplained = new LinkedHashMap<>();
+  /** When the branch of a gap was taken. A later statement may have run before that, if its result was lost. */
+  private final Map<String, Integer> decidedAt = new HashMap<>();
   /** Gaps that a run may pass, but a successful one may not have. */
   private final List<String> postponed = new ArrayList<>();
 
@@ -173,7 +175,10 @@ final class Expectations {
       }
     }
     if (repeats.rollbacks().isEmpty() && (taken.isPresent() || other.isPresent())) {
-      return gaps.get(taken.isPresent() ? 0 : 1);
+      var inside = gaps.get(taken.isPresent() ? 0 : 1);
+      inside.filter(any -> gap.isEmpty())
+          .ifPresent(missing -> decidedAt.put(missing, taken.orElseGet(other::get).time()));
+      return inside;
     }
     return gaps.get(0).isEmpty() ? gaps.get(0) : gaps.get(1);
   }
@@ -233,7 +238,7 @@ final class Expectations {
     for (var request : applied) {
       checkNode(request, it, at);
       checkScopes(request, at);
-      if (gap.isPresent()) {
+      if (gap.filter(missing -> request.time() > decidedAt.getOrDefault(missing, -1)).isPresent()) {
         throw new Violation("same requests: an earlier change was skipped", request.text() + " without " + gap.get());
       }
     }

@@ -82,6 +82,7 @@ final class Oracle {
       checkAbort(exit);
     }
     checkSecrets(stored);
+    checkPastIsClosed();
     if (log.notes(Topic.DISASTER).isEmpty() && cluster.longestAwaited.toSeconds() > Printer.WAIT_SECONDS) {
       throw new Violation("waits: a probe may outlast its wait", "its timeout is " + cluster.longestAwaited);
     }
@@ -128,6 +129,14 @@ final class Oracle {
               throw new Violation("success: a replaced machine lacks a change", old.text());
             });
       }
+    }
+  }
+
+  /** After a failed start, a server that is up again must not be awaited as stopped, which would lead to another stop. */
+  private void checkPastIsClosed() {
+    if (log.notes(Topic.DISASTER).stream().map(Event.Note::text).toList().equals(List.of("FAILED_START"))
+        && log.notes(Topic.CHANGE).isEmpty() && log.first(Topic.YES, "still fails: not running").isPresent()) {
+      throw new Violation("once: a completed wait for a server to stop was repeated", log.notes(Topic.YES).toString());
     }
   }
 

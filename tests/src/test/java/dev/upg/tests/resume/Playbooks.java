@@ -163,7 +163,11 @@ final class Playbooks {
         maybe(options, 70, Option.STAYS, Option.STAYS, Option.HARMFUL, Option.HARMFUL, Option.IN_MODULE);
         maybe(options, 40, Option.ENTER_RERUN, Option.ENTER_ENSURE);
         maybe(options, target > 0 ? 30 : 0, Option.DRAINS);
-        yield block(at.inside(), 1, 3);
+        // Guards and restarts are what scopes usually surround.
+        var usual = chance(50) ? Kind.GUARD : Kind.RESTART;
+        yield chance(25) && at.depth < DEEPEST && isAllowed(usual, at)
+            ? List.of(statement(usual, at.inside()))
+            : block(at.inside(), 1, 3);
       }
       case TRY -> {
         maybe(options, at.rules.contains(Rule.NO_RESCUE) ? 0 : 60, Option.RESCUE, Option.RESCUE_FAILS);

@@ -10,7 +10,7 @@ record Repeats(List<Request> rollbacks, List<Event.Note> answers) {
     return new Repeats(log.requests().stream().filter(Request::isRollback).toList(),
         Stream
             .concat(log.notes(Event.Topic.YES).stream(),
-                log.notes(Event.Topic.COMMAND).stream().filter(line -> line.text().endsWith("rerun")))
+                log.notes(Event.Topic.COMMAND).stream().filter(line -> line.text().contains("rerun")))
             .toList());
   }
 

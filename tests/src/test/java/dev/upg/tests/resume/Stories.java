@@ -54,7 +54,10 @@ final class Stories {
 
   private List<Disaster> withTerminal(List<Disaster> disasters) {
     var terminal = new Disaster(chance(60) ? Disaster.Kind.NO_ANSWER : Disaster.Kind.RETRY, Disaster.START, 0, 0);
-    return chance(25) ? Stream.concat(disasters.stream(), Stream.of(terminal)).toList() : disasters;
+    boolean mayBreakGuard = disasters.stream().anyMatch(disaster -> disaster.kind() == Disaster.Kind.UNHEALTHY);
+    return chance(mayBreakGuard ? 70 : 25)
+        ? Stream.concat(disasters.stream(), Stream.of(terminal)).toList()
+        : disasters;
   }
 
   /** @param anywhere false for one soon after the start, where a resume or an abort does its own work */
