@@ -97,24 +97,6 @@
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.20.1</version><type>pom</type><scope>import</scope></dependency>
       <!-- Ansible's YAML inventories and variable files. -->
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>2.5</version></dependency>
-      <!-- Parses Jinja templates in inventories. Left out: annotations, and what only its own evaluator uses. -->
-      <dependency>
-        <groupId>com.hubspot.jinjava</groupId><artifactId>jinjava</artifactId><version>2.8.4</version>
-        <exclusions>
-          <exclusion><groupId>com.google.code.findbugs</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>org.checkerframework</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>com.google.j2objc</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>com.google.guava</groupId><artifactId>listenablefuture</artifactId></exclusion>
-          <exclusion><groupId>commons-net</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>com.hubspot</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>com.hubspot.immutables</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>com.google.re2j</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>org.javassist</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>com.googlecode.java-ipv6</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>ch.obermuhlner</groupId><artifactId>*</artifactId></exclusion>
-        </exclusions>
-      </dependency>
       <!-- SSH servers on loopback, in-process: the hosts of practice clusters and tests. -->
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><version>2.16.0</version></dependency>
       <!-- Writes the file for ServiceLoader at build time, so a new practice cluster is added to no list. -->

@@ -81,10 +81,7 @@
         <!-- Inside upg.jar. -->
         <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><scope>runtime</scope></dependency>
         <dependency><groupId>org.eclipse.lsp4j</groupId><artifactId>org.eclipse.lsp4j</artifactId><scope>runtime</scope></dependency>
-        <!-- Inside the jars of Jinjava and of the PostgreSQL driver. Update these with them. -->
-        <dependency><groupId>de.odysseus.juel</groupId><artifactId>juel-api</artifactId><version>2.2.7</version><scope>runtime</scope></dependency>
-        <dependency><groupId>de.odysseus.juel</groupId><artifactId>juel-impl</artifactId><version>2.2.7</version><scope>runtime</scope></dependency>
-        <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId><version>1.15.3</version><scope>runtime</scope></dependency>
+        <!-- Inside the jar of the PostgreSQL driver. Update this with it. -->
         <dependency><groupId>com.ongres.scram</groupId><artifactId>scram-client</artifactId><version>3.2</version><scope>runtime</scope></dependency>
       </dependencies>
       <build>

@@ -1,5 +1,6 @@
 package dev.upg.language.check;
 
+import dev.upg.language.command.CommandText;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Children;
@@ -10,7 +11,6 @@ import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
-
 import java.util.Map;
 
 /** Checks {@code remote} and {@code probe} commands. */
@@ -31,7 +31,7 @@ final class CommandChecker {
         .ifPresent(timeout -> WaitChecker.duration(timeout, "the timeout", context));
     command.accept()
         .ifPresent(accept -> codes(accept, context.condition("the `accept` clause", accept.span())));
-    template(command.command(), context);
+    template(command, context);
     return Simple.COMMAND_RESULT;
   }
 
@@ -108,13 +108,14 @@ final class CommandChecker {
     }
   }
 
-  private static void template(Expression.Template template, Context context) {
+  private static void template(Expression.RemoteCommand command, Context context) {
+    var template = command.command();
     var quotes = new ShellQuotes();
     for (var part : template.parts()) {
       switch (part) {
         case TemplatePart.Text(var span, var text) -> quotes.read(text);
         case TemplatePart.Hole hole -> {
-          hole(hole, quotes, context);
+          hole(hole, quotes.inside() && new CommandText(command).isQuoted(hole), context);
           quotes.passValue();
         }
       }
@@ -124,11 +125,11 @@ final class CommandChecker {
     }
   }
 
-  private static void hole(TemplatePart.Hole hole, ShellQuotes quotes, Context context) {
+  private static void hole(TemplatePart.Hole hole, boolean isQuoted, Context context) {
     var type = ExpressionChecker.type(hole.expression(), context);
     TypeErrors.notShown(hole.expression(), type).ifPresent(context::report);
     word(hole, type, type instanceof Type.ListOf(var item) ? item : type, context);
-    if (!hole.raw() && quotes.inside()) {
+    if (!hole.raw() && isQuoted) {
       context.report(Diagnostic.error(Code.QUOTED_HOLE, "This value is quoted twice",
           hole.span(), "upg already quotes this for the shell")
           .help("Remove the quotes around `" + hole.span().text() + "`."));
@@ -158,7 +159,7 @@ final class CommandChecker {
         hole.expression().span(), "this is " + TypeErrors.a(type)).help(help));
   }
 
-  /** Follows a shell text to know whether a place in it is inside quotes. */
+  /** Counts quotes as the first releases did. What they accepted stays valid, and is quoted correctly when it runs. */
   private static final class ShellQuotes {
     private char open;
     private boolean escaped;

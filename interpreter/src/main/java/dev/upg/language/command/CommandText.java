@@ -3,10 +3,10 @@ package dev.upg.language.command;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.TemplatePart;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The text of a {@code remote} or {@code probe}, and where each character of it stands in the playbook. */
 public final class CommandText {
@@ -17,7 +17,7 @@ public final class CommandText {
   private final StringBuilder text = new StringBuilder();
   private final List<Integer> places = new ArrayList<>();
   private final List<TemplatePart.Hole> holes = new ArrayList<>();
-  private List<ShellCommand> commands;
+  private Script script;
 
   public CommandText(Expression.RemoteCommand command) {
     this.command = command;
@@ -27,7 +27,7 @@ public final class CommandText {
       switch (part) {
         case TemplatePart.Text piece -> TextPlaces.add(piece, manyLines, text.isEmpty(), text, places);
         case TemplatePart.Hole hole -> {
-          text.append((char) (FIRST_HOLE + holes.size()));
+          text.append(placeholder(holes.size()));
           places.add(hole.span().start());
           holes.add(hole);
         }
@@ -52,6 +52,11 @@ public final class CommandText {
     return filled.toString();
   }
 
+  /** The character for the value with this index. From the 4,095th on they share one. */
+  public static char placeholder(int index) {
+    return (char) Math.min(FIRST_HOLE + index, Script.NO_WORDS - 1);
+  }
+
   public static boolean isHole(char c) {
     return c >= FIRST_HOLE && c < FIRST_HOLE + 0x1000;
   }
@@ -67,10 +72,34 @@ public final class CommandText {
 
   /** All programs it calls, in the order written, those in {@code $(…)} too. */
   public List<ShellCommand> commands() {
-    if (commands == null) {
-      commands = new ShellReader(text.toString()).read();
+    return script().commands();
+  }
+
+  public Script script() {
+    if (script == null) {
+      script = new Script(text.toString());
     }
-    return commands;
+    return script;
+  }
+
+  public boolean isQuoted(TemplatePart.Hole hole) {
+    var context = script().site(places.lastIndexOf(hole.span().start())).context();
+    return context == Site.Context.SINGLE_QUOTES || context == Site.Context.DOUBLE_QUOTES;
+  }
+
+  /** The values that a second shell parses after the first has removed their quotes. */
+  public List<TemplatePart.Hole> parsedAgain() {
+    var words = new ArrayList<ShellWord>();
+    for (var one : commands()) {
+      words.addAll(Wrappers.parsedAgain(one));
+      one.hereString().filter(word -> Wrappers.isInputScript(one, commands())).ifPresent(words::add);
+      if (List.of("echo", "printf").contains(one.program()) && Wrappers.isPipedToShell(one, commands())) {
+        words.addAll(one.arguments());
+      }
+    }
+    return words.stream().flatMap(word -> IntStream.range(word.start(), Math.min(word.end(), text.length())).boxed())
+        .filter(at -> script().site(at).context().isUnquoted()).flatMap(at -> hole(text.charAt(at)).stream()).distinct()
+        .toList();
   }
 
   /** The same, with wrappers such as {@code sudo} replaced by what they run. */

@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A program and its arguments as {@link CommandTable} sees them: without wrappers, and with the known values filled in.
@@ -36,13 +34,13 @@ public record Invocation(List<String> words, boolean isPolled) {
   public static List<Invocation> in(String script, UnaryOperator<String> fill, String stdin) {
     var all = new ArrayList<Invocation>();
     var echoed = "";
-    for (var command : Wrappers.unwrap(new ShellReader(script).read())) {
-      var words = new ArrayList<>(
-          command.words().stream().flatMap(word -> Stream.of(fill.apply(word.text()).split(ITEMS, -1))).toList());
+    var parsed = new Script(script);
+    for (var command : Wrappers.unwrap(parsed.commands())) {
+      var words = new ArrayList<>(command.filled(fill).words().stream().map(ShellWord::text).toList());
       words.set(0, words.getFirst().substring(words.getFirst().lastIndexOf('/') + 1));
       var input = command.before() == ShellCommand.Joint.PIPE
           ? echoed
-          : stdin + fill.apply(hereDocument(command, script));
+          : stdin + fill.apply(input(command, parsed));
       echoed = List.of("echo", "printf").contains(command.program())
           ? String.join(" ", words.subList(1, words.size()))
           : "";
@@ -62,18 +60,9 @@ public record Invocation(List<String> words, boolean isPolled) {
     return all;
   }
 
-  private static String hereDocument(ShellCommand command, String script) {
-    for (var redirect : command.redirects()) {
-      var target = redirect.target();
-      if (redirect.operator().equals("<<<")) {
-        return target.text();
-      }
-      if (redirect.operator().equals("<<")) {
-        return script.substring(Math.min(target.end(), script.length())).lines().skip(1)
-            .takeWhile(line -> !line.strip().equals(target.text())).collect(Collectors.joining("\n"));
-      }
-    }
-    return "";
+  private static String input(ShellCommand command, Script script) {
+    return script.document(command).map(document -> document.input().text(script.text()).stripTrailing())
+        .or(() -> command.hereString().map(ShellWord::text)).orElse("");
   }
 
   public String program() {

@@ -2,6 +2,8 @@ package dev.upg.language.command;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A program and its words, somewhere in a command's text.
@@ -27,6 +29,23 @@ public record ShellCommand(List<ShellWord> words, List<Redirect> redirects, Join
     redirects = List.copyOf(redirects);
   }
 
+  /** With values in the place of interpolations, and a word for each item of a list. */
+  ShellCommand filled(UnaryOperator<String> fill) {
+    return with(words.stream().flatMap(word -> Stream.of(fill.apply(word.text()).split(Invocation.ITEMS, -1))
+        .map(text -> new ShellWord(text, word.raw(), word.start()))).toList());
+  }
+
+  ShellCommand with(List<ShellWord> others) {
+    return new ShellCommand(others, redirects, before, after, condition, loops, substituted);
+  }
+
+  /** As a substitution in the script that {@code move} leads to. */
+  ShellCommand substituted(UnaryOperator<ShellWord> move) {
+    return new ShellCommand(words.stream().map(move).toList(),
+        redirects.stream().map(redirect -> new Redirect(redirect.operator, move.apply(redirect.target))).toList(), before,
+        after, condition, loops, true);
+  }
+
   /** The program's name, without its folder. */
   public String program() {
     return words.getFirst().base();
@@ -47,6 +66,10 @@ public record ShellCommand(List<ShellWord> words, List<Redirect> redirects, Join
   /** Whether one of its options has this letter: {@code -rf} has {@code r}. */
   public boolean hasFlag(char letter) {
     return arguments().stream().anyMatch(word -> word.text().matches("-[A-Za-z]+") && word.text().indexOf(letter) > 0);
+  }
+
+  Optional<ShellWord> hereString() {
+    return redirects.stream().filter(redirect -> redirect.operator.equals("<<<")).map(Redirect::target).findFirst();
   }
 
   /** The words that are no options. */

@@ -15,8 +15,12 @@ final class Wrappers {
    */
   private record Syntax(String valued, int operands) {}
 
+  /** @param isScript whether a shell parses the words */
+  private record Wrapped(List<ShellWord> words, boolean isScript) {}
+
   private static final int DEEPEST = 8;
   private static final Syntax PLAIN = new Syntax("", 0);
+  private static final Syntax SHELL = new Syntax("-o -eo -euo -euxo", 0);
   private static final Set<String> SHELLS = Set.of("sh", "bash", "dash", "ksh", "zsh", "su", "runuser", "flock");
   private static final Set<String> CONTAINERS = Set.of("docker", "podman", "docker-compose", "kubectl", "oc",
       "cephadm");
@@ -28,9 +32,9 @@ final class Wrappers {
       Map.entry("ionice", new Syntax("-c -n", 0)), Map.entry("flock", new Syntax("-w -E", 1)),
       Map.entry("xargs", new Syntax("-n -I -P -L -d", 0)), Map.entry("chroot", new Syntax("", 1)),
       Map.entry("systemd-run", new Syntax("-u --unit -p --on-active", 0)),
-      Map.entry("ssh", new Syntax("-i -o -p -l -J -F", 1)),
+      Map.entry("ssh", new Syntax("-i -o -p -l -J -F -b -c -E -L -R -S", 1)),
       Map.entry("nohup", PLAIN), Map.entry("setsid", PLAIN), Map.entry("exec", PLAIN), Map.entry("time", PLAIN),
-      Map.entry("eval", PLAIN), Map.entry("sh", PLAIN), Map.entry("bash", PLAIN));
+      Map.entry("eval", PLAIN), Map.entry("sh", SHELL), Map.entry("bash", SHELL), Map.entry("dash", SHELL), Map.entry("busybox", PLAIN));
 
   private Wrappers() {}
 
@@ -43,24 +47,74 @@ final class Wrappers {
     return inner.isEmpty() ? Stream.of(command) : inner.stream().flatMap(one -> unwrap(one, depth + 1));
   }
 
+  /** The arguments that a second shell parses. */
+  static List<ShellWord> parsedAgain(ShellCommand command) {
+    return layers(command, 0).map(Wrappers::wrapped).filter(wrapped -> wrapped.isScript).findFirst()
+        .map(Wrapped::words).orElse(List.of());
+  }
+
+  /**
+   * Whether a shell parses what the command reads, now or from the file that the command writes.
+   *
+   * @param all the commands of its script
+   */
+  static boolean isInputScript(ShellCommand command, List<ShellCommand> all) {
+    return layers(command, 0).anyMatch(one -> readsScript(one) || List.of("cat", "tee").contains(one.program())
+        && (isPipedToShell(command, all) || Stream.concat(one.operands().stream(), one.redirects().stream()
+            .map(ShellCommand.Redirect::target)).anyMatch(file -> file.text().endsWith(".sh"))));
+  }
+
+  static boolean isPipedToShell(ShellCommand command, List<ShellCommand> all) {
+    return command.after() == ShellCommand.Joint.PIPE && all.stream()
+        .filter(next -> next.before() == ShellCommand.Joint.PIPE && next.start() > command.start()).findFirst()
+        .filter(next -> isInputScript(next, all)).isPresent();
+  }
+
+  private static boolean readsScript(ShellCommand command) {
+    var wrapped = wrapped(command);
+    return switch (command.program()) {
+      case "ssh", "su", "runuser", "sudo", "doas", "chroot" -> wrapped.words.isEmpty();
+      default -> SHELLS.contains(command.program()) && !wrapped.isScript
+          && (wrapped.words.isEmpty() || command.hasFlag('s'));
+    };
+  }
+
+  private static Stream<ShellCommand> layers(ShellCommand command, int depth) {
+    return Stream.concat(Stream.of(command),
+        depth < DEEPEST ? inner(command).stream().flatMap(one -> layers(one, depth + 1)) : Stream.empty());
+  }
+
   private static List<ShellCommand> inner(ShellCommand command) {
+    var wrapped = wrapped(command);
+    if (!wrapped.isScript || wrapped.words.size() != 1) {
+      return wrapped.words.isEmpty() ? List.of() : List.of(command.with(wrapped.words));
+    }
+    // The words of a quoted script all get the position of the whole.
+    var script = wrapped.words.getFirst();
+    return new Script(script.text()).commands().stream().map(one -> one
+        .with(one.words().stream().map(word -> new ShellWord(word.text(), script.raw(), script.start())).toList()))
+        .toList();
+  }
+
+  private static Wrapped wrapped(ShellCommand command) {
     var words = command.words();
     var program = command.program();
     for (int i = 1; i < words.size() - 1; i++) {
       var word = words.get(i).text();
-      if (SHELLS.contains(program) && word.matches("-[a-z]*c")) {
-        return script(words.get(i + 1));
+      if (SHELLS.contains(program) && word.matches("-[a-z]*c|--command")) {
+        return new Wrapped(List.of(words.get(i + 1)), true);
       }
       if (CONTAINERS.contains(program) && (word.equals("exec") || word.equals("shell"))) {
         int dashes = command.argument("--").map(words::indexOf).orElse(0);
-        return dashes > 0 ? rest(command, dashes, PLAIN) : rest(command, i + 1, word.equals("exec") ? EXEC : PLAIN);
+        return new Wrapped(
+            dashes > 0 ? rest(command, dashes, PLAIN) : rest(command, i + 1, word.equals("exec") ? EXEC : PLAIN), false);
       }
     }
     var syntax = SYNTAX.get(program);
-    return syntax == null ? List.of() : rest(command, 1, syntax);
+    return new Wrapped(syntax == null ? List.of() : rest(command, 1, syntax), List.of("ssh", "eval").contains(program));
   }
 
-  private static List<ShellCommand> rest(ShellCommand command, int from, Syntax syntax) {
+  private static List<ShellWord> rest(ShellCommand command, int from, Syntax syntax) {
     var words = command.words();
     int operands = syntax.operands();
     int at = from;
@@ -69,24 +123,11 @@ final class Wrappers {
       if (command.program().equals("sudo") && word.matches("-n?ln?|--list")) {
         break;
       }
-      if (!word.matches("-.*|\\w+=\\S*") && operands-- == 0) {
-        return at == words.size() - 1 && List.of("ssh", "eval").contains(command.program())
-            ? script(words.get(at))
-            : List.of(with(command, words.subList(at, words.size())));
+      if (!word.matches("-.*|\\w+=\\S*") && operands-- == 0 || command.program().equals("eval")) {
+        return words.subList(at, words.size());
       }
       at += List.of(syntax.valued().split(" ")).contains(word) ? 2 : 1;
     }
     return List.of();
-  }
-
-  /** The words of a quoted script all get the position of the whole. */
-  private static List<ShellCommand> script(ShellWord script) {
-    return new ShellReader(script.text()).read().stream().map(one -> with(one,
-        one.words().stream().map(word -> new ShellWord(word.text(), script.raw(), script.start())).toList())).toList();
-  }
-
-  private static ShellCommand with(ShellCommand one, List<ShellWord> words) {
-    return new ShellCommand(words, one.redirects(), one.before(), one.after(), one.condition(), one.loops(),
-        one.substituted());
   }
 }

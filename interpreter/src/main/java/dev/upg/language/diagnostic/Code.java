@@ -64,7 +64,7 @@ public enum Code {
                                                                                   "UPG7513"), BACKGROUND_OUTPUT(
                                                                                       "UPG7514"), SSH_IN_COMMAND(
                                                                                           "UPG7515"), NOT_REPLACED(
-                                                                                              "UPG7516"), NO_BACKUP(
+                                                                                              "UPG7516"), SECOND_SHELL("UPG7517"), NO_BACKUP(
                                                                                                   "UPG7601"), NOT_REPEATABLE(
                                                                                                       "UPG7602"), RERUN_NOT_REPEATABLE(
                                                                                                           "UPG7603"), STALE_PROBE(

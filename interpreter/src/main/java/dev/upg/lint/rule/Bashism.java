@@ -1,6 +1,8 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.command.CommandText;
+import dev.upg.language.command.Script;
+import dev.upg.language.command.Site;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.source.Span;
 import dev.upg.lint.Edit;
@@ -52,7 +54,7 @@ final class Bashism extends Rule {
       one.redirects().stream().filter(redirect -> redirect.operator().equals("&>") || redirect.operator().equals("&>>"))
           .forEach(redirect -> report(text.span(redirect.target()), "`&>`", List.of(), at));
     }
-    var plain = unquoted(text.text());
+    var plain = unquoted(text.script());
     for (var form : FORMS) {
       var found = form.pattern.matcher(plain);
       if (found.find()) {
@@ -67,27 +69,12 @@ final class Bashism extends Rule {
   }
 
   /** The text with blanks for what stands in single quotes and comments: programs of awk and the like. */
-  private static String unquoted(String text) {
-    var plain = new StringBuilder(text);
-    boolean quoted = false;
-    boolean doubly = false;
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c == '\\' && !quoted) {
-        i++;
-        continue;
-      }
-      if (c == '"' && !quoted) {
-        doubly = !doubly;
-      }
-      if (c == '\'' && !doubly && (i == 0 || text.charAt(i - 1) != '$' || quoted)) {
-        quoted = !quoted;
-      } else if (quoted || c == '#' && !doubly && (i == 0 || Character.isWhitespace(text.charAt(i - 1)))) {
-        int end = quoted ? i + 1 : text.indexOf('\n', i) < 0 ? text.length() : text.indexOf('\n', i);
-        for (; i < end; i++) {
-          plain.setCharAt(i, text.charAt(i) == '\n' ? '\n' : ' ');
-        }
-        i--;
+  private static String unquoted(Script script) {
+    var plain = new StringBuilder(script.text());
+    for (int i = 0; i < plain.length(); i++) {
+      var context = script.site(i).context();
+      if (plain.charAt(i) != '\n' && (context == Site.Context.SINGLE_QUOTES || context == Site.Context.COMMENT)) {
+        plain.setCharAt(i, ' ');
       }
     }
     return plain.toString();

@@ -21,7 +21,7 @@ public final class Rules {
       new ResultIgnored(),
       new ErrorSwallowed(), new KillNine(), new RmMaybeEmpty(), new SleepInCommand(), new NoTimeout(),
       new SudoInCommand(), new InteractiveCommand(), new Bashism(), new Shellcheck(), new LinesWithoutSetE(),
-      new BroadKill(), new BackgroundOutput(), new SshInCommand(), new NotReplaced(), new NoBackup(),
+      new BroadKill(), new BackgroundOutput(), new SshInCommand(), new NotReplaced(), new SecondShell(), new NoBackup(),
       new NotRepeatable(),
       new RerunNotRepeatable(), new StaleProbe(), new ProbeChanges(), new SecretInClear(), new HostInPlaybook(),
       new UnusedName(), new Deprecated(), new VersionUnsupported());

@@ -1,102 +1,154 @@
 package dev.upg.machines.jinja;
 
-import jinjava.de.odysseus.el.tree.Node;
-import jinjava.de.odysseus.el.tree.impl.ast.AstBinary;
-import jinjava.de.odysseus.el.tree.impl.ast.AstBoolean;
-import jinjava.de.odysseus.el.tree.impl.ast.AstBracket;
-import jinjava.de.odysseus.el.tree.impl.ast.AstChoice;
-import jinjava.de.odysseus.el.tree.impl.ast.AstDot;
-import jinjava.de.odysseus.el.tree.impl.ast.AstEval;
-import jinjava.de.odysseus.el.tree.impl.ast.AstFunction;
-import jinjava.de.odysseus.el.tree.impl.ast.AstIdentifier;
-import jinjava.de.odysseus.el.tree.impl.ast.AstLiteral;
-import jinjava.de.odysseus.el.tree.impl.ast.AstMethod;
-import jinjava.de.odysseus.el.tree.impl.ast.AstNested;
-import jinjava.de.odysseus.el.tree.impl.ast.AstNull;
-import jinjava.de.odysseus.el.tree.impl.ast.AstNumber;
-import jinjava.de.odysseus.el.tree.impl.ast.AstString;
-import jinjava.de.odysseus.el.tree.impl.ast.AstUnary;
-
+import dev.upg.grammar.JinjaParser.ArgumentContext;
+import dev.upg.grammar.JinjaParser.ArgumentsContext;
+import dev.upg.grammar.JinjaParser.ArithmeticContext;
+import dev.upg.grammar.JinjaParser.ComparisonContext;
+import dev.upg.grammar.JinjaParser.ExpressionContext;
+import dev.upg.grammar.JinjaParser.FilteredContext;
+import dev.upg.grammar.JinjaParser.IndexContext;
+import dev.upg.grammar.JinjaParser.ListContext;
+import dev.upg.grammar.JinjaParser.LogicalContext;
+import dev.upg.grammar.JinjaParser.MapContext;
+import dev.upg.grammar.JinjaParser.MemberContext;
+import dev.upg.grammar.JinjaParser.NotContext;
+import dev.upg.grammar.JinjaParser.NumberContext;
+import dev.upg.grammar.JinjaParser.OutputContext;
+import dev.upg.grammar.JinjaParser.ParenthesesContext;
+import dev.upg.grammar.JinjaParser.PieceContext;
+import dev.upg.grammar.JinjaParser.StringContext;
+import dev.upg.grammar.JinjaParser.SubscriptContext;
+import dev.upg.grammar.JinjaParser.VariableContext;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
+import org.antlr.v4.runtime.tree.ParseTree;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates parsed expressions.
  *
  * @param locals the names that {@code set} and {@code for} define
+ * @param turns of all the template's loops so far
  */
-record Expressions(Jinja.Variables variables, Map<String, Object> locals) {
-  private static final Set<String> COMPARISONS = Set.of("==", "!=", "<", "<=", ">", ">=", "in", "not in");
+record Expressions(Jinja.Variables variables, Map<String, Object> locals, AtomicLong turns) {
+  private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(.)");
+
+  /** The scope of one turn of a loop. */
+  Expressions inner() {
+    if (turns.incrementAndGet() > 1_000_000) {
+      throw new TemplateFailure("loops more than a million times");
+    }
+    return new Expressions(variables, new HashMap<>(locals), turns);
+  }
 
   /** May be {@link Undefined}. */
-  Object value(Node node) {
+  Object value(ParseTree node) {
     return switch (node) {
-      case AstEval whole -> child(whole, 0);
-      case AstNested nested -> child(nested, 0);
-      case AstNull omitted -> Undefined.NO_ELSE;
-      case AstLiteral literal when literal instanceof AstString || literal instanceof AstNumber
-          || literal instanceof AstBoolean ->
-        literal.eval(null, null);
-      case AstIdentifier name when name.getName().matches("[nN]one") -> Python.NONE;
-      case AstIdentifier name ->
-        Objects.requireNonNullElseGet(locals.get(name.getName()), () -> variables.get(name.getName()));
-      case AstChoice choice -> child(choice, Python.truth(child(choice, 0)) ? 1 : 2);
-      case AstUnary minus when minus.getOperator().equals(AstUnary.NEG) -> Python.operate("-", 0L, child(minus, 0));
-      case AstBinary binary -> binary(binary);
-      case AstDot dot -> Python.attribute(child(dot, 0), name(dot));
-      case ExpressionParser.Slice slice -> Python.slice(child(slice, 0), child(slice, 1), value(slice.to()));
-      case AstBracket bracket -> Python.item(child(bracket, 0), child(bracket, 1));
-      case AstMethod method when method.getChild(0) instanceof AstDot dot ->
-        call(name(dot), method.getChild(1), (name, arguments) -> method(name, child(dot, 0), arguments));
-      case AstFunction filter when filter.getName().startsWith("|") ->
-        call(filter.getName().substring(1), filter.getChild(0),
-            (name, arguments) -> Undefined.ifMissing(() -> filter(name, arguments.next(""), arguments)));
-      case AstFunction test when test.getName().startsWith("?") -> call(test.getName().substring(1), test.getChild(0),
-          (name, arguments) -> Predicates.apply(name, arguments.next(""), arguments));
-      case AstFunction function -> call(function.getName(), function.getChild(0), this::function);
+      case ExpressionContext choice when choice.IF() == null || Python.truth(value(choice.operation(1))) ->
+        value(choice.operation(0));
+      case ExpressionContext choice -> choice.ELSE() == null ? Undefined.NO_ELSE : value(choice.expression());
+      case FilteredContext filtered -> filtered(filtered);
+      case ArithmeticContext binary ->
+        Python.operate(binary.getChild(1).getText(), value(binary.operation(0)), value(binary.operation(1)));
+      case ComparisonContext chain when chain.operation(0) instanceof ComparisonContext ->
+        throw TemplateFailure.unsupported("a chain of comparisons");
+      case ComparisonContext binary -> Python.operate(binary.NOT() == null ? binary.getChild(1).getText() : "not in",
+          value(binary.operation(0)), value(binary.operation(1)));
+      case NotContext not -> !Python.truth(value(not.operation()));
+      case LogicalContext logical -> {
+        var left = value(logical.operation(0));
+        yield Python.truth(left) == (logical.AND() != null) ? value(logical.operation(1)) : left;
+      }
+      case MemberContext member when member.arguments() == null ->
+        Python.item(value(member.access()), member.name().getText());
+      case MemberContext member -> call(member.name().getText(), List.of(), member.arguments(),
+          (name, arguments) -> method(name, value(member.access()), arguments));
+      case IndexContext index -> Python.attribute(value(index.access()), index.INDEX().getText().substring(1));
+      case SubscriptContext slice when slice.step != null -> throw TemplateFailure.unsupported("a slice with a step");
+      case SubscriptContext slice when !slice.COLON().isEmpty() -> Python.slice(value(slice.access()),
+          slice.from == null ? Python.NONE : value(slice.from), slice.to == null ? Python.NONE : value(slice.to));
+      case SubscriptContext item when item.from != null -> Python.item(value(item.access()), value(item.from));
+      case VariableContext call when call.arguments() != null ->
+        call(call.NAME().getText(), List.of(), call.arguments(), this::function);
+      case VariableContext variable -> variable(variable.getText());
+      case StringContext string -> string(string);
+      case NumberContext number when number.FLOAT() != null -> Double.valueOf(number.getText().replace("_", ""));
+      case NumberContext number -> new BigInteger(number.getText().replace("_", "")).longValueExact();
+      case ParenthesesContext one when one.expression().size() == 1 && one.COMMA().isEmpty() -> value(one.expression(0));
+      case ParenthesesContext tuple -> tuple.expression().stream().map(this::value).toList();
+      case ListContext list -> list.expression().stream().map(this::value).toList();
+      case MapContext entries -> {
+        var map = new LinkedHashMap<String, Object>();
+        for (var parts = entries.expression().iterator(); parts.hasNext();) {
+          map.put(Python.text(value(parts.next())), value(parts.next()));
+        }
+        yield map;
+      }
       default -> throw Jinja.invalid();
     };
   }
 
-  private Object child(Node node, int index) {
-    return value(node.getChild(index));
-  }
-
-  /** The node prints itself as {@code . NAME}, and has no other access to it. */
-  private static String name(AstDot dot) {
-    return dot.toString().substring(2);
-  }
-
-  private Object binary(AstBinary node) {
-    var operator = node.getOperator().toString();
-    if (COMPARISONS.contains(operator) && Stream.of(node.getChild(0), node.getChild(1))
-        .anyMatch(side -> side instanceof AstBinary other && COMPARISONS.contains(other.getOperator().toString()))) {
-      throw TemplateFailure.unsupported("a chain of comparisons");
-    }
-    var left = child(node, 0);
-    return switch (operator) {
-      case "&&" -> Python.truth(left) ? child(node, 1) : left;
-      case "||" -> Python.truth(left) ? left : child(node, 1);
-      default -> Python.operate(operator, left, child(node, 1));
+  private Object variable(String name) {
+    return switch (name) {
+      case "true", "True" -> true;
+      case "false", "False" -> false;
+      case "none", "None" -> Python.NONE;
+      default -> Objects.requireNonNullElseGet(locals.get(name), () -> variables.get(name));
     };
   }
 
-  private Object call(String name, Node arguments, BiFunction<String, Arguments, Object> callee) {
-    var positional = new ArrayList<>();
+  /** Ansible takes a backslash literally in an output, but not in a tag. */
+  private static String string(StringContext string) {
+    ParseTree piece = string;
+    while (!(piece instanceof PieceContext)) {
+      piece = piece.getParent();
+    }
+    var text = string.STRING().stream().map(part -> part.getText().substring(1, part.getText().length() - 1))
+        .collect(Collectors.joining());
+    return piece instanceof OutputContext ? text : ESCAPE.matcher(text).replaceAll(escape -> {
+      if (escape.group(1).matches("[0-7xuUN\n]")) {
+        throw TemplateFailure.unsupported("a numeric escape in a string");
+      }
+      int known = "\\'\"abfnrtv".indexOf(escape.group(1));
+      return Matcher.quoteReplacement(known < 0 ? escape.group() : "\\'\"\7\b\f\n\r\t\13".substring(known, known + 1));
+    });
+  }
+
+  private Object filtered(FilteredContext node) {
+    var value = value(node.access());
+    for (var sign : node.SIGN()) {
+      value = Python.operate(sign.getText(), 0L, value);
+    }
+    for (var filter : node.filter()) {
+      var given = filter.access() == null ? List.of(value) : List.of(value, value(filter.access()));
+      value = call(filter.qualified().getText(), given, filter.arguments(), (name, arguments) -> filter.IS() == null
+          ? Undefined.ifMissing(() -> filter(name, arguments.next(""), arguments))
+          : Predicates.apply(name, arguments.next(""), arguments));
+      value = filter.NOT() == null ? value : !Python.truth(value);
+    }
+    return value;
+  }
+
+  private Object call(String name, List<Object> first, @Nullable ArgumentsContext arguments,
+      BiFunction<String, Arguments, Object> callee) {
+    var positional = new ArrayList<>(first);
     var named = new HashMap<String, Object>();
-    for (int i = 0; i < arguments.getCardinality(); i++) {
-      if (arguments.getChild(i) instanceof AstFunction argument && argument.getName().startsWith("=")) {
-        named.put(argument.getName().substring(1), child(argument.getChild(0), 0));
+    for (var argument : arguments == null ? List.<ArgumentContext>of() : arguments.argument()) {
+      if (argument.NAME() == null) {
+        positional.add(value(argument.expression()));
       } else {
-        positional.add(child(arguments, i));
+        named.put(argument.NAME().getText(), value(argument.expression()));
       }
     }
     return Arguments.call(name, positional, named, callee);
@@ -114,14 +166,6 @@ record Expressions(Jinja.Variables variables, Map<String, Object> locals) {
 
   private Object function(String name, Arguments arguments) {
     return switch (name) {
-      case "[" -> arguments.rest();
-      case "{" -> {
-        var map = new LinkedHashMap<String, Object>();
-        for (var parts = arguments.rest().iterator(); parts.hasNext();) {
-          map.put(Python.text(parts.next()), parts.next());
-        }
-        yield map;
-      }
       case "range" -> {
         long first = Python.integer(arguments.next(""));
         var end = arguments.optional("").map(Python::integer);

@@ -1,18 +1,22 @@
 package dev.upg.machines.jinja;
 
-import jinjava.de.odysseus.el.tree.impl.ast.AstChoice;
-import jinjava.de.odysseus.el.tree.impl.ast.AstNode;
-import jinjava.de.odysseus.el.tree.impl.ast.AstNull;
-
+import dev.upg.grammar.JinjaParser.BlockContext;
+import dev.upg.grammar.JinjaParser.CommentContext;
+import dev.upg.grammar.JinjaParser.ForContext;
+import dev.upg.grammar.JinjaParser.IfContext;
+import dev.upg.grammar.JinjaParser.OutputContext;
+import dev.upg.grammar.JinjaParser.RawContext;
+import dev.upg.grammar.JinjaParser.SetContext;
+import dev.upg.grammar.JinjaParser.TextContext;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
-/** Renders templates. Jinjava is loaded with this class. */
+/** Renders templates. */
 public final class Jinja {
   /** What a template can read. */
   public interface Variables {
@@ -22,11 +26,7 @@ public final class Jinja {
     Optional<String> environment(String name);
   }
 
-  private static final Pattern FOR = Pattern.compile("(?s)(\\w+(?:\\s*,\\s*\\w+)*)\\s+in\\b(.+)");
-  private static final Pattern SET = Pattern.compile("(?s)(\\w+)\\s*=(.+)");
-
-  private final Map<String, List<Piece>> templates = new HashMap<>();
-  private final Map<String, AstNode> expressions = new HashMap<>();
+  private final Map<String, BlockContext> templates = new HashMap<>();
 
   /**
    * The value of the template's only expression, or else its text.
@@ -36,7 +36,7 @@ public final class Jinja {
   public Object render(String template, Variables variables) {
     var parts = new ArrayList<>();
     try {
-      block(templates.computeIfAbsent(template, Piece::parse), new Expressions(variables, new HashMap<>()),
+      block(templates.computeIfAbsent(template, Syntax::parse), new Expressions(variables, new HashMap<>(), new AtomicLong()),
           parts);
     } catch (ArithmeticException e) {
       throw new TemplateFailure("divides by zero, or has a number out of range");
@@ -61,64 +61,42 @@ public final class Jinja {
     return new TemplateFailure("has invalid or unsupported syntax");
   }
 
-  private AstNode expression(String text) {
-    return expressions.computeIfAbsent(text, ExpressionParser::parse);
-  }
-
-  private void block(List<Piece> pieces, Expressions scope, List<Object> parts) {
-    pieces.forEach(piece -> piece(piece, scope, parts));
+  private static void block(BlockContext block, Expressions scope, List<Object> parts) {
+    for (var piece : block.piece()) {
+      switch (piece) {
+        case TextContext text -> parts.add(text.getText());
+        case RawContext raw -> raw.TEXT().forEach(text -> parts.add(text.getText()));
+        case CommentContext comment -> {
+        }
+        case OutputContext output -> {
+          var value = scope.value(output.expression());
+          parts.add(value.equals(Undefined.NO_ELSE) ? "" : Python.defined(value));
+        }
+        case IfContext choice -> IntStream.range(0, choice.block().size())
+            .filter(i -> i == choice.expression().size() || Python.truth(scope.value(choice.expression(i)))).findFirst()
+            .ifPresent(i -> block(choice.block(i), scope, parts));
+        case ForContext loop -> loop(loop, scope, parts);
+        case SetContext set when set.NAME().size() == 1 ->
+          scope.locals().put(set.NAME(0).getText(), scope.value(set.expression()));
+        case SetContext set -> throw Jinja.invalid();
+        default -> throw TemplateFailure.unsupported("`{% " + piece.start.getText().replaceFirst("[-+{%\\s]+", "") + " %}`");
+      }
+    }
     Python.limit(parts.size());
   }
 
-  private void piece(Piece tag, Expressions scope, List<Object> parts) {
-    switch (tag.kind()) {
-      case Piece.TEXT -> Optional.of(tag.text()).filter(text -> !text.isEmpty()).ifPresent(parts::add);
-      case Piece.OUTPUT -> {
-        var value = scope.value(expression(tag.text()));
-        parts.add(value.equals(Undefined.NO_ELSE) ? "" : Python.defined(value));
-      }
-      case "if" -> block(branch(tag, scope), scope, parts);
-      case "for" -> loop(tag, scope, parts);
-      case "raw" -> block(tag.body(), scope, parts);
-      case "set" -> {
-        var head = head(SET, tag);
-        scope.locals().put(head.group(1), scope.value(expression(head.group(2))));
-      }
-      default -> throw TemplateFailure.unsupported("`{% " + tag.kind() + " %}`");
-    }
-  }
-
-  private List<Piece> branch(Piece tag, Expressions scope) {
-    var chosen = new ArrayList<Piece>();
-    boolean holds = Python.truth(scope.value(expression(tag.text())));
-    for (var next : tag.body()) {
-      if (next.kind().matches("elif|else")) {
-        if (holds) {
-          break;
-        }
-        holds = next.kind().equals("else") || Python.truth(scope.value(expression(next.text())));
-      } else if (holds) {
-        chosen.add(next);
-      }
-    }
-    return chosen;
-  }
-
-  private void loop(Piece tag, Expressions scope, List<Object> parts) {
-    if (tag.body().stream().anyMatch(node -> node.kind().equals("else"))) {
+  private static void loop(ForContext loop, Expressions scope, List<Object> parts) {
+    if (loop.ELSE_TAG() != null) {
       throw TemplateFailure.unsupported("`else` in a loop");
     }
-    var head = head(FOR, tag);
-    var names = head.group(1).split("\\s*,\\s*", -1);
-    var over = expression(head.group(2)).getChild(0);
-    boolean filtered = over instanceof AstChoice && over.getChild(2) instanceof AstNull;
+    var names = loop.NAME();
     var turns = new ArrayList<Expressions>();
-    for (var item : Python.items(scope.value(filtered ? over.getChild(1) : over))) {
-      var turn = new Expressions(scope.variables(), new HashMap<>(scope.locals()));
-      for (int i = 0; i < names.length; i++) {
-        turn.locals().put(names[i], names.length == 1 ? item : Python.item(item, (long) i));
+    for (var item : Python.items(scope.value(loop.operation()))) {
+      var turn = scope.inner();
+      for (int i = 0; i < names.size(); i++) {
+        turn.locals().put(names.get(i).getText(), names.size() == 1 ? item : Python.item(item, (long) i));
       }
-      if (!filtered || Python.truth(turn.value(over.getChild(0)))) {
+      if (loop.expression() == null || Python.truth(turn.value(loop.expression()))) {
         turns.add(turn);
       }
     }
@@ -126,11 +104,7 @@ public final class Jinja {
       turns.get(i).locals().put("loop",
           Map.of("index", i + 1L, "index0", (long) i, "first", i == 0, "last", i == turns.size() - 1,
               "length", (long) turns.size()));
-      block(tag.body(), turns.get(i), parts);
+      block(loop.block(0), turns.get(i), parts);
     }
-  }
-
-  private static Matcher head(Pattern form, Piece tag) {
-    return Optional.of(form.matcher(tag.text().strip())).filter(Matcher::matches).orElseThrow(Jinja::invalid);
   }
 }

@@ -7,13 +7,14 @@ import dev.upg.language.tree.OnResume;
 import dev.upg.language.tree.TemplatePart;
 import dev.upg.language.value.Show;
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.ShellQuote;
 import dev.upg.run.effect.CommandEffect;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Limits;
 import dev.upg.run.effect.RemoteRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -59,28 +60,22 @@ final class Commands {
   }
 
   private static String text(Expression.Template template, Frame frame) {
-    var text = new StringBuilder();
+    var pieces = new ArrayList<>(List.of(""));
+    var values = new ArrayList<Interpolation.Inserted>();
     for (var part : template.parts()) {
-      text.append(switch (part) {
-        case TemplatePart.Text(var span, var piece) -> piece;
+      switch (part) {
+        case TemplatePart.Text(var span, var piece) -> pieces.add(pieces.removeLast() + piece);
+        case TemplatePart.Hole(var span, var hole, var raw) when raw ->
+          pieces.add(pieces.removeLast() + Evaluator.evaluate(hole, frame).show());
         case TemplatePart.Hole(var span, var hole, var raw) -> {
           var value = Evaluator.evaluate(hole, frame);
-          yield raw ? value.show() : quoted(value, span);
+          var items = value instanceof Value.Items(var all) ? all : List.of(value);
+          values.add(new Interpolation.Inserted(items.stream().map(Value::show).toList(), span));
+          pieces.add("");
         }
-      });
+      }
     }
-    return text.toString();
-  }
-
-  private static String quoted(Value value, Span span) {
-    try {
-      return value instanceof Value.Items(var items)
-          ? ShellQuote.words(items.stream().map(Value::show).toList())
-          : ShellQuote.word(value.show());
-    } catch (IllegalArgumentException e) {
-      throw Failure.of(Code.BAD_VALUE, "This value can't be used as a command argument", span,
-          e.getMessage());
-    }
+    return Interpolation.of(pieces, values);
   }
 
   /** The secrets in them are known since the run began: what is put together around one may be seen. */
@@ -99,7 +94,7 @@ final class Commands {
 
   private static Set<Integer> codes(Value accept, Span at) {
     var codes = new TreeSet<Integer>();
-    var values = accept instanceof Value.Items(var items) ? items : java.util.List.of(accept);
+    var values = accept instanceof Value.Items(var items) ? items : List.of(accept);
     for (var value : values) {
       long code = ((Value.Int) value).value();
       if (code < 0 || code > 255) {

@@ -50,13 +50,13 @@ final class CommandTextTest {
 
   @Property
   void everyTextIsRead(@ForAll @CharRange(from = ' ', to = '~') String text) {
-    new ShellReader(text).read().forEach(one -> assertEquals(true, one.end() <= text.length() && one.start() >= 0));
+    new Script(text).commands().forEach(one -> assertEquals(true, one.end() <= text.length() && one.start() >= 0));
   }
 
   @Property
   void whatShellsTakeApartIsRead(@ForAll @Chars({'"', '\'', '$', '(', ')', '`', ' ', '\n', ';', '|',
       '<', '>', '&', 'a', '#', '\\', '{', '}'}) String text) {
-    new ShellReader(text).read().forEach(one -> assertEquals(true, one.end() <= text.length() && one.start() >= 0));
+    new Script(text).commands().forEach(one -> assertEquals(true, one.end() <= text.length() && one.start() >= 0));
   }
 
   @ParameterizedTest

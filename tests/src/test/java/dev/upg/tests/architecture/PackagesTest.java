@@ -28,7 +28,7 @@ final class PackagesTest {
   private static final Map<String, Set<String>> GROUPS = table("""
       language: grammar
       lint: language
-      machines: language
+      machines: grammar language
       run: language machines
       practice: language machines
       show: language machines run
@@ -47,7 +47,7 @@ final class PackagesTest {
           parse: diagnostic grammar source tree
           type:
           value:
-          check: diagnostic source tree type value
+          check: command diagnostic source tree type value
           command: source tree
           meaning: check command source tree type
           library: check diagnostic parse source tree
@@ -66,7 +66,7 @@ final class PackagesTest {
           postgres: tls
           ansible: diagnostic source
           vault: ansible
-          jinja:
+          jinja: grammar
           inventory: ansible diagnostic host jinja source vault
           bind: check diagnostic host inventory source tree type value vault
           json: diagnostic source
@@ -123,13 +123,12 @@ final class PackagesTest {
 
   @Test
   void libraryTypesStayInOnePackage() {
-    only("org.antlr..", "dev.upg.language.parse..", "dev.upg.grammar..");
+    only("org.antlr..", "dev.upg.language.parse..", "dev.upg.machines.jinja..", "dev.upg.grammar..");
     only("net.schmizz..", "dev.upg.machines.ssh..");
     only("com.hierynomus..", "dev.upg.machines.ssh..");
     only("org.apache.sshd..", "dev.upg.practice.host..");
     only("com.xxdb..", "dev.upg.machines.dolphindb..");
     only("org.postgresql..", "dev.upg.machines.postgres..");
-    only("com.hubspot..", "dev.upg.machines.jinja..");
     only("picocli..", "dev.upg.cli..");
     only("org.yaml..", "dev.upg.language.compile..", "dev.upg.practice.folder..", "dev.upg.machines.inventory..",
         "dev.upg.cli..");

@@ -112,13 +112,13 @@ class InstallTest {
   }
 
   @Test
-  void theRuntimeEvaluatesATemplateAndLoadsJinjavaOnlyThen() throws Exception {
+  void theRuntimeEvaluatesATemplateAndLoadsItsGrammarOnlyThen() throws Exception {
     var shell = new Shell(work("template"), Map.of("PATH", PATH, "_JAVA_OPTIONS", "-Xlog:class+load"));
     Files.writeString(shell.folder().resolve("own.upg"),
         "playbook \"Own\"\ninventory { group db { nodes 1 } }\nsay db[0].name\n");
     Files.writeString(shell.folder().resolve("hosts"), "localhost home='/opt/db{{ 6 * 7 }}'\n");
     var upg = bundled.resolve("bin/upg").toString();
-    assertFalse(shell.output(upg, "plan", "own.upg", "-i", "hosts").contains("com.hubspot"));
+    assertFalse(shell.output(upg, "plan", "own.upg", "-i", "hosts").contains("JinjaParser"));
     assertTrue(shell.output(upg, "inventory", "-i", "hosts").contains("/opt/db42"));
   }
 

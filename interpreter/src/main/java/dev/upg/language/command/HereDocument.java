@@ -1,0 +1,19 @@
+package dev.upg.language.command;
+
+/**
+ * @param delimiter the word after the operator
+ * @param start of the body
+ * @param end of the body, which is where the closing line starts
+ * @param closed where the closing line's delimiter ends; {@code end} if there is none
+ * @param input what the command reads
+ */
+public record HereDocument(ShellWord delimiter, boolean stripsTabs, int start, int end, int closed, Excerpt input) {
+  /** Whether the shell expands nothing in the body. */
+  public boolean isQuoted() {
+    return !delimiter.raw().equals(delimiter.text());
+  }
+
+  public boolean contains(int position) {
+    return start <= position && position < end;
+  }
+}

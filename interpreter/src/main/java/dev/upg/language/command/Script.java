@@ -1,0 +1,91 @@
+package dev.upg.language.command;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** A text as a POSIX shell or bash reads it. Any text can be read: what isn't valid counts as words. */
+public final class Script {
+  /** Levels of quotes, expansions and scripts in scripts. Whatever follows a deeper one is {@link Site.Context#UNQUOTABLE}. */
+  static final int DEEPEST = 100;
+  /** Stands for an empty list, which is no word. */
+  public static final char NO_WORDS = '\uEFFF';
+  private static final Site UNKNOWN = new Site(Site.Context.UNQUOTABLE, Site.Lead.NONE, "", "");
+
+  final String text;
+  final Site[] sites;
+  final List<ShellCommand> commands = new ArrayList<>();
+  final List<HereDocument> documents = new ArrayList<>();
+  final List<Nested> backquoted = new ArrayList<>();
+  /** By the start of each word. */
+  final Map<Integer, Excerpt> words = new HashMap<>();
+  int unknownFrom;
+  private final int depth;
+
+  /** A script inside this one. Its positions are those of the excerpt's pieces. */
+  public record Nested(Excerpt excerpt, Script script) {}
+
+  public Script(String text) {
+    this(text, 0, "");
+  }
+
+  Script(String text, int depth, String delimiters) {
+    this.text = text;
+    this.depth = depth;
+    sites = new Site[text.length()];
+    unknownFrom = depth > DEEPEST ? 0 : text.length();
+    if (depth <= DEEPEST) {
+      new ShellReader(new Scanner(this, depth, delimiters), false).read();
+    }
+  }
+
+  public String text() {
+    return text;
+  }
+
+  /** In the order in which they start to run: a substitution comes before the command that has it. */
+  public List<ShellCommand> commands() {
+    return commands;
+  }
+
+  public Site site(int position) {
+    return position >= unknownFrom || sites[position] == null ? UNKNOWN : sites[position];
+  }
+
+  /** An inner one comes before the one that contains it. */
+  public List<HereDocument> documents() {
+    return documents;
+  }
+
+  public Optional<HereDocument> document(ShellCommand command) {
+    return documents.stream().filter(document -> command.redirects().stream()
+        .anyMatch(redirect -> redirect.target().equals(document.delimiter()))).findFirst();
+  }
+
+  public List<Nested> backquoted() {
+    return backquoted;
+  }
+
+  /**
+   * The scripts that this one spells out for a second shell: quoted arguments, as of {@code sh -c}, and here-documents.
+   *
+   * @param fill replaces the interpolations in a word, as for {@link Invocation#in}
+   */
+  public List<Nested> passedOn(UnaryOperator<String> fill) {
+    var filled = commands.stream().map(command -> command.filled(fill)).toList();
+    var arguments = filled.stream().flatMap(command -> Wrappers.parsedAgain(command).stream()).toList();
+    var excerpts = new ArrayList<Excerpt>();
+    arguments.stream().filter(word -> word.raw().startsWith("\"") || word.raw().startsWith("'")).map(ShellWord::start)
+        .distinct().filter(words::containsKey).forEach(start -> excerpts.add(words.get(start)));
+    for (var command : filled) {
+      document(command).filter(document -> Wrappers.isInputScript(command, filled)
+          || document.input().text().matches("(?s)#!\\s*\\S*/(env +)?(ba|da|k|z)?sh\\s.*")
+          || arguments.stream().anyMatch(word -> word.start() < command.start() && command.end() < word.end()))
+          .ifPresent(document -> excerpts.add(document.input()));
+    }
+    return excerpts.stream().map(excerpt -> new Nested(excerpt, new Script(excerpt.text(), depth + 10, ""))).toList();
+  }
+}
