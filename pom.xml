@@ -151,7 +151,7 @@
               <usePhrasedTestCaseMethodName>true</usePhrasedTestCaseMethodName>
             </statelessTestsetReporter>
             <!-- As above, unless the tests run for long. -->
-            <argLine>-XX:TieredStopAtLevel=${tests.jit.level} -XX:+UseSerialGC</argLine>
+            <argLine>-XX:TieredStopAtLevel=${tests.jit.level} -XX:+UseSerialGC -Xss16m</argLine>
             <!-- Java takes the encoding of file names from the locale, and a login may have none. -->
             <environmentVariables><LANG>C.UTF-8</LANG></environmentVariables>
             <excludedEnvironmentVariables>LC_ALL,LC_CTYPE</excludedEnvironmentVariables>

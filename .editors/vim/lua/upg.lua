@@ -1,10 +1,11 @@
 -- Connects Neovim 0.7 or newer to `upg lsp`.
 local M = {}
 
--- Returns the nearest directory with .upg-lint.yml or .git, or nil.
+-- Returns the nearest directory with lint settings or .git, or nil.
 local function root_of(file)
   local directory = vim.fn.fnamemodify(file, ':p:h')
-  while vim.fn.getftype(directory .. '/.upg-lint.yml') == '' and vim.fn.getftype(directory .. '/.git') == '' do
+  while vim.fn.getftype(directory .. '/.upg-lint.yml') == '' and vim.fn.getftype(directory .. '/.upg-lint.yaml') == ''
+    and vim.fn.getftype(directory .. '/.git') == '' do
     local parent = vim.fn.fnamemodify(directory, ':h')
     if parent == directory then
       return nil

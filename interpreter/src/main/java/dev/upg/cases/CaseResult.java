@@ -56,7 +56,7 @@ public record CaseResult(String name, List<String> problems, boolean invalid) {
     xml.open("testsuite", "name", "upg test", "tests", results.size(), "failures", count(results, CaseResult::failed),
         "errors", count(results, CaseResult::invalid));
     for (var result : results) {
-      xml.open("testcase", "classname", "upg test", "name", result.name, "file", result.name);
+      xml.open("testcase", "classname", "upg test", "name", result.name);
       if (!result.passed()) {
         xml.text(result.invalid ? "error" : "failure", result.details(), "message",
             result.details().lines().findFirst().orElse(""));

@@ -43,7 +43,7 @@ final class EditorTools implements Tools {
   @Override
   public Lint lint(Path file, Compiler compiler, List<Path> inventories, Consumer<Path> dependsOn) {
     for (var folder = file.getParent(); folder != null; folder = folder.getParent()) {
-      dependsOn.accept(folder.resolve(LintConfig.FILE));
+      LintConfig.FILE.spellings(folder).forEach(dependsOn);
     }
     inventories.forEach(dependsOn);
     var ofConfig = new Diagnostics();

@@ -26,12 +26,13 @@ record Git(Path directory, String feature, String advice) {
     return run(command(arguments));
   }
 
-  /** In a bare repository, even if a hook's environment points to another one. */
-  Answer runIn(Path repository, String... arguments) throws IOException, Refusal {
+  /** In a bare repository, even if a hook's environment points to another one. A new one gets this hash algorithm. */
+  Answer runIn(Path repository, String hash, String... arguments) throws IOException, Refusal {
     var builder = command(arguments);
     builder.environment().keySet()
         .removeIf(name -> name.matches("GIT_(WORK_TREE|COMMON_DIR|INDEX_FILE|.*OBJECT_DIRECTOR.*)"));
     builder.environment().put("GIT_DIR", repository.toString());
+    builder.environment().put("GIT_DEFAULT_HASH", hash);
     return run(builder);
   }
 

@@ -1,13 +1,13 @@
 package dev.upg.cli;
 
+import dev.upg.language.command.CommandTable;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Severity;
+import dev.upg.language.source.SettingsName;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Settings;
-import dev.upg.language.command.CommandTable;
-
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ import java.util.Optional;
 record LintConfig(Path folder, Optional<Profile> profile, boolean strict, boolean stopsRun,
     Optional<Integer> maxWarnings,
     Map<Code, Optional<Severity>> rules, List<PathRules> paths, CommandTable commands) {
-  static final String FILE = ".upg-lint.yml";
+  static final SettingsName FILE = new SettingsName(".upg-lint");
   static final LintConfig NONE = new LintConfig(Path.of(""), Optional.empty(), false, false, Optional.empty(), Map.of(),
       List.of(), CommandTable.BUILT_IN);
 
@@ -39,13 +39,14 @@ record LintConfig(Path folder, Optional<Profile> profile, boolean strict, boolea
   /** Of the file in this folder or the nearest one above it. Not in {@link LintConfigFile}, which loads YAML. */
   static LintConfig nearest(Environment environment, Diagnostics diagnostics) {
     var here = environment.directory().toAbsolutePath();
-    for (var folder = here; folder != null; folder = folder.getParent()) {
-      if (Files.exists(folder.resolve(FILE))) {
-        return LintConfigFile.read(folder.equals(here) ? Path.of(FILE) : folder.resolve(FILE), here,
-            diagnostics);
-      }
+    var files = FILE.nearest(here);
+    if (files.size() > 1) {
+      diagnostics.add(Diagnostic.error(Code.LINT_SETTINGS, SettingsName.conflict(files)).help("Merge them into one."));
     }
-    return NONE;
+    return files.isEmpty()
+        ? NONE
+        : LintConfigFile.read(files.getFirst().getParent().equals(here) ? files.getFirst().getFileName() : files.getFirst(),
+            here, diagnostics);
   }
 
   /** @param chosen on the command line: it wins over any file */

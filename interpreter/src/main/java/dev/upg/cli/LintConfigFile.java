@@ -1,27 +1,20 @@
 package dev.upg.cli;
 
+import dev.upg.language.command.CommandTable;
+import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.diagnostic.Spelling;
+import dev.upg.language.diagnostic.YamlProblem;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.language.command.CommandTable;
-import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.lint.rule.Rules;
 import dev.upg.machines.inventory.Values;
 import dev.upg.machines.inventory.YamlDocument;
-import org.yaml.snakeyaml.error.Mark;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
-import org.yaml.snakeyaml.nodes.MappingNode;
-import org.yaml.snakeyaml.nodes.Node;
-import org.yaml.snakeyaml.nodes.ScalarNode;
-import org.yaml.snakeyaml.nodes.SequenceNode;
-
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -35,6 +28,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /** Reads {@code .upg-lint.yml}, and tells each mistake where it stands. */
 final class LintConfigFile {
@@ -70,7 +70,7 @@ final class LintConfigFile {
           Optional.ofNullable(all.get("paths")).map(this::paths).orElse(List.of()),
           Optional.ofNullable(all.get("commands")).map(this::commands).orElse(CommandTable.BUILT_IN));
     } catch (MarkedYAMLException e) {
-      report("Invalid YAML", e.getProblemMark(), e.getProblem(), "");
+      report("Invalid YAML", e.getProblemMark(), YamlProblem.of(e).label(), YamlProblem.of(e).help());
       return LintConfig.NONE;
     } catch (YAMLException e) {
       diagnostics.add(Diagnostic.error(Code.LINT_SETTINGS, "Invalid YAML", new Span(file, 0, 0), e.getMessage()));

@@ -22,6 +22,8 @@ final class ModuleDownload implements AutoCloseable {
   private final Path cache;
   private final Path scratch;
   private final PrintWriter warnings;
+  /** The algorithm of the repository that is being fetched. */
+  private String hash = "sha1";
 
   ModuleDownload(Path project, PrintWriter warnings) throws IOException {
     this.git = new Git(project, "`upg fetch`", "Install git, or copy `" + ModuleLock.CACHE + "` from another machine.");
@@ -32,8 +34,11 @@ final class ModuleDownload implements AutoCloseable {
 
   /** Gets the pinned commit, or else the tag's. */
   Pin fetch(String name, Repository from, Optional<Pin> pinned) throws IOException, Refusal {
-    require(name, "init", "--quiet", "--bare", "--template=");
-    var tag = download(name, from, "refs/tags/" + from.tag());
+    var tag = downloadTag(name, from, "sha1");
+    // A repository can only fetch from one with the same hash algorithm.
+    if (tag.code() != 0 && run(name, "ls-remote", "--", from.url()).text().matches("(?s)\\p{XDigit}{64}\t.*")) {
+      tag = downloadTag(name, from, "sha256");
+    }
     var tagged = tag.code() == 0 ? require(name, "rev-parse", "--verify", "FETCH_HEAD^{commit}").text().strip() : "";
     var commit = pinned.map(Pin::commit).orElse(tagged);
     var moved = "tag " + from.tag() + " of `" + name + "` "
@@ -59,8 +64,18 @@ final class ModuleDownload implements AutoCloseable {
     return pin;
   }
 
+  private Git.Answer downloadTag(String name, Repository from, String algorithm) throws IOException, Refusal {
+    hash = algorithm;
+    require(name, "init", "--quiet", "--bare", "--template=");
+    return download(name, from, "refs/tags/" + from.tag());
+  }
+
+  private Git.Answer run(String name, String... arguments) throws IOException, Refusal {
+    return git.runIn(scratch.resolve(name + "." + hash), hash, arguments);
+  }
+
   private Git.Answer download(String name, Repository from, String revision) throws IOException, Refusal {
-    return git.runIn(scratch.resolve(name + ".git"), "-c", "maintenance.auto=false", "fetch", "--quiet", "--depth=1",
+    return run(name, "-c", "maintenance.auto=false", "fetch", "--quiet", "--depth=1",
         "--no-tags", "--", from.url(), revision);
   }
 
@@ -78,7 +93,7 @@ final class ModuleDownload implements AutoCloseable {
   }
 
   private Git.Answer require(String name, String... arguments) throws IOException, Refusal {
-    var answer = git.runIn(scratch.resolve(name + ".git"), arguments);
+    var answer = run(name, arguments);
     if (answer.code() != 0) {
       throw new Refusal("Can't fetch `" + name + "`: `git " + arguments[0] + "` failed: " + answer.err().strip());
     }

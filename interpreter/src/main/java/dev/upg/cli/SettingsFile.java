@@ -3,6 +3,7 @@ package dev.upg.cli;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.diagnostic.YamlProblem;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.machines.inventory.Vaulted;
@@ -10,6 +11,12 @@ import dev.upg.machines.inventory.YamlDocument;
 import dev.upg.machines.vault.VaultFailure;
 import dev.upg.machines.vault.VaultKeys;
 import dev.upg.machines.vault.VaultText;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -19,13 +26,6 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.reader.ReaderException;
-
-import java.nio.file.Path;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 /**
  * Values of parameters from a YAML or JSON file: a mapping of names to values. Values stay as written, since the type of the
@@ -91,7 +91,7 @@ final class SettingsFile {
         report("A parameter file must map names to values", root.getStartMark(), "expected `name: value`");
       }
     } catch (MarkedYAMLException e) {
-      report("Invalid YAML or JSON", e.getProblemMark(), e.getProblem());
+      report("Invalid YAML or JSON", e.getProblemMark(), YamlProblem.of(e).label());
     } catch (ReaderException e) {
       report("Invalid YAML or JSON", Math.min(e.getPosition(), file.text().length()), "a control character");
     } catch (YAMLException e) {

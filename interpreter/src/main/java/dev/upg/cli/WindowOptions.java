@@ -22,10 +22,10 @@ final class WindowOptions {
 
   /** The options that were given, as {@link Schedule} reads them. */
   Map<String, String> facts(Function<String, ParameterException> wrong) {
-    if (window.filter(text -> !text.equals("none") && DailyWindow.parse(text).isEmpty()).isPresent()) {
-      throw wrong.apply(
-          "`--window` expects two different times and a time zone, such as '22:00-05:00 Europe/Berlin', or `none`; found `"
-              + window.get() + "`");
+    try {
+      window.filter(text -> !text.equals("none")).ifPresent(DailyWindow::parse);
+    } catch (IllegalArgumentException e) {
+      throw wrong.apply("Invalid `--window` `" + window.get() + "`: " + e.getMessage() + ". Example: '22:00-05:00 Europe/Berlin'");
     }
     if (nodeTime.isPresent() && nodeTime.flatMap(Quantities::duration).filter(time -> time.toDays() == 0).isEmpty()) {
       throw wrong.apply("`--node-time` expects a duration under a day, such as 20m; found `" + nodeTime.get() + "`");

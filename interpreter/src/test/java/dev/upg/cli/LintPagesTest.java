@@ -46,7 +46,7 @@ final class LintPagesTest {
   @Test
   void settings() throws IOException {
     Files.writeString(folder.resolve("kv.upg"), "playbook \"kv\"\n\nsay \"hello\"\n");
-    samples(Code.LINT_SETTINGS, LintConfig.FILE, new Session(folder));
+    samples(Code.LINT_SETTINGS, LintConfig.FILE.toString(), new Session(folder));
   }
 
   private void samples(Code code, String file, Session session, String... options) throws IOException {

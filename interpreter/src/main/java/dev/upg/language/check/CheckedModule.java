@@ -31,6 +31,7 @@ public final class CheckedModule {
   private final Map<String, CheckedModule> uses = new LinkedHashMap<>();
   private final Map<String, CheckedFunction> functions = new LinkedHashMap<>();
   private final Map<CheckedFunction, Marks> marks = new ConcurrentHashMap<>();
+  private final Map<String, Integer> depths = new LinkedHashMap<>();
   private final Map<String, Type> aliases = new LinkedHashMap<>();
   private final Set<String> missing = new HashSet<>();
   private final Map<Expression.Call, Resolution> calls = new IdentityHashMap<>();
@@ -99,6 +100,11 @@ public final class CheckedModule {
   /** Whether one of its functions has this mark. */
   public boolean marks(Mark.Kind kind) {
     return functions.values().stream().anyMatch(function -> function.marks().has(kind));
+  }
+
+  /** The {@link Depth} of each function that has been checked. */
+  Map<String, Integer> depths() {
+    return depths;
   }
 
   /** The types that {@code type} declarations name. */

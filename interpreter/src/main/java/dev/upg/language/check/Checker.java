@@ -75,6 +75,7 @@ public final class Checker {
     groups.values().forEach(group -> globals.declare(group.name(), new Type.ListOf(group.type()), group.span()));
     declarations.bodies(globals);
     StatementChecker.statements(unit.statements(), top.with(globals.inner()));
+    Depth.of(unit.statements(), declarations.module(), diagnostics);
     declarations.module().effects().report(diagnostics);
     if (unit.statements().isEmpty()) {
       diagnostics.add(Diagnostic.warning(Code.RESULT_UNUSED, "This playbook does nothing", end(unit.span()),

@@ -15,7 +15,6 @@ import dev.upg.language.type.Signature.Kind;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -167,7 +166,8 @@ final class DeclarationChecker {
   void bodies(Variables globals) {
     moduleEnvironments();
     new ArrayList<>(module.functions().values()).forEach(function -> whole(function, globals));
-    Recursion.check(module, diagnostics);
+    Recursion.check(module, diagnostics).forEach(name -> module.function(name).ifPresent(
+        function -> module.depths().put(name, Depth.of(List.of(function.declaration()), module, diagnostics))));
   }
 
   /** Checks each body when somebody asks what is in it. What is found in it then is a mistake of whoever vouched for the file. */

@@ -5,14 +5,13 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,16 +25,18 @@ final class Recursion {
   private final Diagnostics diagnostics;
   /** For each function the functions of this file that it calls, and where it does so first. */
   private final Map<String, Map<String, Span>> calls;
-  private final Set<String> finished = new HashSet<>();
+  private final Set<String> finished = new LinkedHashSet<>();
 
   private Recursion(CheckedModule module, Diagnostics diagnostics) {
     this.diagnostics = diagnostics;
     this.calls = calls(module);
   }
 
-  static void check(CheckedModule module, Diagnostics diagnostics) {
+  /** Returns the names of the functions, each after those that it calls. */
+  static Set<String> check(CheckedModule module, Diagnostics diagnostics) {
     var recursion = new Recursion(module, diagnostics);
     module.functions().keySet().forEach(recursion::follow);
+    return recursion.finished;
   }
 
   /** Goes along all chains of calls that begin at a function. They may be longer than Java's stack is deep. */

@@ -61,7 +61,7 @@ public final class CommandTable {
     if (pattern.matches("(?s).*([$'\";&]| \\| ).*")) {
       return Optional.of("expected plain words; use `*` for values and spaces");
     }
-    return sides.stream().map(side -> new ShellReader(side).read()).filter(read -> !Wrappers.unwrap(read).equals(read))
+    return sides.stream().map(side -> new Script(side).commands()).filter(read -> !Wrappers.unwrap(read).equals(read))
         .findFirst()
         .map(read -> "leave out `" + read.getFirst().program() + "`: lint matches the command that it runs");
   }

@@ -3,8 +3,18 @@ package dev.upg.language.compile;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.diagnostic.YamlProblem;
 import dev.upg.language.parse.SourceReader;
+import dev.upg.language.source.SettingsName;
 import dev.upg.language.source.Span;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.Mark;
@@ -16,19 +26,9 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-import java.io.IOException;
-import java.io.StringReader;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-
 /** A project's {@code .upg.yml}. Errors never quote the file, because a URL in it may contain a password. */
 public record ProjectFile(Path directory, Map<String, String> settings, Map<String, Repository> modules) {
-  public static final String NAME = ".upg.yml";
+  public static final SettingsName NAME = new SettingsName(".upg");
   static final String MODULE_NAME = "[a-z][a-z0-9_-]*";
   static final String MODULE_HELP = "Under `modules:` in " + NAME
       + ", write lines like `ops: {git: \"https://example.com/ops.git\", tag: v1.0}`.";
@@ -57,17 +57,19 @@ public record ProjectFile(Path directory, Map<String, String> settings, Map<Stri
   /** Also looks in parent directories, but a stranger's file in /tmp must not redirect runs. Without a file, nothing is set. */
   public static ProjectFile nearest(Path directory) throws Invalid {
     var here = directory.toAbsolutePath().normalize();
-    for (var folder = here; folder != null; folder = folder.getParent()) {
-      var file = folder.resolve(NAME);
-      if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-        if (!folder.equals(here) && !haveSameOwner(file, here)) {
-          throw new Invalid("`" + file + "` and `" + here + "` have different owners, so upg doesn't trust the file",
-              "Change its owner, or create a " + NAME + " in that directory; it may be empty.");
-        }
-        return read(here.relativize(file), folder);
-      }
+    var files = NAME.nearest(here);
+    if (files.isEmpty()) {
+      return new ProjectFile(here, Map.of(), Map.of());
     }
-    return new ProjectFile(here, Map.of(), Map.of());
+    var file = files.getFirst();
+    if (!file.getParent().equals(here) && !haveSameOwner(file, here)) {
+      throw new Invalid("`" + file + "` and `" + here + "` have different owners, so upg doesn't trust the file",
+          "Change its owner, or create a " + NAME + " in that directory; it may be empty.");
+    }
+    if (files.size() > 1) {
+      throw new Invalid(SettingsName.conflict(files), "Merge them into one.");
+    }
+    return read(here.relativize(file), file.getParent());
   }
 
   private static boolean haveSameOwner(Path one, Path other) {
@@ -80,7 +82,7 @@ public record ProjectFile(Path directory, Map<String, String> settings, Map<Stri
 
   private static ProjectFile read(Path file, Path directory) throws Invalid {
     var unreadable = new Diagnostics();
-    var source = SourceReader.read(directory.resolve(NAME), file, unreadable);
+    var source = SourceReader.read(directory.resolve(file.getFileName()), file, unreadable);
     if (source.isEmpty()) {
       throw new Invalid(unreadable.sorted().getFirst().title(), "`" + file + "` must be a readable UTF-8 file.");
     }
@@ -93,8 +95,10 @@ public record ProjectFile(Path directory, Map<String, String> settings, Map<Stri
         return new ProjectFile(directory, Map.of(), Map.of());
       }
       throw error("Expected `name: value`", file, root.getStartMark());
+    } catch (MarkedYAMLException e) {
+      throw error("Invalid YAML", file, e.getProblemMark(), YamlProblem.of(e).help());
     } catch (YAMLException e) {
-      throw error("Invalid YAML", file, e instanceof MarkedYAMLException marked ? marked.getProblemMark() : null);
+      throw error("Invalid YAML", file, null, "Remove control characters, and values nested more than 50 levels deep.");
     }
   }
 

@@ -31,7 +31,7 @@ public final class SharedModules {
    */
   public Path locate(Path module, Consumer<Path> dependsOn) throws Invalid {
     for (var folder = directory; folder != null; folder = folder.getParent()) {
-      dependsOn.accept(folder.resolve(ProjectFile.NAME));
+      ProjectFile.NAME.spellings(folder).forEach(dependsOn);
     }
     var project = ProjectFile.nearest(directory);
     var name = module.getName(0).toString().substring(1);

@@ -38,6 +38,8 @@ final class UserModules implements ModuleSource {
     }
   }
 
+  private static final int DEEPEST = 200;
+
   private final Library library;
   private final Function<String, String> texts;
   private final Map<Path, CheckedModule> cache;
@@ -93,6 +95,11 @@ final class UserModules implements ModuleSource {
     var round = open.stream().filter(file -> file.path.equals(found.path)).findFirst();
     if (round.isPresent()) {
       diagnostics.add(cycle(use, open.subList(open.indexOf(round.get()), open.size())));
+      return Optional.empty();
+    }
+    if (open.size() > DEEPEST) {
+      diagnostics.add(Diagnostic.error(Code.NESTED_TOO_DEEP, "Imports are nested too deeply", use.span(),
+          "more than " + DEEPEST + " files in a chain").help("Merge some of the modules."));
       return Optional.empty();
     }
     if (cache.containsKey(found.path)) {

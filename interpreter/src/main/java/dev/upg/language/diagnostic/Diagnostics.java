@@ -2,14 +2,23 @@ package dev.upg.language.diagnostic;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Collects what one compilation finds. Not thread-safe. */
 public final class Diagnostics {
+  /** Each is printed with its line, so thousands on one long line would take minutes. */
+  private static final int MOST_ON_A_LINE = 100;
+
   private final List<Diagnostic> found = new ArrayList<>();
+  private final Map<List<Object>, Integer> onLine = new HashMap<>();
 
   public void add(Diagnostic diagnostic) {
-    found.add(diagnostic);
+    if (diagnostic.at().map(label -> onLine.merge(
+        List.of(fileName(diagnostic), label.span().line(), diagnostic.severity()), 1, Integer::sum)).orElse(0) <= MOST_ON_A_LINE) {
+      found.add(diagnostic);
+    }
   }
 
   public boolean hasErrors() {

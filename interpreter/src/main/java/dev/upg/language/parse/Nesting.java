@@ -36,6 +36,8 @@ final class Nesting {
       }
       switch (token.getType()) {
         case LPAREN, LBRACKET, LBRACE, HOLE, RAW_HOLE -> {
+          // The values in a string stand side by side.
+          chain -= token.getType() == HOLE || token.getType() == RAW_HOLE ? Math.min(chain, 1) : 0;
           outer.push(chain);
           depth += chain + BRACKET;
           chain = 0;

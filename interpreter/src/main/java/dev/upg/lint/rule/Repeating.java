@@ -12,8 +12,8 @@ final class Repeating {
   /** The part of a text that fails, or does something else, the second time. */
   static Optional<ShellCommand> unrepeatable(CommandText text) {
     var commands = text.commands();
-    return commands.stream().filter(one -> !one.substituted() && !one.isAsked() && !isGuarded(one, commands))
-        .filter(Repeating::onlyOnce).findFirst();
+    return commands.stream().filter(one -> !one.substituted() && !one.isAsked() && onlyOnce(one) && !isGuarded(one, commands))
+        .findFirst();
   }
 
   private static boolean onlyOnce(ShellCommand one) {

@@ -5,7 +5,6 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.FileErrors;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,7 +32,7 @@ public final class AnsibleConfig {
    */
   public record Entry(String name, String text, Span origin, Path base) {
     public List<String> items() {
-      return Stream.of(text.split(",")).map(item -> unquoted(item.strip())).filter(item -> !item.isEmpty()).toList();
+      return Stream.of(text.split(",")).map(item -> unquoted(stripped(item))).filter(item -> !item.isEmpty()).toList();
     }
   }
 
@@ -41,7 +41,9 @@ public final class AnsibleConfig {
   public static final String ENVIRONMENT = "the environment";
   public static final String TURN_OFF = "`--no-ansible-config` ignores Ansible's settings.";
   private static final int MAX_BYTES = 1 << 20;
-  private static final Pattern LINE = Pattern.compile("([^=:]+?)\\s*[=:]\\s*(.*)");
+  private static final Pattern LINE = Pattern.compile("(?sU)([^=:]*[^=:\\s])\\s*+[=:]\\s*+(.*)");
+  private static final Set<String> BOOLEANS = Set.of("privilege_escalation.become", "defaults.ask_pass",
+      "defaults.host_key_checking", "ssh_connection.host_key_checking");
   private static final Pattern VARIABLE = Pattern.compile("\\$(?:(\\w+)|\\{(\\w+)\\})");
 
   private final Function<String, Optional<String>> variable;
@@ -110,7 +112,12 @@ public final class AnsibleConfig {
     return Optional.ofNullable(entries.get(name))
         .or(() -> Optional.ofNullable(entries.get("DEFAULT" + name.substring(section.length())))
             .filter(any -> entries.containsKey(section)))
-        .map(entry -> new Entry(entry.name, unquoted(entry.text.strip()), entry.origin, entry.base));
+        .map(entry -> new Entry(entry.name, isQuotedTrue(name, entry) ? "False" : unquoted(stripped(entry.text)), entry.origin, entry.base));
+  }
+
+  /** Ansible converts a boolean before it removes quotes, so {@code "True"} is false. */
+  private static boolean isQuotedTrue(String name, Entry entry) {
+    return BOOLEANS.contains(name) && entry.text.matches("(?i)(['\"])(true|yes|on|[yt1])\\1");
   }
 
   private Optional<Entry> inEnvironment(String name) {
@@ -118,8 +125,13 @@ public final class AnsibleConfig {
         .map(text -> new Entry(name, text, new Span(new SourceFile(ENVIRONMENT, name), 0, name.length()), directory));
   }
 
+  /** Python counts a no-break space as white space. */
+  private static String stripped(String text) {
+    return text.replaceAll("(?U)^\\s+|(?<!\\s)\\s+\\z", "");
+  }
+
   private static String unquoted(String text) {
-    return text.replaceFirst("(?s)^(['\"])(.*)\\1\\z", "$2");
+    return text.replaceFirst("(?s)^(['\"])(.*)(?<!\\\\)\\1\\z", "$2");
   }
 
   private Optional<Path> file() {
@@ -174,8 +186,8 @@ public final class AnsibleConfig {
     var key = "";
     int keyIndent = Integer.MAX_VALUE;
     for (int number = 1; number <= file.lineCount(); number++) {
-      var line = file.lineText(number).replaceFirst("(^|\\s);.*|^\\s*#.*", "");
-      var text = line.strip();
+      var line = file.lineText(number).replaceFirst("(?sU)(^|\\s);.*|^\\s*#.*", "");
+      var text = stripped(line);
       if (text.isEmpty()) {
         continue;
       }
@@ -196,6 +208,9 @@ public final class AnsibleConfig {
         keyIndent = indent;
         if (entries.put(key, new Entry(name, setting.group(2), at, base)) != null) {
           invalid(at, "`" + name + "` is set twice");
+        } else if (isQuotedTrue(key, entries.get(key))) {
+          problems.add(Diagnostic.warning(Code.INVENTORY_SYNTAX, "`" + name + "` is false, as in Ansible", at,
+              "its value is in quotes").help("Remove the quotes, or write `False`."));
         }
       } else {
         invalid(new Span(file, start, start),

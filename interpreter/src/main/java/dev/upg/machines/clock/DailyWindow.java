@@ -7,25 +7,54 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The same local hours on every day. An end before the start is on the next day. */
 public record DailyWindow(LocalTime start, LocalTime end, ZoneId zone) {
-  private static final Pattern TEXT = Pattern.compile("(\\d\\d?:\\d\\d)-(\\d\\d?:\\d\\d) +(\\S+)");
+  private static final Pattern TEXT = Pattern.compile("(?U)\\s*(\\d[^-–\\s]*)\\s*[-–]\\s*(\\d[^-–\\s]*)(?:\\s+(\\S.*?))?\\s*");
 
-  /** Reads {@code 22:00-05:00 Europe/Berlin}; empty if it isn't a window. */
-  public static Optional<DailyWindow> parse(String text) {
-    var parts = TEXT.matcher(text.strip());
-    var time = DateTimeFormatter.ofPattern("H:mm");
+  /**
+   * Reads {@code 22:00-05:00 Europe/Berlin}.
+   *
+   * @throws IllegalArgumentException with the mistake, in words for the operator
+   */
+  public static DailyWindow parse(String text) {
+    var parts = TEXT.matcher(text);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException(text.matches("(?U)\\s*\\p{L}.*\\d:\\d.*")
+          ? "it must start with a time, since a window applies to every day"
+          : "it needs two times with `-` between them");
+    }
+    var start = time(parts.group(1));
+    var end = time(parts.group(2));
+    if (start.equals(end)) {
+      throw new IllegalArgumentException("it starts and ends at the same time; for no limit, use `none`");
+    }
+    if (parts.group(3) == null) {
+      throw new IllegalArgumentException("it has no time zone");
+    }
+    return new DailyWindow(start, end, zone(parts.group(3)));
+  }
+
+  private static LocalTime time(String text) {
+    if (!text.matches("([01]?\\d|2[0-3]):[0-5]\\d|24:00")) {
+      throw new IllegalArgumentException("`" + text + "` isn't a time from 00:00 to 24:00");
+    }
+    return LocalTime.parse(text, DateTimeFormatter.ofPattern("H:mm"));
+  }
+
+  private static ZoneId zone(String text) {
     try {
-      return Optional.of(parts).filter(any -> parts.matches())
-          .map(any -> new DailyWindow(LocalTime.parse(parts.group(1), time), LocalTime.parse(parts.group(2), time),
-              ZoneId.of(parts.group(3))))
-          .filter(window -> !window.start.equals(window.end));
+      return ZoneId.of(text);
     } catch (DateTimeException e) {
-      return Optional.empty();
+      var wanted = "/" + text.replace(' ', '_').toLowerCase(Locale.ROOT);
+      throw new IllegalArgumentException("`" + text + "` isn't a time zone" + ZoneId.getAvailableZoneIds().stream()
+          .filter(id -> ("/" + id.toLowerCase(Locale.ROOT)).endsWith(wanted)).min(Comparator.comparing(String::length))
+          .map(id -> "; write `" + id + "`").orElse(""), e);
     }
   }
 

@@ -30,6 +30,17 @@ public record InventoryNode(String name, Map<String, Variable> variables, HostAd
     closed = List.copyOf(closed);
   }
 
+  /** Advice in the format of the file that lists this node. */
+  public String howToSet(String variable, String group) {
+    var file = "`group_vars/" + group + ".yml`";
+    if (origin.file().name().endsWith(".json") || InventoryFile.needsAnsible(origin.file())) {
+      return "Set `" + variable + "` for the whole group in " + file + ", next to the inventory.";
+    }
+    return InventoryFile.isYaml(origin.file())
+        ? "Add `" + variable + ": …` under this host, or for the whole group under `vars:` of `" + group + "` or in " + file + "."
+        : "Set it on this line, or for the whole group in `[" + group + ":vars]`.";
+  }
+
   /** Why no command can be run there, if so. */
   public Optional<Diagnostic> unusable() {
     return problems.stream().filter(problem -> problem.severity() != Severity.WARNING).findFirst();

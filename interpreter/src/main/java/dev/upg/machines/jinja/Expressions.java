@@ -19,7 +19,6 @@ import dev.upg.grammar.JinjaParser.PieceContext;
 import dev.upg.grammar.JinjaParser.StringContext;
 import dev.upg.grammar.JinjaParser.SubscriptContext;
 import dev.upg.grammar.JinjaParser.VariableContext;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -84,7 +83,7 @@ record Expressions(Jinja.Variables variables, Map<String, Object> locals, Atomic
       case VariableContext variable -> variable(variable.getText());
       case StringContext string -> string(string);
       case NumberContext number when number.FLOAT() != null -> Double.valueOf(number.getText().replace("_", ""));
-      case NumberContext number -> new BigInteger(number.getText().replace("_", "")).longValueExact();
+      case NumberContext number -> Long.valueOf(number.getText().replace("_", ""));
       case ParenthesesContext one when one.expression().size() == 1 && one.COMMA().isEmpty() -> value(one.expression(0));
       case ParenthesesContext tuple -> tuple.expression().stream().map(this::value).toList();
       case ListContext list -> list.expression().stream().map(this::value).toList();

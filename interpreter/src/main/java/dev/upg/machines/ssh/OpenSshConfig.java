@@ -213,6 +213,10 @@ final class OpenSshConfig {
         }
         default -> {
           var patterns = word.length > 1 ? word[1] : words.hasNext() ? words.next() : "";
+          // ssh runs the command unless an earlier condition has failed. It may renew a key, or open a port.
+          if (criterion.equals("exec") && applies) {
+            throw new Unsupported(match.place(), "`Match exec`");
+          }
           if (!PATTERNED.contains(criterion)) {
             isKnown = false;
             yield !isNegated;

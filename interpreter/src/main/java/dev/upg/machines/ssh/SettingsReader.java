@@ -122,7 +122,7 @@ final class SettingsReader {
       case "yes", "true", "ask" -> StrictHostKeys.REFUSE;
       case "accept-new" -> StrictHostKeys.ADD;
       case "no", "false", "off" -> StrictHostKeys.ACCEPT;
-      default -> throw notUnderstood(line.get(), "yes, no, ask or accept-new");
+      default -> throw notUnderstood(line.get());
     };
   }
 
@@ -166,7 +166,7 @@ final class SettingsReader {
           ? Path.of(options.home() + expanded.substring(1))
           : Path.of(expanded);
     } catch (InvalidPathException e) {
-      throw notUnderstood(line, "a file path");
+      throw notUnderstood(line);
     }
   }
 
@@ -178,7 +178,7 @@ final class SettingsReader {
     return switch (line.get().arguments().getFirst().toLowerCase(Locale.ROOT)) {
       case "yes", "true" -> true;
       case "no", "false" -> false;
-      default -> throw notUnderstood(line.get(), "yes or no");
+      default -> throw notUnderstood(line.get());
     };
   }
 
@@ -189,12 +189,12 @@ final class SettingsReader {
     }
     var text = line.get().arguments().getFirst();
     if (!TIME.matcher(text).matches()) {
-      throw notUnderstood(line.get(), "a duration such as 90 or 1m30s");
+      throw notUnderstood(line.get());
     }
     long seconds = TIME_PART.matcher(text).results()
         .mapToLong(part -> Long.parseLong(part.group(1)) * SECONDS.get(part.group(2).toLowerCase(Locale.ROOT))).sum();
     if (seconds < least || seconds > LONGEST_SECONDS) {
-      throw notUnderstood(line.get(), "a duration from " + least + " to " + LONGEST_SECONDS + " seconds");
+      throw notUnderstood(line.get());
     }
     return Duration.ofSeconds(seconds);
   }
@@ -203,13 +203,13 @@ final class SettingsReader {
     var line = config.line(keyword).orElseThrow();
     var text = line.arguments().getFirst();
     if (!text.matches("[0-9]{1,6}") || Integer.parseInt(text) < least || Integer.parseInt(text) > most) {
-      throw notUnderstood(line, "a number from " + least + " to " + most);
+      throw notUnderstood(line);
     }
     return Integer.parseInt(text);
   }
 
-  private static OpenSshConfig.Refused notUnderstood(ConfigLine line, String wanted) {
-    return new OpenSshConfig.Refused(line.place() + ": `" + line.keyword() + "` is `"
-        + String.join(" ", line.arguments()) + "`; expected " + wanted);
+  /** OpenSSH accepts more values than this client does, so it decides. */
+  private static OpenSshConfig.Refused notUnderstood(ConfigLine line) {
+    return new OpenSshConfig.Unsupported(line.place(), "`" + line.spelling() + " " + String.join(" ", line.arguments()) + "`");
   }
 }

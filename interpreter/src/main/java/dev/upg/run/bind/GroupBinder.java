@@ -4,6 +4,7 @@ import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.HostAddress;
@@ -15,11 +16,11 @@ import dev.upg.machines.inventory.Unevaluated;
 import dev.upg.machines.inventory.Variable;
 import dev.upg.machines.inventory.VaultFile;
 import dev.upg.machines.vault.VaultFailure;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,8 @@ final class GroupBinder {
   private boolean reportedVault;
   /** A node in two groups that both want the same variable is told once. */
   private final Set<String> told = new HashSet<>();
+  /** By its cause: the error for the first node, and all the nodes that have it. */
+  private final Map<List<Object>, Map.Entry<Diagnostic, Set<String>>> problems = new LinkedHashMap<>();
   private final Map<String, InventoryNode> used = new LinkedHashMap<>();
 
   private GroupBinder(boolean opensVaults, Diagnostics diagnostics) {
@@ -54,6 +57,9 @@ final class GroupBinder {
       // The password was typed for one secret, but the file's other variables count as well.
       return bind(program, inventory.reread().get(), mapped, opensVaults, missing, diagnostics);
     }
+    binder.problems.values().forEach(problem -> problems.add(problem.getValue().size() == 1
+        ? problem.getKey()
+        : problem.getKey().note("Also affects " + Names.of(problem.getValue().stream().skip(1).toList()))));
     problems.sorted().forEach(diagnostics::add);
     if (opensVaults && !binder.reportedVault) {
       closed.forEach(file -> diagnostics.add(Diagnostic.warning(Code.BAD_NODE_VARIABLE,
@@ -124,33 +130,34 @@ final class GroupBinder {
               .related(group.spanOf(name), "required here").note(e.getMessage()));
         }
       } catch (TypedValue.NotOfType e) {
-        if (told.add(node.name() + "/" + source)) {
-          var found = given.orElseThrow();
-          var error = Diagnostic.error(Code.BAD_NODE_VARIABLE,
-              "`" + source + "` of `" + node.name()
-                  + (unevaluated(found).isPresent() ? "` can't be evaluated" : "` is not a valid `" + type + "`"),
-              found.origin(), e.getMessage())
-              .related(group.spanOf(name), "declared here");
-          diagnostics.add(unevaluated(found).isPresent() ? error.help(Unevaluated.REMEDY) : error);
-        }
+        var found = given.orElseThrow();
+        var error = Diagnostic.error(Code.BAD_NODE_VARIABLE,
+            "`" + source + "` of `" + node.name()
+                + (unevaluated(found).isPresent() ? "` can't be evaluated" : "` is not a valid `" + type + "`"),
+            found.origin(), e.getMessage())
+            .related(group.spanOf(name), "declared here");
+        report(List.of(source, found.origin(), e.getMessage()), source, node,
+            unevaluated(found).isPresent() ? error.help(Unevaluated.REMEDY) : error);
       }
     }
     for (var name : missing) {
       var source = group.declaration().source(name);
-      if (told.add(node.name() + "/" + source)) {
-        var error = Diagnostic.error(Code.MISSING_NODE_VARIABLE,
-            "`" + node.name() + "` has no variable `" + source + "`", node.origin(),
-            "not set for this node" + Spelling.nearest(source, node.variables().keySet())
-                .map(near -> "; did you mean `" + near + "`?").orElse(""))
-            .related(group.spanOf(name), "required here")
-            .help("Set it on this line, or for the whole group in `[" + groupName + ":vars]`.");
-        diagnostics.add(node.closed().isEmpty()
-            ? error
-            : error.related(node.closed().getLast().origin(),
-                "if it is in this encrypted file, declare it as a `secret`"));
-      }
+      var error = Diagnostic.error(Code.MISSING_NODE_VARIABLE,
+          "`" + node.name() + "` has no variable `" + source + "`", node.origin(),
+          "not set for this node" + Spelling.nearest(source, node.variables().keySet())
+              .map(near -> "; did you mean `" + near + "`?").orElse(""))
+          .related(group.spanOf(name), "required here").help(node.howToSet(source, groupName));
+      report(List.of(source, groupName), source, node, node.closed().isEmpty()
+          ? error
+          : error.related(node.closed().getLast().origin(), "if it is in this encrypted file, declare it as a `secret`"));
     }
     return new Value.NodeRef(node.name(), node.address().host(), node.become(), values);
+  }
+
+  private void report(List<Object> cause, String variable, InventoryNode node, Diagnostic error) {
+    if (told.add(node.name() + "/" + variable)) {
+      problems.computeIfAbsent(cause, any -> Map.entry(error, new LinkedHashSet<>())).getValue().add(node.name());
+    }
   }
 
   /** One that stands nowhere else, or whose template lacks something, may be in an encrypted file. */

@@ -8,11 +8,10 @@ import dev.upg.language.diagnostic.Spelling;
 import dev.upg.machines.host.ShellQuote;
 import dev.upg.machines.inventory.Inventory;
 import dev.upg.machines.inventory.InventoryNode;
-
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -104,8 +103,7 @@ final class GroupFinder {
       var error = missing(name).related(group.span(), "required here, with " + GroupBinder.count(group));
       diagnostics.add(ownGroups().isEmpty()
           ? error.help("This playbook needs several groups: put `[" + name + "]` above the hosts of this one.")
-          : error.help("Pass `--group " + group.name() + "=" + likely(group).map(ShellQuote::word).orElse("GROUP")
-              + "` to use a group that it has, or add `[" + name + "]` to it."));
+          : error.help("Pass " + advice(group) + " to use a group that it has, or add `[" + name + "]` to it."));
     }
     return Optional.empty();
   }
@@ -139,20 +137,15 @@ final class GroupFinder {
     return inventory.groups().getOrDefault(group, List.of()).size();
   }
 
-  /** Among the groups that are large enough and not in use: the only one, or the only one with a similar name. */
-  private Optional<String> likely(CheckedProgram.Group group) {
-    var free = ownGroups().stream()
-        .filter(name -> size(name) >= group.declaration().min()
-            && declared.stream().noneMatch(other -> usualName(other).equals(name))
+  private String advice(CheckedProgram.Group group) {
+    var free = new LinkedHashMap<String, Set<String>>();
+    ownGroups().stream()
+        .filter(name -> declared.stream().noneMatch(other -> usualName(other).equals(name))
             && mapped.values().stream().noneMatch(names -> names.contains(name)))
-        .toList();
-    var wanted = usualName(group).toLowerCase(Locale.ROOT);
-    var similar = free.size() == 1
-        ? free
-        : free.stream().filter(name -> name.toLowerCase(Locale.ROOT).contains(wanted)).toList();
-    return similar.isEmpty()
-        ? Spelling.nearest(wanted, free)
-        : Optional.of(similar.getFirst()).filter(any -> similar.size() == 1);
+        .forEach(name -> free.put(name, inventory.groups().get(name).stream().map(InventoryNode::name).collect(Collectors.toSet())));
+    var likely = LikelyGroups.among(free, usualName(group), group.declaration().min());
+    return (likely.isEmpty() ? Stream.of("GROUP") : likely.stream().limit(3).map(ShellQuote::word))
+        .map(name -> "`--group " + group.name() + "=" + name + "`").collect(Collectors.joining(" or "));
   }
 
   private List<String> alike(String name) {

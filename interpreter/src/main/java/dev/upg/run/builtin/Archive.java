@@ -43,7 +43,7 @@ final class Archive {
     if (read(file, stored).isPresent() || stored.isEmpty()) {
       return Optional.empty();
     }
-    var paths = stored.stream().map(path -> path.replaceAll("^(\\.?/)+|/$", ""))
+    var paths = stored.stream().map(path -> path.replaceAll("^(?:\\.?/)++|/$", ""))
         .filter(path -> !path.isEmpty() && !path.equals(".")).toList();
     boolean wrapped = paths.stream().map(path -> path.split("/", 2)[0]).distinct().count() == 1;
     var inner = paths.stream().filter(path -> path.contains("/")).map(path -> path.split("/", 2)[1]).toList();
@@ -104,7 +104,7 @@ final class Archive {
         in.transferTo(OutputStream.nullOutputStream());
         return Optional.empty();
       }
-      if (sum(header) != number(header, 148, 8)) {
+      if (sum(header) != number(header, 148, 8) || number(header, 124, 12) < 0) {
         return Optional.of("it isn't a tar file, or a header is corrupt");
       }
       if (header[156] == 'S') {

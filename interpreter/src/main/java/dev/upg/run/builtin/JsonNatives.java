@@ -3,6 +3,7 @@ package dev.upg.run.builtin;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -10,7 +11,6 @@ import dev.upg.language.value.Value;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
-
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -99,6 +99,8 @@ final class JsonNatives {
         throw new NativeFailure("Invalid JSON: unexpected text after the document");
       }
       return new Value.Json(Optional.ofNullable(content), "$");
+    } catch (StreamConstraintsException e) {
+      throw new NativeFailure("JSON exceeds a limit: " + e.getOriginalMessage().replaceFirst(", from `.*", ")"));
     } catch (JsonProcessingException e) {
       throw new NativeFailure(
           "Invalid JSON: " + e.getOriginalMessage().replaceAll(" \\(start marker at .*", "") + ", in line "

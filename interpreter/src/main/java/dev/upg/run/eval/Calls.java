@@ -19,7 +19,6 @@ import dev.upg.run.effect.Site;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.state.Position;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -51,9 +50,6 @@ public final class Calls {
       return call(function, arguments, call, frame);
     } catch (Failure failure) {
       throw failure.calledAt(call.span());
-    } catch (StackOverflowError e) {
-      // Here nothing is half done: scopes are left, and the run ends like any other that failed.
-      throw Failure.of(Code.BAD_VALUE, "Calls are nested too deeply", call.span(), "the limit was reached here");
     }
   }
 

@@ -15,6 +15,8 @@ import java.util.List;
 
 /** Evaluates expressions. */
 public final class Evaluator {
+  private static final int LARGEST = 50_000_000;
+
   private Evaluator() {}
 
   public static Value evaluate(Expression expression, Frame frame) {
@@ -26,7 +28,7 @@ public final class Evaluator {
       case Expression.SizeLiteral(var span, var bytes) -> new Value.Size(bytes);
       case Expression.PercentLiteral(var span, var share) -> new Value.Percent(share);
       case Expression.NoneLiteral ignored -> Value.NONE;
-      case Expression.Template template -> template(template, frame);
+      case Expression.Template template -> limited(template(template, frame), template);
       case Expression.NameUse(var span, var name) -> {
         frame.context().interpreter().used(name, frame.environment());
         var named = frame.environment().get(name);
@@ -37,7 +39,7 @@ public final class Evaluator {
         frame.watched().flatMap(watched -> watched.recalled(call)).orElseGet(() -> Calls.call(call, frame));
       case Expression.Index index -> index(index, frame);
       case Expression.Unary unary -> unary(unary, frame);
-      case Expression.Binary binary -> binary(binary, frame);
+      case Expression.Binary binary -> limited(binary(binary, frame), binary);
       case Expression.Conditional conditional -> truth(conditional.condition(), frame)
           ? evaluate(conditional.then(), frame)
           : evaluate(conditional.otherwise(), frame);
@@ -68,6 +70,16 @@ public final class Evaluator {
   /** How long something may take. */
   public static Duration duration(Expression expression, Frame frame) {
     return Limits.atMostForEver(((Value.Time) evaluate(expression, frame)).value());
+  }
+
+  /** A value that doubles on each line would exhaust the memory. */
+  private static Value limited(Value value, Expression expression) {
+    if (value instanceof Value.Str(var text) && text.length() > LARGEST
+        || value instanceof Value.Items(var items) && items.size() > LARGEST) {
+      throw Failure.of(Code.BAD_VALUE, "This value is too large", expression.span(),
+          "more than 50 million characters or items");
+    }
+    return value;
   }
 
   /** A text with a secret in it is a secret. */

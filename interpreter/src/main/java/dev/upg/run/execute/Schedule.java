@@ -49,7 +49,7 @@ public final class Schedule {
 
   private void read(String name, String text) {
     switch (name) {
-      case WINDOW -> window = DailyWindow.parse(text);
+      case WINDOW -> window = text.equals("none") ? Optional.empty() : Optional.of(DailyWindow.parse(text));
       case NODE_TIME -> {
         nodeTime = Quantities.duration(text);
         // Otherwise one node that took longer than the window would block the run for good.

@@ -39,13 +39,14 @@ public final class JunitReport {
     var cases = new JunitReport(report).cases();
     var xml = new Xml(out);
     var numbers = new Object[]{"tests", cases.size(), "failures", count(cases, Result.FAILED), "errors", count(cases,
-        Result.ERROR), "skipped", count(cases, Result.SKIPPED), "time",
+        Result.ERROR), "time",
         seconds(report.worked().orElse(
             Duration.ZERO))};
     xml.open("testsuites", with("name", "upg run", numbers));
+    // Jenkins' schema allows `skipped` only here.
     xml.open("testsuite", with("name", report.title().isEmpty() ? report.run() : report.title(), with("timestamp",
         report.began().map(at -> at.toString().replaceFirst("(\\.\\d+)?Z$", "")).orElse("1970-01-01T00:00:00"),
-        numbers)));
+        with("skipped", count(cases, Result.SKIPPED), numbers))));
     xml.open("properties");
     xml.empty("property", "name", "run", "value", report.run());
     xml.empty("property", "name", "state", "value", report.state().word());

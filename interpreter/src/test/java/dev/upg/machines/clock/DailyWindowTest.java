@@ -1,13 +1,13 @@
 package dev.upg.machines.clock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.Instant;
 import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DailyWindowTest {
   /** Berlin's clocks skip 02:00-03:00 on March 28, 2027, and repeat that hour on October 31. Both happen at 01:00 UTC. */
@@ -28,7 +28,7 @@ class DailyWindowTest {
       02:30-05:00, 10-31T01:10, 10-31T04:00, 11-01 02:30
       """)
   void followsLocalClocks(String hours, String now, String closes, String next) {
-    var window = DailyWindow.parse(hours + " Europe/Berlin").orElseThrow();
+    var window = DailyWindow.parse(hours + " Europe/Berlin");
     assertEquals(Optional.ofNullable(closes).map(DailyWindowTest::utc), window.closes(utc(now)));
     assertEquals("2027-" + next + " Europe/Berlin", window.next(utc(now)));
   }
@@ -38,9 +38,24 @@ class DailyWindowTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "22:00-05:00", "22:00-05:00 Berlin", "22:00-22:00 UTC", "25:00-05:00 UTC",
-      "Sat 22:00-05:00 UTC"})
-  void rejects(String text) {
-    assertEquals(Optional.empty(), DailyWindow.parse(text));
+  @ValueSource(strings = {"22:00 - 05:00 UTC", " 22:00–5:00  UTC ", "22:00\u00a0-05:00\u00a0UTC"})
+  void readsOtherSpellings(String text) {
+    assertEquals("22:00-05:00 UTC", DailyWindow.parse(text).toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      22:00 UTC                | it needs two times with `-` between them
+      22:00-05:00              | it has no time zone
+      22:00-05:00 berlin       | `berlin` isn't a time zone; write `Europe/Berlin`
+      22:00-05:00 utc          | `utc` isn't a time zone; write `UTC`
+      22:00-05:00 CEST         | `CEST` isn't a time zone
+      00:00-24:00 UTC          | it starts and ends at the same time; for no limit, use `none`
+      25:00-05:00 UTC          | `25:00` isn't a time from 00:00 to 24:00
+      10pm-5am UTC             | `10pm` isn't a time from 00:00 to 24:00
+      Sat 22:00-05:00 UTC      | it must start with a time, since a window applies to every day
+      """)
+  void namesEachMistake(String text, String message) {
+    assertEquals(message, assertThrows(IllegalArgumentException.class, () -> DailyWindow.parse(text)).getMessage());
   }
 }

@@ -23,7 +23,6 @@ import dev.upg.run.execute.Run;
 import dev.upg.run.history.History;
 import dev.upg.run.state.Recording;
 import dev.upg.tests.check.Programs;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +35,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The golden files under {@code run/}: a playbook, what its hosts answer, and all that happens then. No time passes. */
 final class RunTest {
@@ -72,18 +70,6 @@ final class RunTest {
         .filter(file -> !file.getFileName().toString().equals("default.hosts"))
         .forEach(file -> assertTrue(Files.exists(file.resolveSibling(file.getFileName().toString()
             .replaceFirst("\\.[a-z]+$", ".upg"))), file + " has no playbook"));
-  }
-
-  /** Far more than the stack holds. */
-  @Test
-  void callsThatAreTooDeepFailLikeAnythingElse(@TempDir Path folder) throws IOException {
-    var program = new StringBuilder("playbook \"Deep\"\n\nfun f0() -> int { return 0 }\n");
-    for (int i = 1; i <= 4000; i++) {
-      program.append("fun f%d() -> int { return f%d() + 1 }\n".formatted(i, i - 1));
-    }
-    var file = Files.writeString(folder.resolve("deep.upg"), program + "say \"${f4000()}\"\n");
-    var log = run(file);
-    assertTrue(log.contains("failed[UPG9012]: Calls are nested too deeply"), log);
   }
 
   /** Whoever waits for the end of a failed run needn't wait for a node that doesn't answer. */

@@ -2,10 +2,15 @@ package dev.upg.practice.folder;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.YamlProblem;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.practice.PracticeException;
-
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
@@ -14,12 +19,6 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
-
-import java.io.StringReader;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 
 /** A value of {@code cluster.yml} with its position. Scalars are always text, so that version 15.20 doesn't become 15.2. */
 record Setting(SourceFile file, Node node) {
@@ -31,7 +30,7 @@ record Setting(SourceFile file, Node node) {
       }
       return new Setting(file, root);
     } catch (MarkedYAMLException e) {
-      throw error(file, e.getProblemMark(), e.getProblemMark(), "Invalid YAML", e.getProblem());
+      throw error(file, e.getProblemMark(), e.getProblemMark(), "Invalid YAML", YamlProblem.of(e).label());
     } catch (YAMLException e) {
       throw new PracticeException("`" + file.name() + "` is not valid YAML", e.getMessage());
     }

@@ -1,10 +1,10 @@
-package dev.upg.machines.inventory;
+package dev.upg.language.diagnostic;
 
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
-/** What YAML's parser found wrong, in words for people who write inventories. */
-record YamlProblem(String label, String help) {
-  static YamlProblem of(MarkedYAMLException e) {
+/** What YAML's parser found wrong, in words for people who write the file. */
+public record YamlProblem(String label, String help) {
+  public static YamlProblem of(MarkedYAMLException e) {
     var said = String.valueOf(e.getProblem());
     var context = String.valueOf(e.getContext());
     if (said.contains("TAB")) {
