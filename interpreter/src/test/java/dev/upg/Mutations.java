@@ -5,8 +5,10 @@ import java.util.Random;
 
 /** Damages valid input, for the fuzz tests of upg's own parsers. */
 public final class Mutations {
-  private static final List<String> FRAGMENTS = List.of("(", ")", "[", "]", "{", "}", "{{", "}}", "{%", "%}", "${", "\"", "'", "\\",
-      "\n", "\r", "\t", " ", "\0", "\u00a0", "\uFEFF", "🚀", "#", ";", ":", "=", ",", "*", "?", "!", "-", ".", "|", "%", "~", "/", "&a ",
+  private static final List<String> FRAGMENTS = List.of("(", ")", "[", "]", "{", "}", "{{", "}}", "{%", "%}", "${",
+      "\"", "'", "\\",
+      "\n", "\r", "\t", " ", "\0", "\u00a0", "\uFEFF", "🚀", "#", ";", ":", "=", ",", "*", "?", "!", "-", ".", "|", "%",
+      "~", "/", "&a ",
       "*a", "0", "-1", "99999999999999999999", "1e999");
 
   private Mutations() {}

@@ -71,8 +71,10 @@ final class ChangedFiles {
     while (matcher.find()) {
       var local = file.resolveSibling(matcher.group(1));
       if (SharedModules.isName(matcher.group(1)) && !Files.exists(local)) {
-        changed.stream().filter(one -> (ProjectFile.NAME.spellings(one.getParent()).contains(one) || one.endsWith(ModuleLock.NAME))
-            && file.startsWith(one.getParent())).forEach(used::add);
+        changed.stream()
+            .filter(one -> (ProjectFile.NAME.spellings(one.getParent()).contains(one) || one.endsWith(ModuleLock.NAME))
+                && file.startsWith(one.getParent()))
+            .forEach(used::add);
       } else {
         used.add(local);
       }

@@ -45,7 +45,8 @@ record LintConfig(Path folder, Optional<Profile> profile, boolean strict, boolea
     }
     return files.isEmpty()
         ? NONE
-        : LintConfigFile.read(files.getFirst().getParent().equals(here) ? files.getFirst().getFileName() : files.getFirst(),
+        : LintConfigFile.read(
+            files.getFirst().getParent().equals(here) ? files.getFirst().getFileName() : files.getFirst(),
             here, diagnostics);
   }
 

@@ -25,7 +25,8 @@ final class WindowOptions {
     try {
       window.filter(text -> !text.equals("none")).ifPresent(DailyWindow::parse);
     } catch (IllegalArgumentException e) {
-      throw wrong.apply("Invalid `--window` `" + window.get() + "`: " + e.getMessage() + ". Example: '22:00-05:00 Europe/Berlin'");
+      throw wrong.apply(
+          "Invalid `--window` `" + window.get() + "`: " + e.getMessage() + ". Example: '22:00-05:00 Europe/Berlin'");
     }
     if (nodeTime.isPresent() && nodeTime.flatMap(Quantities::duration).filter(time -> time.toDays() == 0).isEmpty()) {
       throw wrong.apply("`--node-time` expects a duration under a day, such as 20m; found `" + nodeTime.get() + "`");

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AnsibleConfigTest extends InProject {
   private static final String CONFIG = """
@@ -66,6 +66,21 @@ class AnsibleConfigTest extends InProject {
     write("ansible.cfg", "[" + section + "]\n" + line + "\n");
     expect(Exit.REFUSED, "run show.upg -i hosts.ini", message, "ansible.cfg:2");
     assertEquals("db-1 db-2 db-3", shown("-i hosts.ini --no-ansible-config"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"remote_user\u00a0= deploy", "remote_user =\u00a0deploy\u202f",
+      "\u00a0remote_user = deploy\u00a0; ours"})
+  void aNoBreakSpaceIsWhiteSpace(String line) throws IOException {
+    write("ansible.cfg", "[defaults]\n\u00a0# a comment\n" + line + "\n");
+    expect(Exit.FINE, "inventory -i remote.ini", "address deploy@a\n");
+  }
+
+  @Test
+  void aBooleanInQuotesIsFalse() throws IOException {
+    write("ansible.cfg", "[privilege_escalation]\nbecome = \"True\"\n");
+    assertFalse(
+        expect(Exit.FINE, "inventory -i remote.ini", "`become` is false, as in Ansible").contains("become root"));
   }
 
   @Test

@@ -74,26 +74,28 @@ final class FuzzTest {
           db:
             hosts:
               db-[a:c]: {<<: *shared, ansible_user: !unsafe ops, ansible_become: yes}
-      """, "group_vars/db.yml", """
-      home: "/opt/{{ (name | default('kv-1')).split('-')[0] ~ '%02d' % (2 ** 3 - 1) if 'db' in group_names else {'a': [1]}.a }}"
-      peers: "{% for h in groups.db if h is match('d+') -%} {{ h | regex_replace('^(d)', '\\\\1x') }}{% if not loop.last %},{% endif %}{% endfor %}"
-      """, "ansible.cfg", """
-      [defaults]
-      remote_user = "deploy" ; for now
-      remote_port: 22
-      private_key_file = ~/$USER/id
-      inventory_ignore_patterns = ^old.*,
-        \\.tmp$
-      [privilege_escalation]
-      become = True
-      become_flags = -H -S -n
-      """, ".upg-lint.yml", """
-      profile: strict
-      max-warnings: 3
-      rules: {kill-9: error}
-      paths: [{files: "old/**", rules: {UPG7501: off}}]
-      commands: {harmless: ["kv status *"]}
-      """);
+      """, "group_vars/db.yml",
+      """
+          home: "/opt/{{ (name | default('kv-1')).split('-')[0] ~ '%02d' % (2 ** 3 - 1) if 'db' in group_names else {'a': [1]}.a }}"
+          peers: "{% for h in groups.db if h is match('d+') -%} {{ h | regex_replace('^(d)', '\\\\1x') }}{% if not loop.last %},{% endif %}{% endfor %}"
+          """,
+      "ansible.cfg", """
+          [defaults]
+          remote_user = "deploy" ; for now
+          remote_port: 22
+          private_key_file = ~/$USER/id
+          inventory_ignore_patterns = ^old.*,
+            \\.tmp$
+          [privilege_escalation]
+          become = True
+          become_flags = -H -S -n
+          """, ".upg-lint.yml", """
+          profile: strict
+          max-warnings: 3
+          rules: {kill-9: error}
+          paths: [{files: "old/**", rules: {UPG7501: off}}]
+          commands: {harmless: ["kv status *"]}
+          """);
 
   @Property(tries = 200)
   void playbooks(@ForAll long seed) throws IOException {

@@ -36,7 +36,8 @@ public final class Excerpt {
   /** The same, with the expansions as the script has them. */
   String text(String script) {
     var text = new StringBuilder();
-    pieces.forEach(piece -> text.append(piece.isExpansion ? script.substring(piece.start, piece.end) : piece.character));
+    pieces
+        .forEach(piece -> text.append(piece.isExpansion ? script.substring(piece.start, piece.end) : piece.character));
     return text.toString();
   }
 }

@@ -185,7 +185,8 @@ final class Scanner {
       nested(() -> {
         while (at < end && !skip("\"")) {
           // A single quote means nothing in double quotes.
-          part(value, context.isUnquoted() ? Context.DOUBLE_QUOTES : context == Context.UNQUOTABLE ? Context.NAME : context);
+          part(value,
+              context.isUnquoted() ? Context.DOUBLE_QUOTES : context == Context.UNQUOTABLE ? Context.NAME : context);
         }
       });
     } else if (expansion(context)) {

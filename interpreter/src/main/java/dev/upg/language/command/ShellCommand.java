@@ -42,7 +42,8 @@ public record ShellCommand(List<ShellWord> words, List<Redirect> redirects, Join
   /** As a substitution in the script that {@code move} leads to. */
   ShellCommand substituted(UnaryOperator<ShellWord> move) {
     return new ShellCommand(words.stream().map(move).toList(),
-        redirects.stream().map(redirect -> new Redirect(redirect.operator, move.apply(redirect.target))).toList(), before,
+        redirects.stream().map(redirect -> new Redirect(redirect.operator, move.apply(redirect.target))).toList(),
+        before,
         after, condition, loops, true);
   }
 

@@ -179,7 +179,8 @@ final class ShellReader {
 
   private void end(Joint joint) {
     if (!words.isEmpty()) {
-      script.commands.add(new ShellCommand(words, redirects, before, joint, condition || negated, loops, isSubstitution));
+      script.commands
+          .add(new ShellCommand(words, redirects, before, joint, condition || negated, loops, isSubstitution));
     }
     words = new ArrayList<>();
     redirects = new ArrayList<>();

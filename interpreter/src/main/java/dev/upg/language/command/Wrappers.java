@@ -34,7 +34,8 @@ final class Wrappers {
       Map.entry("systemd-run", new Syntax("-u --unit -p --on-active", 0)),
       Map.entry("ssh", new Syntax("-i -o -p -l -J -F -b -c -E -L -R -S", 1)),
       Map.entry("nohup", PLAIN), Map.entry("setsid", PLAIN), Map.entry("exec", PLAIN), Map.entry("time", PLAIN),
-      Map.entry("eval", PLAIN), Map.entry("sh", SHELL), Map.entry("bash", SHELL), Map.entry("dash", SHELL), Map.entry("busybox", PLAIN));
+      Map.entry("eval", PLAIN), Map.entry("sh", SHELL), Map.entry("bash", SHELL), Map.entry("dash", SHELL),
+      Map.entry("busybox", PLAIN));
 
   private Wrappers() {}
 
@@ -107,7 +108,8 @@ final class Wrappers {
       if (CONTAINERS.contains(program) && (word.equals("exec") || word.equals("shell"))) {
         int dashes = command.argument("--").map(words::indexOf).orElse(0);
         return new Wrapped(
-            dashes > 0 ? rest(command, dashes, PLAIN) : rest(command, i + 1, word.equals("exec") ? EXEC : PLAIN), false);
+            dashes > 0 ? rest(command, dashes, PLAIN) : rest(command, i + 1, word.equals("exec") ? EXEC : PLAIN),
+            false);
       }
     }
     var syntax = SYNTAX.get(program);

@@ -64,17 +64,18 @@ public enum Code {
                                                                                   "UPG7513"), BACKGROUND_OUTPUT(
                                                                                       "UPG7514"), SSH_IN_COMMAND(
                                                                                           "UPG7515"), NOT_REPLACED(
-                                                                                              "UPG7516"), SECOND_SHELL("UPG7517"), NO_BACKUP(
-                                                                                                  "UPG7601"), NOT_REPEATABLE(
-                                                                                                      "UPG7602"), RERUN_NOT_REPEATABLE(
-                                                                                                          "UPG7603"), STALE_PROBE(
-                                                                                                              "UPG7604"), PROBE_CHANGES(
-                                                                                                                  "UPG7605"), SECRET_IN_CLEAR(
-                                                                                                                      "UPG7701"), HOST_IN_PLAYBOOK(
-                                                                                                                          "UPG7702"), UNUSED_NAME(
-                                                                                                                              "UPG7703"), DEPRECATED(
-                                                                                                                                  "UPG7704"), VERSION_UNSUPPORTED(
-                                                                                                                                      "UPG7705"),
+                                                                                              "UPG7516"), SECOND_SHELL(
+                                                                                                  "UPG7517"), NO_BACKUP(
+                                                                                                      "UPG7601"), NOT_REPEATABLE(
+                                                                                                          "UPG7602"), RERUN_NOT_REPEATABLE(
+                                                                                                              "UPG7603"), STALE_PROBE(
+                                                                                                                  "UPG7604"), PROBE_CHANGES(
+                                                                                                                      "UPG7605"), SECRET_IN_CLEAR(
+                                                                                                                          "UPG7701"), HOST_IN_PLAYBOOK(
+                                                                                                                              "UPG7702"), UNUSED_NAME(
+                                                                                                                                  "UPG7703"), DEPRECATED(
+                                                                                                                                      "UPG7704"), VERSION_UNSUPPORTED(
+                                                                                                                                          "UPG7705"),
 
   // 9: runs
   COMMAND_FAILED("UPG9001"), COMMAND_TIMED_OUT("UPG9002"), WAIT_TIMED_OUT("UPG9003"), NOT_MET(

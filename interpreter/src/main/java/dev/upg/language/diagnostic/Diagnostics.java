@@ -16,7 +16,8 @@ public final class Diagnostics {
 
   public void add(Diagnostic diagnostic) {
     if (diagnostic.at().map(label -> onLine.merge(
-        List.of(fileName(diagnostic), label.span().line(), diagnostic.severity()), 1, Integer::sum)).orElse(0) <= MOST_ON_A_LINE) {
+        List.of(fileName(diagnostic), label.span().line(), diagnostic.severity()), 1, Integer::sum))
+        .orElse(0) <= MOST_ON_A_LINE) {
       found.add(diagnostic);
     }
   }

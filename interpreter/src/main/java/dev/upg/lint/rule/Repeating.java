@@ -12,7 +12,8 @@ final class Repeating {
   /** The part of a text that fails, or does something else, the second time. */
   static Optional<ShellCommand> unrepeatable(CommandText text) {
     var commands = text.commands();
-    return commands.stream().filter(one -> !one.substituted() && !one.isAsked() && onlyOnce(one) && !isGuarded(one, commands))
+    return commands.stream()
+        .filter(one -> !one.substituted() && !one.isAsked() && onlyOnce(one) && !isGuarded(one, commands))
         .findFirst();
   }
 

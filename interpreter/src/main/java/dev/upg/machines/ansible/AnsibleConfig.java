@@ -112,7 +112,8 @@ public final class AnsibleConfig {
     return Optional.ofNullable(entries.get(name))
         .or(() -> Optional.ofNullable(entries.get("DEFAULT" + name.substring(section.length())))
             .filter(any -> entries.containsKey(section)))
-        .map(entry -> new Entry(entry.name, isQuotedTrue(name, entry) ? "False" : unquoted(stripped(entry.text)), entry.origin, entry.base));
+        .map(entry -> new Entry(entry.name, isQuotedTrue(name, entry) ? "False" : unquoted(stripped(entry.text)),
+            entry.origin, entry.base));
   }
 
   /** Ansible converts a boolean before it removes quotes, so {@code "True"} is false. */

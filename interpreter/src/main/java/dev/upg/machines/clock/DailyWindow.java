@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /** The same local hours on every day. An end before the start is on the next day. */
 public record DailyWindow(LocalTime start, LocalTime end, ZoneId zone) {
-  private static final Pattern TEXT = Pattern.compile("(?U)\\s*(\\d[^-–\\s]*)\\s*[-–]\\s*(\\d[^-–\\s]*)(?:\\s+(\\S.*?))?\\s*");
+  private static final Pattern TEXT = Pattern
+      .compile("(?U)\\s*(\\d[^-–\\s]*)\\s*[-–]\\s*(\\d[^-–\\s]*)(?:\\s+(\\S.*?))?\\s*");
 
   /**
    * Reads {@code 22:00-05:00 Europe/Berlin}.

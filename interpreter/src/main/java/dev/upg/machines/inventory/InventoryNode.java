@@ -37,7 +37,8 @@ public record InventoryNode(String name, Map<String, Variable> variables, HostAd
       return "Set `" + variable + "` for the whole group in " + file + ", next to the inventory.";
     }
     return InventoryFile.isYaml(origin.file())
-        ? "Add `" + variable + ": …` under this host, or for the whole group under `vars:` of `" + group + "` or in " + file + "."
+        ? "Add `" + variable + ": …` under this host, or for the whole group under `vars:` of `" + group + "` or in "
+            + file + "."
         : "Set it on this line, or for the whole group in `[" + group + ":vars]`.";
   }
 

@@ -84,7 +84,8 @@ record Expressions(Jinja.Variables variables, Map<String, Object> locals, Atomic
       case StringContext string -> string(string);
       case NumberContext number when number.FLOAT() != null -> Double.valueOf(number.getText().replace("_", ""));
       case NumberContext number -> Long.valueOf(number.getText().replace("_", ""));
-      case ParenthesesContext one when one.expression().size() == 1 && one.COMMA().isEmpty() -> value(one.expression(0));
+      case ParenthesesContext one when one.expression().size() == 1 && one.COMMA().isEmpty() ->
+        value(one.expression(0));
       case ParenthesesContext tuple -> tuple.expression().stream().map(this::value).toList();
       case ListContext list -> list.expression().stream().map(this::value).toList();
       case MapContext entries -> {

@@ -36,7 +36,8 @@ public final class Jinja {
   public Object render(String template, Variables variables) {
     var parts = new ArrayList<>();
     try {
-      block(templates.computeIfAbsent(template, Syntax::parse), new Expressions(variables, new HashMap<>(), new AtomicLong()),
+      block(templates.computeIfAbsent(template, Syntax::parse),
+          new Expressions(variables, new HashMap<>(), new AtomicLong()),
           parts);
     } catch (ArithmeticException e) {
       throw new TemplateFailure("divides by zero, or has a number out of range");
@@ -79,7 +80,8 @@ public final class Jinja {
         case SetContext set when set.NAME().size() == 1 ->
           scope.locals().put(set.NAME(0).getText(), scope.value(set.expression()));
         case SetContext set -> throw Jinja.invalid();
-        default -> throw TemplateFailure.unsupported("`{% " + piece.start.getText().replaceFirst("[-+{%\\s]+", "") + " %}`");
+        default ->
+          throw TemplateFailure.unsupported("`{% " + piece.start.getText().replaceFirst("[-+{%\\s]+", "") + " %}`");
       }
     }
     Python.limit(parts.size());

@@ -210,6 +210,7 @@ final class SettingsReader {
 
   /** OpenSSH accepts more values than this client does, so it decides. */
   private static OpenSshConfig.Refused notUnderstood(ConfigLine line) {
-    return new OpenSshConfig.Unsupported(line.place(), "`" + line.spelling() + " " + String.join(" ", line.arguments()) + "`");
+    return new OpenSshConfig.Unsupported(line.place(),
+        "`" + line.spelling() + " " + String.join(" ", line.arguments()) + "`");
   }
 }

@@ -149,7 +149,8 @@ final class GroupBinder {
           .related(group.spanOf(name), "required here").help(node.howToSet(source, groupName));
       report(List.of(source, groupName), source, node, node.closed().isEmpty()
           ? error
-          : error.related(node.closed().getLast().origin(), "if it is in this encrypted file, declare it as a `secret`"));
+          : error.related(node.closed().getLast().origin(),
+              "if it is in this encrypted file, declare it as a `secret`"));
     }
     return new Value.NodeRef(node.name(), node.address().host(), node.become(), values);
   }

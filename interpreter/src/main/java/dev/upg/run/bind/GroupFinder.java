@@ -142,7 +142,8 @@ final class GroupFinder {
     ownGroups().stream()
         .filter(name -> declared.stream().noneMatch(other -> usualName(other).equals(name))
             && mapped.values().stream().noneMatch(names -> names.contains(name)))
-        .forEach(name -> free.put(name, inventory.groups().get(name).stream().map(InventoryNode::name).collect(Collectors.toSet())));
+        .forEach(name -> free.put(name,
+            inventory.groups().get(name).stream().map(InventoryNode::name).collect(Collectors.toSet())));
     var likely = LikelyGroups.among(free, usualName(group), group.declaration().min());
     return (likely.isEmpty() ? Stream.of("GROUP") : likely.stream().limit(3).map(ShellQuote::word))
         .map(name -> "`--group " + group.name() + "=" + name + "`").collect(Collectors.joining(" or "));

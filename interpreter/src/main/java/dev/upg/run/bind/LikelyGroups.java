@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /** Guesses which of an inventory's groups a playbook means, for a hint. */
 final class LikelyGroups {
   /** What else inventories call the servers of a database. */
-  private static final Map<String, String> OTHER_NAMES = Map.of("patroni", "patroni|postgres(ql)?|(?<![a-z])pg(sql)?(?![a-z])",
+  private static final Map<String, String> OTHER_NAMES = Map.of("patroni",
+      "patroni|postgres(ql)?|(?<![a-z])pg(sql)?(?![a-z])",
       "kafka", "kafka|broker", "zookeeper", "zookeeper|(?<![a-z])zk", "redis", "redis|valkey");
   /** Words that say nothing about a group, as in {@code etcd_cluster}. */
   private static final String GENERIC = "cluster|node|server|host|member|ensemble|quorum|group|all|db";
@@ -32,7 +33,8 @@ final class LikelyGroups {
     var database = OTHER_NAMES.getOrDefault(wanted, Pattern.quote(wanted));
     var named = groups.keySet().stream().filter(Pattern.compile("(?i)" + database).asPredicate()).toList();
     var usual = named.stream()
-        .filter(name -> name.replaceAll("(?i)(" + String.join("|", database, GENERIC, ROLES) + ")s?|[-_.]", "").isEmpty())
+        .filter(
+            name -> name.replaceAll("(?i)(" + String.join("|", database, GENERIC, ROLES) + ")s?|[-_.]", "").isEmpty())
         .toList();
     // The usual names are the parts of one cluster. A group that another one contains adds nothing.
     var parts = new ArrayList<String>();

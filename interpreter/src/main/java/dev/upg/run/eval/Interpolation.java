@@ -130,7 +130,8 @@ final class Interpolation {
       }
     }
     for (var value : inside.entrySet()) {
-      written.put(value.getKey(), body(value.getKey(), value.getValue().text(), document, delimiter, Interpolation::escaped));
+      written.put(value.getKey(),
+          body(value.getKey(), value.getValue().text(), document, delimiter, Interpolation::escaped));
     }
   }
 
@@ -154,7 +155,8 @@ final class Interpolation {
     }
     var text = script.text();
     int start = at;
-    while (start > document.start() && (text.charAt(start - 1) != '\n' || script.site(start - 1).lead() == Site.Lead.BACKSLASH)) {
+    while (start > document.start()
+        && (text.charAt(start - 1) != '\n' || script.site(start - 1).lead() == Site.Lead.BACKSLASH)) {
       start--;
     }
     var before = text.substring(start, at).replace("\\\n", "").replaceFirst(document.stripsTabs() ? "^\t+" : "", "");
@@ -198,7 +200,8 @@ final class Interpolation {
             : "$(printf %s " + word(site, lines) + ")" + ("\n" + NOTHING).repeat(text.length() - lines.length());
       }
       case ARITHMETIC -> {
-        require(INTEGER.matcher(text.strip()).matches(), value, "a whole number", "The shell evaluates this as arithmetic.");
+        require(INTEGER.matcher(text.strip()).matches(), value, "a whole number",
+            "The shell evaluates this as arithmetic.");
         // Two signs in a row are another operator.
         yield (text.strip().matches("[-+].*") && "+-:".indexOf(script.text().charAt(at - 1)) >= 0 ? " " : "")
             + text.strip();
@@ -256,7 +259,8 @@ final class Interpolation {
     if (!holds) {
       throw Failure.of(Diagnostic
           .error(Code.BAD_VALUE, "This value can't be used here", value.span,
-              "expected " + expected + ", found " + "`" + value.text().replaceFirst("(?s)(?<=^.{60}).+", "…").replace("\n", "\\n") + "`")
+              "expected " + expected + ", found " + "`"
+                  + value.text().replaceFirst("(?s)(?<=^.{60}).+", "…").replace("\n", "\\n") + "`")
           .help(reason + " Check where the value comes from. If it is meant to be shell code, use `${raw …}`."));
     }
   }

@@ -6,6 +6,7 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.run.effect.Failure;
+import dev.upg.run.event.ClusterStatus.Option;
 import dev.upg.run.journal.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,6 +69,13 @@ final class NodeFailures {
   synchronized List<NodeFailure> and(List<NodeFailure> last) {
     var named = names(last).toList();
     return Stream.concat(last.stream(), tolerated.stream().filter(older -> !named.contains(older.node()))).toList();
+  }
+
+  /** Keeps the option without which a resume would fail on one of them again. */
+  static Failure failure(List<NodeFailure> failures) {
+    var all = Failure.of(together(failures));
+    return failures.stream().flatMap(one -> one.failure().resumeOption().stream()).filter(Option::isNeeded).findFirst()
+        .map(all::resumable).orElse(all);
   }
 
   /** One failure for several nodes: the first in full, of the others what failed. */

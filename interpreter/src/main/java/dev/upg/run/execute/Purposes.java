@@ -16,9 +16,10 @@ import dev.upg.language.type.Types;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.journal.Entry.Look.Use;
 import dev.upg.run.state.Position.Purpose;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.Set;
 
 /** Distinguishes the probes that only check something from those whose value a change can depend on. */
 final class Purposes {
@@ -69,11 +70,24 @@ final class Purposes {
 
   /** Whether no change can get a variable's value. */
   private static boolean isOnlyChecked(String name, List<Statement> later, CheckedModule module) {
-    var users = IntStream.range(0, later.size()).filter(
-        at -> Children.any(later.get(at), node -> node instanceof Expression.NameUse use && use.name().equals(name)))
-        .boxed().toList();
-    return !users.isEmpty() && users.stream().allMatch(
-        at -> !changes(later.get(at), module) && isCheck(later.get(at), later.subList(at + 1, later.size()), module));
+    var derived = new HashSet<>(Set.of(name));
+    var unused = new HashSet<>(derived);
+    for (var statement : later) {
+      var used = new HashSet<String>();
+      Children.walk(statement, node -> {
+        if (node instanceof Expression.NameUse use && derived.contains(use.name())) {
+          used.add(use.name());
+        }
+      });
+      unused.removeAll(used);
+      if (!used.isEmpty() && !changes(statement, module) && statement instanceof Statement.Let let) {
+        derived.add(let.name().text());
+        unused.add(let.name().text());
+      } else if (!used.isEmpty() && (changes(statement, module) || !isCheck(statement, List.of(), module))) {
+        return false;
+      }
+    }
+    return unused.isEmpty();
   }
 
   static boolean changes(Node part, CheckedModule module) {

@@ -178,7 +178,7 @@ public final class Run implements Stoppable {
     }
     var failedNodes = nodeFailures.and(List.of());
     if (!failedNodes.isEmpty()) {
-      throw Failure.of(NodeFailures.together(failedNodes));
+      throw NodeFailures.failure(failedNodes);
     }
     if (ledger.hasPassedScope()) {
       throw Failure.of(Code.LEAVE_FAILED, "Temporary settings are still in place", program.title(),

@@ -368,7 +368,7 @@ final class Turns {
     if (guard.isEmpty() && items.stream().allMatch(Value.NodeRef.class::isInstance)) {
       var all = nodeFailures.and(IntStream.range(0, items.size())
           .mapToObj(i -> new NodeFailure(items.get(i).show(), failures.get(i))).toList());
-      return all.size() == 1 ? failures.getFirst() : Failure.of(NodeFailures.together(all));
+      return all.size() == 1 ? failures.getFirst() : NodeFailures.failure(all);
     }
     var first = guard.orElse(failures.getFirst());
     var diagnostic = first.bare();

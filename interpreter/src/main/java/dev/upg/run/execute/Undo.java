@@ -51,6 +51,12 @@ final class Undo {
     if (withAlways) {
       pending.addAll(retrace().always().keySet());
     }
+    if (!withAlways) {
+      // A resume may enter them again.
+      scopes.keySet().stream().filter(scope -> !ledger.state().isLeavingAfterSuccess(scope)).map(Place::parent)
+          .distinct()
+          .forEach(with -> retrace().checksIn(with).ifPresent(LapsedChecks::beforeLeaving));
+    }
     var failures = new ArrayList<Failure>();
     while (!pending.isEmpty()) {
       var next = pending.stream().filter(outer -> pending.stream().noneMatch(inner -> isInside(inner, outer)))

@@ -67,7 +67,7 @@ public final class CompletedChanges {
 
   /**
    * What a rollback may have undone: all that was done on the machines where it changed something, except for the work on other nodes that it
-   * didn't concern. After a failed check also what was unconfirmed.
+   * didn't concern. After a failed check also what was unconfirmed, unless it belongs to another item.
    *
    * @param check it, or the {@code try} whose {@code rescue} the rollback is
    */
@@ -82,7 +82,7 @@ public final class CompletedChanges {
     return candidates(check)
         .filter(change -> change.key().isSameBranch(check) || began.getOrDefault(change.key(), 0) < end)
         .filter(change -> (machines.contains(change.intent().node()) && nodes.contains(node(change)))
-            || unconfirmed.contains(change))
+            || (unconfirmed.contains(change) && change.key().isSameBranch(check)))
         .toList();
   }
 

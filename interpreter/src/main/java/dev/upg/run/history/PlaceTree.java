@@ -68,7 +68,7 @@ final class PlaceTree {
     parent.put(other.find(place).orElseGet(() -> new PlaceState(place)));
   }
 
-  /** A resume no longer replays what is under a place. Saved values stay until their scope is restored. */
+  /** A resume no longer replays what is under a place. Saved values stay until their scope is restored, and so do the lists that lead to it. */
   void forget(Place place) {
     for (var state : under(place)) {
       if (state.answer != null && !isSavedValue(state.place)) {
@@ -76,7 +76,9 @@ final class PlaceTree {
       }
       state.doneAt = PlaceState.NEVER;
       state.rescue = null;
-      state.list = null;
+      if (state.list != null && state.all().stream().allMatch(inner -> inner.scope == null)) {
+        state.list = null;
+      }
     }
   }
 

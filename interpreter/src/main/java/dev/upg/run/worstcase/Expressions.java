@@ -266,6 +266,9 @@ final class Expressions {
     if (left instanceof AbstractValue.Unknown || right instanceof AbstractValue.Unknown) {
       return left instanceof AbstractValue.Unknown ? left : right;
     }
+    if (isLarge(left) || isLarge(right)) {
+      return Texts.unknown(binary.span());
+    }
     if (left instanceof AbstractValue.Known(var lefts) && right instanceof AbstractValue.Known(var rights)
         && (long) lefts.size() * rights.size() <= AbstractValue.MANY) {
       boolean compares = binary.operator() == BinaryOperator.EQUAL || binary.operator() == BinaryOperator.NOT_EQUAL
@@ -280,6 +283,13 @@ final class Expressions {
     return leftText.isPresent() && rightText.isPresent() && isArithmetic(binary.operator())
         ? new AbstractValue.Named("(" + leftText.get() + " " + binary.operator().symbol() + " " + rightText.get() + ")")
         : Texts.unknown(binary.span());
+  }
+
+  /** A value or formula that doubles on each line isn't followed. */
+  private static boolean isLarge(AbstractValue value) {
+    return value instanceof AbstractValue.Named(var text) && text.length() > 10_000
+        || value instanceof AbstractValue.Known(var possible) && possible.values().stream()
+            .anyMatch(one -> one instanceof Value.Items(var items) && items.size() > 100_000);
   }
 
   private static boolean isArithmetic(BinaryOperator operator) {

@@ -59,7 +59,13 @@ final class ClientChoiceTest {
       ProxyJumb gate                                          | `ProxyJumb`
       Host other; RevokedHostKeys /r                          | -
       Match final host db; Include more                       | `BindAddress`
-      Match exec true; RevokedHostKeys /r                     | the `Match` condition above `RevokedHostKeys`
+      Match tagged work; RevokedHostKeys /r                   | the `Match` condition above `RevokedHostKeys`
+      Match originalhost db exec renew-key; Host other        | `Match exec`
+      Match host other exec renew-key; Port 5                 | -
+      ServerAliveCountMax 9999                                | `ServerAliveCountMax 9999`
+      ServerAliveCountMax 0                                   | `ServerAliveCountMax 0`
+      ConnectTimeout 2d                                       | `ConnectTimeout 2d`
+      Port ssh                                                | `Port ssh`
       Host db; ProxyJump a,b; Host b; CertificateFile /c      | `CertificateFile`
       Host db; ProxyCommand ssh -4 -W %h:%p gate              | `AddressFamily`
       ProxyCommand /opt/audit/ssh -W %h:%p gate               | this `ProxyCommand`

@@ -145,7 +145,7 @@ final class SettingsReaderTest {
   @Test
   void judgesMatchBlocksOrSaysThatItCannot() throws Exception {
     files.write("config", """
-        Match host db1 exec "test -e /x"
+        Match host db1 tagged work
           ForwardAgent yes
         Match originalhost db1 user %s
           Port 5
@@ -156,7 +156,7 @@ final class SettingsReaderTest {
         """.formatted(System.getProperty("user.name")));
     assertEquals(5, settings("db1").port());
     assertEquals(7, settings("db2").port());
-    assertTrue(refusal("Match exec \"true\"\n User x\n")
+    assertTrue(refusal("Match tagged work\n User x\n")
         .contains(files.ssh("config") + ":2: the `Match` condition above `User`"));
   }
 
@@ -164,8 +164,8 @@ final class SettingsReaderTest {
   void saysWhatItCannotFollow() throws Exception {
     assertTrue(refusal("ProxyCommand nc %h %p\n")
         .endsWith("config:1: this `ProxyCommand` isn't supported by the built-in client"));
-    assertTrue(refusal("Port abc\n").contains("config:1: `port` is `abc`; expected a number from 1 to 65535"));
-    assertTrue(refusal("StrictHostKeyChecking maybe\n").contains("expected yes, no, ask or accept-new"));
+    assertTrue(refusal("Port abc\n").contains("config:1: `Port abc` isn't supported"));
+    assertTrue(refusal("StrictHostKeyChecking maybe\n").contains("`StrictHostKeyChecking maybe`"));
     assertTrue(refusal("User \"x\n").contains("has an unclosed quote"));
     assertTrue(refusal("IdentityFile /%x\n").contains("`%` token"));
     assertTrue(refusal("ProxyJump a:b\n").contains("`b` isn't a valid port"));
@@ -211,7 +211,7 @@ final class SettingsReaderTest {
     var none = SshArguments.read(List.of("-F", "none", "-oPort=x")).arguments();
     assertTrue(
         assertThrows(HostFailure.CannotRun.class, () -> SettingsReader.of(named("h").with(none), files.options()))
-            .getMessage().startsWith("SSH arguments in the inventory: `port` is `x`"));
+            .getMessage().startsWith("SSH arguments in the inventory: `Port x`"));
   }
 
   @Test

@@ -11,8 +11,10 @@ import java.util.stream.Stream;
 final class RandomScripts {
   /** Stands for the next of {@link #values}. */
   static final String VALUE = "\0";
-  private static final List<String> FRAGMENTS = List.of("'", "\"", "\\", "\\\\", "$", "`", "\n", "\n", "\t", " ", "#", ";",
-      "(", ")", "{", "}", "*", "?", "[", "&", "|", "<", ">", "=", "~", "!", "%", ",", "-", "/", "1", "a", "E", "é", "\r",
+  private static final List<String> FRAGMENTS = List.of("'", "\"", "\\", "\\\\", "$", "`", "\n", "\n", "\t", " ", "#",
+      ";",
+      "(", ")", "{", "}", "*", "?", "[", "&", "|", "<", ">", "=", "~", "!", "%", ",", "-", "/", "1", "a", "E", "é",
+      "\r",
       "\1", "\177", "\uE000", "$x", "${x}", "\\\n", "esac", "done", "EOF", "\nEOF\n", "\n\tEOF\n", "EOF)", "EOF1",
       "\nEOF2\n", "Eé", "$(touch ran)", "`touch ran`", "\ntouch ran\n", "; touch ran;", "a[$(touch ran)]");
 
@@ -56,7 +58,8 @@ final class RandomScripts {
       case 4 -> matching();
       case 5 -> number();
       case 6 -> value().between("printf %s ", any(">&1", "</dev/null"));
-      case 7 -> document(lines(() -> random.nextBoolean() ? value() : text("$x", "`", "\\", "'", "\"", "E", "k = ")), true, "cat");
+      case 7 -> document(lines(() -> random.nextBoolean() ? value() : text("$x", "`", "\\", "'", "\"", "E", "k = ")),
+          true, "cat");
       case 8 -> document(lines(() -> expanded(depth, true)), false, "cat");
       case 9 -> script(depth - 1).then(script(depth - 1));
       case 10 -> script(depth - 1).between(any("( ", "( case a in a) :;; esac; ", "(: \"'\"; "), ")");
@@ -118,7 +121,8 @@ final class RandomScripts {
     }
     values.add(List.of(value));
     values.add(List.of(value));
-    return new Code("case @ in @) printf same;; esac; case x@ in (@) ;; *) printf other;; esac".replace("@", VALUE), "sameother");
+    return new Code("case @ in @) printf same;; esac; case x@ in (@) ;; *) printf other;; esac".replace("@", VALUE),
+        "sameother");
   }
 
   private Code number() {

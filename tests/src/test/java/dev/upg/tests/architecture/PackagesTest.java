@@ -130,7 +130,8 @@ final class PackagesTest {
     only("com.xxdb..", "dev.upg.machines.dolphindb..");
     only("org.postgresql..", "dev.upg.machines.postgres..");
     only("picocli..", "dev.upg.cli..");
-    only("org.yaml..", "dev.upg.language.compile..", "dev.upg.language.diagnostic..", "dev.upg.practice.folder..", "dev.upg.machines.inventory..",
+    only("org.yaml..", "dev.upg.language.compile..", "dev.upg.language.diagnostic..", "dev.upg.practice.folder..",
+        "dev.upg.machines.inventory..",
         "dev.upg.cli..");
     only("com.github.difflib..", "dev.upg.show.view..");
     only("org.eclipse.lsp4j..", "dev.upg.lsp..");

@@ -129,7 +129,8 @@ final class Expectations {
       }
       case TRY -> handled(it, at, gap);
       case BRANCH -> branch(it, at, gap);
-      case CHECK, GUARD, CALL, STEP, LOCAL -> block(it.body(), at, gap);
+      case CHECK, GUARD, STEP, LOCAL -> block(it.body(), at, gap);
+      case CALL -> block(it.body(), at.inside(it), gap);
     };
   }
 
@@ -163,7 +164,10 @@ final class Expectations {
   private Optional<String> branch(Statement it, Context at, Optional<String> gap) {
     var taken = firstChange(it.body(), at);
     var other = firstChange(it.otherwise(), at);
-    if (taken.isPresent() && other.isPresent() && !repeats.startedOver(taken.get(), other.get())) {
+    // A repeat gets fresh values in its own function.
+    if (taken.isPresent() && other.isPresent() && !repeats.startedOver(taken.get(), other.get())
+        && !(at.around().stream().anyMatch(around -> around.statement().kind() == Statement.Kind.CALL)
+            && repeats.wasAgreed(taken.get(), other.get()))) {
       throw new Violation("same requests: both branches ran", taken.get().text() + " and " + other.get().text());
     }
     var gaps = new ArrayList<Optional<String>>();

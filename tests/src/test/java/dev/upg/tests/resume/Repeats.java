@@ -22,11 +22,15 @@ record Repeats(List<Request> rollbacks, List<Event.Note> answers) {
       var first = applied.get(i - 1);
       var again = applied.get(i);
       // A yes also repeats the later changes on that node, so it isn't matched with one command.
-      boolean isExcused = startedOver(first, again) || answers.stream().anyMatch(yes -> isBetween(yes, first, again));
+      boolean isExcused = startedOver(first, again) || wasAgreed(first, again);
       count = isExcused ? 1 : count + 1;
       most = Math.max(most, count);
     }
     return most;
+  }
+
+  boolean wasAgreed(Request one, Request other) {
+    return answers.stream().anyMatch(yes -> isBetween(yes, one, other));
   }
 
   /** Whether a rollback or {@code --edited rerun} between the two may have made the work start over. One in another node's turn doesn't. */

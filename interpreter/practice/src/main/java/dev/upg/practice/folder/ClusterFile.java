@@ -81,7 +81,8 @@ record ClusterFile(String name, Map<String, List<String>> groups, List<String> p
   }
 
   private static boolean flag(Map<String, Setting> fields, String key) throws PracticeException {
-    return text(fields, key, "(?i)true|yes|on|false|no|off", "true or false").filter(word -> word.matches("(?i)true|yes|on")).isPresent();
+    return text(fields, key, "(?i)true|yes|on|false|no|off", "true or false")
+        .filter(word -> word.matches("(?i)true|yes|on")).isPresent();
   }
 
   private static Release release(String name, Setting setting) throws PracticeException {

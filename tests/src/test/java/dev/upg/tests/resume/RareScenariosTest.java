@@ -1,0 +1,64 @@
+package dev.upg.tests.resume;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.upg.tests.resume.Statement.Kind;
+import dev.upg.tests.resume.Statement.Option;
+import dev.upg.tests.resume.Story.Change;
+import dev.upg.tests.resume.Story.Disaster;
+import dev.upg.tests.resume.Story.Round;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Shapes that the generator writes about once in 100,000 scenarios. */
+final class RareScenariosTest {
+  @TempDir
+  private Path directory;
+
+  @Test
+  void theOptionThatLeadsOnIsNamedForAToleratedNode() throws IOException {
+    play(statement(1, Kind.NODES, 0, Set.of(Option.STOP_AFTER),
+        statement(2, Kind.WORK, 0, Set.of(Option.SKIP, Option.READS_OUTPUT))),
+        new Disaster(Disaster.Kind.HUGE_OUTPUT, 2, 0, 0));
+  }
+
+  @Test
+  void aRollbackLeavesAnotherItemsWorkOnAnotherNodeAlone() throws IOException {
+    play(statement(1, Kind.TASKS, 0, Set.of(), statement(2, Kind.RESTART, 0, Set.of(Option.IF_ROLLS_BACK)),
+        statement(3, Kind.WORK, -1, Set.of())), new Disaster(Disaster.Kind.FAILED_START, 3, 0, 0));
+  }
+
+  @Test
+  void aDrainLapsesWithAScopeThatAResumeRestoredWithoutReachingIt() throws IOException {
+    play(statement(1, Kind.NODES, 0, Set.of(Option.STOP_AFTER),
+        statement(2, Kind.SCOPE, 0, Set.of(Option.STAYS, Option.ENTER_RERUN),
+            statement(3, Kind.SCOPE, 1, Set.of(Option.DRAINS), statement(4, Kind.WORK, 0, Set.of()),
+                statement(5, Kind.WORK, 0, Set.of())))),
+        new Disaster(Disaster.Kind.KILL_BEFORE_ENTRY, Disaster.ANY, 1, 8),
+        new Round(true, List.of(), false, List.of(new Disaster(Disaster.Kind.FAILED_COMMAND, Disaster.ANY, 0, 0))));
+  }
+
+  @Test
+  void workThatStartsOverKeepsTheListOfAScopeInForce() throws IOException {
+    play(statement(1, Kind.NODES, 0, Set.of(), statement(2, Kind.RESTART, 1, Set.of()),
+        statement(3, Kind.TASKS, 1, Set.of(Option.PROBED),
+            statement(4, Kind.SCOPE, 0, Set.of(), statement(5, Kind.WORK, 0, Set.of())))),
+        new Disaster(Disaster.Kind.FAILED_COMMAND, 4, 5, 0),
+        new Round(true, List.of(new Change(Change.Kind.MACHINE_REPLACED, 2)), false, List.of()));
+  }
+
+  private static Statement statement(int id, Kind kind, int target, Set<Option> options, Statement... body) {
+    return new Statement(id, kind, target, options, List.of(body), List.of());
+  }
+
+  private void play(Statement statement, Disaster disaster, Round... rounds) throws IOException {
+    var story = new Story(3, 2, List.of(), List.of(disaster), List.of(rounds), false);
+    assertEquals(Optional.empty(),
+        Trial.play(new Upg(directory), new Scenario(new Playbook(List.of(statement)), story)).violation());
+  }
+}
