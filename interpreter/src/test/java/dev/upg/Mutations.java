@@ -29,7 +29,7 @@ public final class Mutations {
         case 2 -> fragment + slice;
         case 3 -> text.substring(other, Math.min(text.length(), other + 20));
         case 4 -> slice.repeat(2);
-        case 5 -> slice.repeat(1 << random.nextInt(17));
+        case 5 -> slice.repeat(Math.max(2, (1 << random.nextInt(17)) / slice.length()));
         default -> fragment.repeat(1 << random.nextInt(17)) + slice;
       } + text.substring(end);
     }

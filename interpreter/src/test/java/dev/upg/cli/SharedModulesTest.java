@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
+import dev.upg.language.compile.ModuleLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,5 +166,17 @@ class SharedModulesTest extends CommandsInFolder {
     Files.createDirectory(folder.resolve("db/@ops"));
     write("db/@ops/lb.upg", "module lb\naction greet() { say \"local edition\" }\n");
     expect("run db/a.upg --yes", 0, "local edition");
+  }
+
+  @Test
+  void aRepositoryWithSha256IsPinned() throws Exception {
+    remove(origin.resolve(".git"));
+    git(origin, "init --object-format=sha256");
+    release("v2", "second");
+    want("v2");
+    assertTrue(expect("fetch", 0, "pinned").matches("(?s).* \\p{XDigit}{64} .*"));
+    remove(folder.resolve(ModuleLock.CACHE));
+    expect("fetch --locked", 0, "ops");
+    expect("run db/a.upg --yes", 0, "second edition");
   }
 }

@@ -48,7 +48,7 @@ final class Depth {
     int items = unnamed;
     for (var child : children) {
       boolean isBody = child instanceof Block
-          || child instanceof Argument argument && argument.value() instanceof Expression.Lambda;
+          || (child instanceof Argument argument && argument.value() instanceof Expression.Lambda);
       var below = of(child, isBody ? items : unnamed);
       items = isBody ? items : Math.max(items, below.own);
       own = Math.max(own, below.own);

@@ -1,6 +1,8 @@
 package dev.upg.language.command;
 
 /**
+ * The lines that a {@code <<} gives to a command.
+ *
  * @param delimiter the word after the operator
  * @param start of the body
  * @param end of the body, which is where the closing line starts

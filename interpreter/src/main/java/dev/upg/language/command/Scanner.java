@@ -109,7 +109,7 @@ final class Scanner {
       int after = first + delimiter.length();
       // bash also accepts the end of a substitution on the closing line.
       if (text.startsWith(delimiter, first)
-          && (after >= end || text.charAt(after) == '\n' || depth > 0 && text.charAt(after) == ')')) {
+          && (after >= end || text.charAt(after) == '\n' || (depth > 0 && text.charAt(after) == ')'))) {
         closed = Math.min(after, end);
       } else {
         while (line < end && text.charAt(line) != '\n') {
@@ -279,7 +279,7 @@ final class Scanner {
     while (at < end && !skip("}")) {
       int here = at;
       part(new Excerpt(), context);
-      if (replaces || here == start + 1 && text.charAt(start) == '%') {
+      if (replaces || (here == start + 1 && text.charAt(start) == '%')) {
         misread(here, replaces ? "%.*|.*/.*" : "%.*");
       }
     }

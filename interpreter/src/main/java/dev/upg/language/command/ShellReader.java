@@ -94,7 +94,7 @@ final class ShellReader {
     // bash evaluates the operands of these as arithmetic, even in quotes.
     if (inDoubleBrackets && COMPARISON.matcher(word.raw()).matches()) {
       relabel(words.getLast(), Integer.MAX_VALUE, Context.ARITHMETIC);
-    } else if (program.equals("let") || inDoubleBrackets && COMPARISON.matcher(words.getLast().raw()).matches()) {
+    } else if (program.equals("let") || (inDoubleBrackets && COMPARISON.matcher(words.getLast().raw()).matches())) {
       relabel(word, Integer.MAX_VALUE, Context.ARITHMETIC);
     }
     // Digits right before a redirection name a file descriptor, which is what `exec` wants.
@@ -124,7 +124,7 @@ final class ShellReader {
       if (word.equals("do") && !inList) {
         break;
       }
-      inList = word.equals("in") || inList && !word.isEmpty();
+      inList = word.equals("in") || (inList && !word.isEmpty());
     }
     loops++;
   }

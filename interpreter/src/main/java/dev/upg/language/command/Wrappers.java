@@ -60,9 +60,9 @@ final class Wrappers {
    * @param all the commands of its script
    */
   static boolean isInputScript(ShellCommand command, List<ShellCommand> all) {
-    return layers(command, 0).anyMatch(one -> readsScript(one) || List.of("cat", "tee").contains(one.program())
+    return layers(command, 0).anyMatch(one -> readsScript(one) || (List.of("cat", "tee").contains(one.program())
         && (isPipedToShell(command, all) || Stream.concat(one.operands().stream(), one.redirects().stream()
-            .map(ShellCommand.Redirect::target)).anyMatch(file -> file.text().endsWith(".sh"))));
+            .map(ShellCommand.Redirect::target)).anyMatch(file -> file.text().endsWith(".sh")))));
   }
 
   static boolean isPipedToShell(ShellCommand command, List<ShellCommand> all) {
@@ -125,7 +125,7 @@ final class Wrappers {
       if (command.program().equals("sudo") && word.matches("-n?ln?|--list")) {
         break;
       }
-      if (!word.matches("-.*|\\w+=\\S*") && operands-- == 0 || command.program().equals("eval")) {
+      if ((!word.matches("-.*|\\w+=\\S*") && operands-- == 0) || command.program().equals("eval")) {
         return words.subList(at, words.size());
       }
       at += List.of(syntax.valued().split(" ")).contains(word) ? 2 : 1;

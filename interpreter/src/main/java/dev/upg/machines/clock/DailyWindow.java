@@ -54,7 +54,8 @@ public record DailyWindow(LocalTime start, LocalTime end, ZoneId zone) {
     } catch (DateTimeException e) {
       var wanted = "/" + text.replace(' ', '_').toLowerCase(Locale.ROOT);
       throw new IllegalArgumentException("`" + text + "` isn't a time zone" + ZoneId.getAvailableZoneIds().stream()
-          .filter(id -> ("/" + id.toLowerCase(Locale.ROOT)).endsWith(wanted)).min(Comparator.comparing(String::length))
+          .filter(id -> ("/" + id.toLowerCase(Locale.ROOT)).endsWith(wanted))
+          .min(Comparator.comparingInt(String::length))
           .map(id -> "; write `" + id + "`").orElse(""), e);
     }
   }

@@ -54,7 +54,7 @@ public final class Jinja {
   }
 
   private static int finalNewlines(String text) {
-    return text.length() - text.replaceFirst("\n+\\z", "").length();
+    return text.length() - text.replaceFirst("(?<!\n)\n+\\z", "").length();
   }
 
   /** The message doesn't quote the template, which may be a password with braces in it. */

@@ -39,7 +39,7 @@ final class LikelyGroups {
     // The usual names are the parts of one cluster. A group that another one contains adds nothing.
     var parts = new ArrayList<String>();
     var nodes = new HashSet<String>();
-    usual.stream().sorted(Comparator.comparing(name -> -groups.getOrDefault(name, Set.of()).size()))
+    usual.stream().sorted(Comparator.comparingInt(name -> -groups.getOrDefault(name, Set.of()).size()))
         .filter(name -> nodes.addAll(groups.getOrDefault(name, Set.of()))).forEachOrdered(parts::add);
     if (nodes.size() >= least) {
       return List.of(String.join(",", parts));

@@ -12,6 +12,7 @@ import dev.upg.machines.host.ShellQuote;
 import dev.upg.run.effect.Failure;
 import java.util.HashMap;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -35,11 +36,11 @@ final class Interpolation {
   private final Script script;
   private final UnaryOperator<String> fill;
   /** By position: what is still to be written. */
-  private final TreeMap<Integer, Inserted> values;
+  private final NavigableMap<Integer, Inserted> values;
   /** By position: what replaces the script's character. */
-  private final TreeMap<Integer, String> written = new TreeMap<>();
+  private final NavigableMap<Integer, String> written = new TreeMap<>();
 
-  private Interpolation(Script script, TreeMap<Integer, Inserted> values, UnaryOperator<String> fill) {
+  private Interpolation(Script script, NavigableMap<Integer, Inserted> values, UnaryOperator<String> fill) {
     this.script = script;
     this.values = values;
     this.fill = fill;
@@ -73,7 +74,7 @@ final class Interpolation {
     return text.toString();
   }
 
-  private TreeMap<Integer, String> write() {
+  private NavigableMap<Integer, String> write() {
     script.passedOn(fill).forEach(nested -> write(nested, values::put));
     script.backquoted().forEach(
         nested -> write(nested, (at, value) -> written.put(at, value.text().replaceAll("`|\\\\(?!')", "\\\\$0"))));
@@ -170,10 +171,9 @@ final class Interpolation {
       var line = (i == 0 ? before : "") + lines[i] + (isLast ? text.substring(at + 1, end) : "");
       boolean isWhole = !isLast || end == document.end() || text.charAt(end) == '\n';
       // dash loses a byte of a character that follows the beginning of the delimiter.
-      boolean isUnsafe = line.startsWith(delimiter) || !isWhole && delimiter.startsWith(line)
-          || delimiter.startsWith(line.replaceFirst("(?s)(?<=.)\\P{ASCII}.*", "")) && !delimiter.startsWith(line)
-          || document.stripsTabs() && line.startsWith("\t")
-          || i == 0 && isMisread(site, value);
+      boolean isUnsafe = line.startsWith(delimiter) || (!isWhole && delimiter.startsWith(line))
+          || (delimiter.startsWith(line.replaceFirst("(?s)(?<=.)\\P{ASCII}.*", "")) && !delimiter.startsWith(line))
+          || (document.stripsTabs() && line.startsWith("\t")) || (i == 0 && isMisread(site, value));
       // In a substitution, bash 4 joins the next line to one that ends with a backslash, escaped or not.
       lines[i] = (isUnsafe ? NOTHING : "") + escape.apply(lines[i]) + (line.endsWith("\\") ? NOTHING : "");
     }
@@ -194,7 +194,7 @@ final class Interpolation {
       case DOUBLE_QUOTES -> isBare(site, text) ? text : '"' + word(site, text) + '"';
       case QUOTED_DEFAULT -> {
         // A substitution drops the newlines at its end.
-        var lines = text.replaceFirst("\n+\\z", "");
+        var lines = text.replaceFirst("(?<!\n)\n+\\z", "");
         yield isBare(site, text)
             ? text
             : "$(printf %s " + word(site, lines) + ")" + ("\n" + NOTHING).repeat(text.length() - lines.length());
