@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="upg run" tests="5" failures="2" errors="0" skipped="1" time="95.000">
-  <testsuite name="Upgrade the store" timestamp="2026-11-21T14:02:11" tests="5" failures="2" errors="0" skipped="1" time="95.000">
+<testsuites name="upg run" tests="5" failures="2" errors="0" time="95.000">
+  <testsuite name="Upgrade the store" timestamp="2026-11-21T14:02:11" skipped="1" tests="5" failures="2" errors="0" time="95.000">
     <properties>
       <property name="run" value="20261121-140211-abcd"/>
       <property name="state" value="failed"/>

@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="upg run" tests="3" failures="0" errors="0" skipped="0" time="35.000">
-  <testsuite name="Upgrade the store" timestamp="2026-11-21T14:02:11" tests="3" failures="0" errors="0" skipped="0" time="35.000">
+<testsuites name="upg run" tests="3" failures="0" errors="0" time="35.000">
+  <testsuite name="Upgrade the store" timestamp="2026-11-21T14:02:11" skipped="0" tests="3" failures="0" errors="0" time="35.000">
     <properties>
       <property name="run" value="20261121-140211-abcd"/>
       <property name="state" value="succeeded"/>
