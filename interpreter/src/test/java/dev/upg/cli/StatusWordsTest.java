@@ -81,6 +81,23 @@ class StatusWordsTest extends CommandsInFolder {
     List.of(parts).forEach(part -> assertFalse(text.contains(part), part + " in\n" + text));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"in_window() or serves(node)", "not in_window() or not serves(node)", "serves(kv[1]) or serves(node)"})
+  void aGateThatHasNotPassedShowsNoServerUp(String condition) throws IOException {
+    var out = play(STOP + """
+        ## @gate node
+        probe serves(node: node) -> bool { return healthy(node) }
+        probe may_continue(node: node) -> bool { return %s }
+        foreach node in kv {
+          require serves(node)
+          halt(node)
+          require may_continue(node)
+          fail "can't start"
+        }
+        """.formatted(condition));
+    assertHas(out, "kv-1: may be down");
+  }
+
   @Test
   void aClosingCheckLeavesTheSummaryAlone() throws IOException {
     var out = play("""

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Collects the health checks that a run makes, so that they can be repeated at its end, and records which nodes they find up again. Thread-safe. */
@@ -35,6 +36,8 @@ final class HealthGates {
   /** The last time that each of the playbook's own conditions was checked. */
   private final Map<Span, Asked> conditions = new LinkedHashMap<>();
   private final Set<String> changed = new HashSet<>();
+  /** The nodes whose own gate has passed at its last call, and since their last change. */
+  private final Set<String> passed = ConcurrentHashMap.newKeySet();
   /** By node, the last condition that held there. */
   private final Map<String, Asked> held = new LinkedHashMap<>();
 
@@ -69,6 +72,14 @@ final class HealthGates {
           node -> run.ledger().verdicts().due(frame.place(), node, !isDue.equals(Value.bool(false))));
       return isDue;
     }
+    if (isNodeGate(function)) {
+      var nodes = new HashSet<>(new HealthCheck.Gate(function, arguments, call, frame).singledOut());
+      frame.node().filter(any -> nodes.isEmpty()).ifPresent(nodes::add);
+      passed.removeAll(nodes);
+      var result = body.get();
+      nodes.stream().filter(any -> HealthCheck.Gate.problem(result).isEmpty()).forEach(passed::add);
+      return result;
+    }
     if (!HealthCheck.Gate.isCallable(function, arguments)) {
       return body.get();
     }
@@ -97,8 +108,11 @@ final class HealthGates {
     boolean isMarked = term.reaches(function -> function.marks().isNodeGate());
     // The library marks its checks, and the call of a cluster gate records which nodes it covers.
     boolean isUnmarked = !frame.isInLibrary() && !term.reaches(HealthGates::isGate);
-    if (holds && (term.reaches(function -> function.marks().isNodeGate() && function.marks().covered().isEmpty())
-        || (isUnmarked && !frame.meaning(condition.span(), List::of).equals(ChangeMeaning.DISRUPTS)))) {
+    if (holds && term.reaches(HealthGates::isNodeGate)) {
+      // A condition can hold without calling its gate, or because that has failed.
+      isUp(frame, probed.stream().filter(passed::contains).collect(Collectors.toSet()),
+          frame.node().filter(passed::contains).isPresent(), true);
+    } else if (holds && isUnmarked && !frame.meaning(condition.span(), List::of).equals(ChangeMeaning.DISRUPTS)) {
       isUp(frame, probed, true, isMarked);
     }
     if (frame.shielded() || LookingParts.usesLambdas(condition, frame.environment())) {
@@ -140,6 +154,10 @@ final class HealthGates {
         .forEach(node -> run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.Kind.UP, node)));
   }
 
+  private static boolean isNodeGate(CheckedFunction function) {
+    return function.marks().isNodeGate() && function.marks().covered().isEmpty();
+  }
+
   private static boolean isGate(CheckedFunction function) {
     return function.marks().has(Mark.Kind.GATE);
   }
@@ -147,6 +165,7 @@ final class HealthGates {
   /** A check from before a change says nothing of the node after it, such as of a server that is stopped for good. */
   synchronized void changes(String node) {
     changed.add(node);
+    passed.remove(node);
     if (!run.stopping().isUndisturbed()) {
       held.remove(node);
     }
