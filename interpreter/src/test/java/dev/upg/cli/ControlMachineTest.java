@@ -183,7 +183,7 @@ final class ControlMachineTest {
   }
 
   private Session.Result upg(String... arguments) {
-    return new Session(home).run(arguments);
+    return new Session(home).with("UPG_LOCK_DIR", folder.toString()).run(arguments);
   }
 
   private Process mortal(String... arguments) throws IOException {
@@ -195,7 +195,7 @@ final class ControlMachineTest {
     var builder = new ProcessBuilder(line).directory(home.toFile()).redirectErrorStream(true)
         .redirectOutput(folder.resolve("output").toFile());
     // Where the lock of this machine's nodes is: the same place as for the runs in this process.
-    builder.environment().put("UPG_LOCK_DIR", home.toString());
+    builder.environment().put("UPG_LOCK_DIR", folder.toString());
     return builder.start();
   }
 

@@ -82,7 +82,8 @@ class StatusWordsTest extends CommandsInFolder {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"in_window() or serves(node)", "not in_window() or not serves(node)", "serves(kv[1]) or serves(node)"})
+  @ValueSource(strings = {"in_window() or serves(node)", "not in_window() or not serves(node)",
+      "serves(kv[1]) or serves(node)"})
   void aGateThatHasNotPassedShowsNoServerUp(String condition) throws IOException {
     var out = play(STOP + """
         ## @gate node

@@ -223,14 +223,16 @@ final class Trial implements AutoCloseable {
     }
   }
 
-  /** An early timeout only makes the run stop safely. The last attempt gets far longer, because its timeout is a violation. */
+  /** An early timeout only makes the run stop safely. The last attempt gets far longer, because its timeout is a violation. On a model, so do
+   * the attempts with all servers up: a recovery that the undisturbed run never needed must not use them up. */
   private void followWaits(RunEvent event, Map<Long, Integer> waits) {
     if (event instanceof RunEvent.WaitPolled poll) {
       int count = waits.merge(poll.id(), 1, Integer::sum);
       polls.merge(poll.condition(), count, Math::max);
+      boolean isPatient = remedy.compareTo(isModel ? Remedy.START_SERVERS : Remedy.REPAIR_DATA) >= 0;
       if (disaster.isPresent() && !is(TRANSPARENT)
           && count > (baseline().polls().getOrDefault(poll.condition(), 0) + SPARE_POLLS)
-              * (remedy == Remedy.REPAIR_DATA ? LAST_FACTOR : is(Set.of(Kind.SLOW)) ? SLOW_FACTOR : 1)) {
+              * (isPatient ? LAST_FACTOR : is(Set.of(Kind.SLOW)) ? SLOW_FACTOR : 1)) {
         servers.noticeFault();
         if (story.strikes() > 0) {
           clock.skip(poll.left());
