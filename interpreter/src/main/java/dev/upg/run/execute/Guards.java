@@ -22,7 +22,7 @@ final class Guards {
   Optional<Value> run(Statement.Guard guard, Frame frame) {
 
     var guarding = new Guarding(guard, frame, run);
-    gates.asked(guard.condition(), true, frame);
+    gates.guards(guard.condition(), frame);
     guarding.ask();
     var looking = guarding.lookInBackground();
     Optional<Value> returned;

@@ -96,8 +96,17 @@ final class HealthGates {
     return result;
   }
 
-  /** The result of a {@code wait until}, {@code require}, {@code ensure} or {@code guard}. */
+  /** A guard begins. It hasn't been evaluated yet, so it shows no server up. */
+  void guards(Expression condition, Frame frame) {
+    asked(condition, true, false, frame);
+  }
+
+  /** The result of a {@code wait until}, {@code require} or {@code ensure}. */
   void asked(Expression condition, boolean holds, Frame frame) {
+    asked(condition, holds, holds, frame);
+  }
+
+  private void asked(Expression condition, boolean holds, boolean hasHeld, Frame frame) {
     if (!LookingParts.looks(condition, frame.module()) || !frame.meaning(condition, true).suggestsUp()) {
       return;
     }
@@ -108,11 +117,11 @@ final class HealthGates {
     boolean isMarked = term.reaches(function -> function.marks().isNodeGate());
     // The library marks its checks, and the call of a cluster gate records which nodes it covers.
     boolean isUnmarked = !frame.isInLibrary() && !term.reaches(HealthGates::isGate);
-    if (holds && term.reaches(HealthGates::isNodeGate)) {
+    if (hasHeld && term.reaches(HealthGates::isNodeGate)) {
       // A condition can hold without calling its gate, or because that has failed.
       isUp(frame, probed.stream().filter(passed::contains).collect(Collectors.toSet()),
           frame.node().filter(passed::contains).isPresent(), true);
-    } else if (holds && isUnmarked && !frame.meaning(condition.span(), List::of).equals(ChangeMeaning.DISRUPTS)) {
+    } else if (hasHeld && isUnmarked && !frame.meaning(condition.span(), List::of).equals(ChangeMeaning.DISRUPTS)) {
       isUp(frame, probed, true, isMarked);
     }
     if (frame.shielded() || LookingParts.usesLambdas(condition, frame.environment())) {

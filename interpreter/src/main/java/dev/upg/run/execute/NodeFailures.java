@@ -9,6 +9,7 @@ import dev.upg.run.effect.Failure;
 import dev.upg.run.event.ClusterStatus.Option;
 import dev.upg.run.journal.Place;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,10 +72,10 @@ final class NodeFailures {
     return Stream.concat(last.stream(), tolerated.stream().filter(older -> !named.contains(older.node()))).toList();
   }
 
-  /** Keeps the option without which a resume would fail on one of them again. */
+  /** Keeps an option that leads past one of the failures, a needed one first. */
   static Failure failure(List<NodeFailure> failures) {
     var all = Failure.of(together(failures));
-    return failures.stream().flatMap(one -> one.failure().resumeOption().stream()).filter(Option::isNeeded).findFirst()
+    return failures.stream().flatMap(one -> one.failure().resumeOption().stream()).max(Comparator.comparing(Option::isNeeded))
         .map(all::resumable).orElse(all);
   }
 

@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Distinguishes the probes that only check something from those whose value a change can depend on. */
 final class Purposes {
@@ -41,10 +42,10 @@ final class Purposes {
     } else if (statement instanceof Statement.Let let) {
       boolean holdsNode = block.module().typeOf(let.name().span())
           .filter(type -> Types.holds(type, Type.NodeWith.class::isInstance)).isPresent();
-      purpose = new Purpose(block.place(), holdsNode ? Use.NODE : Use.VARIABLE);
+      purpose = new Purpose(block.place(), holdsNode ? Use.NODE : isPassedOn(let, statements.subList(index + 1, statements.size()), block.module()) ? Use.VARIABLE : Use.DECISION);
     } else {
       purpose = new Purpose(
-          isDecisive(statement, block) ? block.place() : position.place(), Use.ARGUMENT);
+          isDecisive(statement, block) ? block.place() : position.place(), statement instanceof Statement.If ? Use.DECISION : Use.ARGUMENT);
     }
     return block.at(position.serving(purpose));
   }
@@ -88,6 +89,20 @@ final class Purposes {
       }
     }
     return unused.isEmpty();
+  }
+
+  /** Whether a change makes a variable's value or can get it, other than by choosing a branch. */
+  private static boolean isPassedOn(Statement.Let let, List<Statement> later, CheckedModule module) {
+    var derived = new HashSet<>(Set.of(let.name().text()));
+    Predicate<Node> uses = part -> Children.any(part,
+        node -> node instanceof Expression.NameUse use && derived.contains(use.name()));
+    return changes(let, module) || later.stream().anyMatch(statement -> Children.any(statement, node -> {
+      if (node instanceof Statement.Let next && uses.test(next)) {
+        derived.add(next.name().text());
+      }
+      return (node instanceof Foreach || node instanceof Statement.With || node instanceof Statement.Return
+          || node instanceof Statement.Env || (node instanceof Expression && changes(node, module))) && uses.test(node);
+    }));
   }
 
   static boolean changes(Node part, CheckedModule module) {

@@ -35,7 +35,7 @@ record ReplacedMachines(RunServices run, Program program, Questions questions) {
     new TreeMap<>(run.hosts().addresses()).forEach((node, address) -> ledger.state().machine(node)
         .filter(any -> !ledger.isGivenUp(node))
         .ifPresent(before -> identify(before, address).filter(now -> !before.differences(now).isEmpty())
-            .ifPresent(now -> decide(before.replacedBy(now), now, finished.contains(node) ? List.of() : work(node)))));
+            .ifPresent(now -> decide(before.replacedBy(now), now, work(node, finished.contains(node))))));
   }
 
   private void decide(String text, Machine now, List<Place> work) {
@@ -60,13 +60,14 @@ record ReplacedMachines(RunServices run, Program program, Questions questions) {
     }
   }
 
-  /** The node's own items, and its changes outside the work on any node. Not its scopes, nor what the finished work on other nodes did there. */
-  private List<Place> work(String node) {
+  /** The node's own items, its changes outside the work on any node, and those that were interrupted there. Not its scopes, nor what the finished work on other nodes did there. */
+  private List<Place> work(String node, boolean isFinished) {
     var state = run.ledger().state();
+    var interrupted = state.open(Place.ROOT);
     return state.begun(Place.ROOT).stream()
         .filter(change -> change.node().equals(Optional.of(node)) && !change.key().isOfScope())
-        .map(Entry.Intent::key).filter(key -> state.node(key).isEmpty() || state.node(key).equals(node))
-        .map(key -> state.node(key).isEmpty() ? key : state.work(key))
+        .filter(change -> (!isFinished && List.of("", node).contains(state.node(change.key()))) || interrupted.contains(change))
+        .map(Entry.Intent::key).map(key -> state.node(key).equals(node) ? state.work(key) : key)
         .filter(place -> place.parent().items().stream().noneMatch(run.ledger().history()::isDone)).distinct().toList();
   }
 

@@ -54,7 +54,7 @@ final class KeptProbes {
       return true;
     }
     // A check that failed without probing has rejected a variable.
-    if (probe.isCheck() || (probe.isOutdated && look.is(Entry.Look.Use.VARIABLE)
+    if (probe.isCheck() || (probe.isOutdated && (look.is(Entry.Look.Use.VARIABLE) || look.is(Entry.Look.Use.DECISION))
         && tree.under(owner).stream().anyMatch(state -> state.check != null
             && state.check.gate().verdict() == Entry.Gate.Verdict.FAILED && state.check.gate().probes().isEmpty()))) {
       return false;
@@ -80,8 +80,16 @@ final class KeptProbes {
     boolean hasFailed = change.isIncomplete() && !change.isRepeated;
     boolean isRepeat = change.isRepeated
         || (hasFailed && change.change().filter(attempt -> attempt.intent.onResume().equals("rerun")).isPresent());
-    boolean keepsBranch = change.isIncomplete() && !hasFailed && change.place.isInBlockOf(look.key());
     boolean isInOwnFunction = !calls.isEmpty() && look.key().isUnder(calls.getLast());
+    boolean keepsBranch = (change.isIncomplete() && !hasFailed && change.place.isInBlockOf(look.key()))
+        || (isRepeat && isInOwnFunction && leadsToFailedCheck(look, calls.getLast()));
     return (isRepeat && isInOwnFunction && !keepsBranch && !look.is(Entry.Look.Use.NODE)) || (probesAgain && hasFailed);
+  }
+
+  /** Another branch might miss a health check that has failed, and leave the server down. */
+  private boolean leadsToFailedCheck(Entry.Look look, Place function) {
+    return look.is(Entry.Look.Use.DECISION) && tree.under(function).stream()
+        .anyMatch(state -> state.check != null && state.check.gate().verdict() == Entry.Gate.Verdict.FAILED
+            && state.check.gate().meaning().suggestsUp() && look.key().isSameBranch(state.place));
   }
 }

@@ -8,6 +8,8 @@ import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.Step;
 import dev.upg.run.journal.Step.Part;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The only rules by which something completed runs again.
@@ -173,12 +175,17 @@ record Reopening(PlaceTree tree) {
 
   private void voidAfter(Place place, int index) {
     var all = tree.all();
+    // A server that is started again needs its health check again, whatever has followed.
+    var health = tree.under(place).stream().flatMap(state -> state.attempts.stream()).map(attempt -> attempt.confirmedBy)
+        .filter(check -> check != null && tree.is(check, state -> state.check != null && state.check.gate().findsUp()))
+        .collect(Collectors.toSet());
+    Predicate<Place> isClosed = check -> !health.contains(check) && tree.isActedOn(check);
     for (var state : all) {
       var probe = state.probe;
       if (probe != null && !probe.isPinned && probe.index > index && dependsOn(probe.owner(), place)) {
         if (!probe.isCheck()) {
           probe.isOutdated = true;
-        } else if (!tree.isActedOn(probe.owner())) {
+        } else if (!isClosed.test(probe.owner())) {
           probe.isPinned = true;
           state.answer = null;
         }
@@ -187,7 +194,7 @@ record Reopening(PlaceTree tree) {
     for (var state : all) {
       var check = state.check;
       if (check != null && check.index() > index && dependsOn(state.place, place)
-          && !(check.held() && tree.isActedOn(state.place))) {
+          && !(check.held() && isClosed.test(state.place))) {
         state.doneAt = PlaceState.NEVER;
         if (check.held()) {
           state.check = null;

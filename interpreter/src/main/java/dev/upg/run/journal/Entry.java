@@ -130,8 +130,10 @@ public sealed interface Entry {
     public enum Use {
       /** Repeated unless a later change has completed. All probes of formats 1 and 2 count as this. */
       CHECK,
-      /** An argument, or the choice of a branch. */
+      /** An argument. In older journals, also the choice of a branch. */
       ARGUMENT,
+      /** The choice of a branch, or a variable that no change gets. */
+      DECISION,
       /** The value of a {@code let}, which all that it calls contributes to. */
       VARIABLE,
       /** The same, if the value holds a node. */

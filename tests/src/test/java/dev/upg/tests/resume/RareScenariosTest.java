@@ -52,6 +52,23 @@ final class RareScenariosTest {
         new Round(true, List.of(new Change(Change.Kind.MACHINE_REPLACED, 2)), false, List.of()));
   }
 
+  @Test
+  void aRestartThatARollbackRepeatsIsCheckedAgain() throws IOException {
+    play(statement(1, Kind.STEP, 0, Set.of(), statement(2, Kind.RESTART, -1, Set.of()),
+        statement(3, Kind.TRY, -1, Set.of(Option.RESCUE_FAILS), statement(4, Kind.WORK, 0, Set.of()))),
+        new Disaster(Disaster.Kind.FAILED_COMMAND, 4, 0, 0),
+        new Round(true, List.of(), false, List.of(new Disaster(Disaster.Kind.FAILED_START, Disaster.ANY, 0, 0))));
+  }
+
+  @Test
+  void aRepeatTakesTheBranchThatHasTheFailedCheck() throws IOException {
+    var branch = new Statement(4, Kind.BRANCH, 0, Set.of(), List.of(statement(5, Kind.RESTART, 2, Set.of(Option.RERUN))),
+        List.of(statement(6, Kind.WORK, 0, Set.of())));
+    play(statement(1, Kind.CALL, 0, Set.of(),
+        statement(2, Kind.NODES, 0, Set.of(), statement(3, Kind.WORK, 0, Set.of(Option.RERUN)), branch)),
+        new Disaster(Disaster.Kind.FAILED_START, 3, 0, 0), new Round(false, List.of(), false, List.of()));
+  }
+
   private static Statement statement(int id, Kind kind, int target, Set<Option> options, Statement... body) {
     return new Statement(id, kind, target, options, List.of(body), List.of());
   }
