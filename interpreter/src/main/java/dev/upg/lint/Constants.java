@@ -21,9 +21,18 @@ public final class Constants {
 
   /** The expression that a name stands for in the end; a parameter without a default stands for itself. */
   public Expression of(Expression expression) {
+    return of(expression, true);
+  }
+
+  /** The same, but every parameter stands for itself, since a run can set it. */
+  public Expression withoutDefaults(Expression expression) {
+    return of(expression, false);
+  }
+
+  private Expression of(Expression expression, boolean takesDefaults) {
     var value = expression;
     for (int depth = 0; depth < DEEPEST && value instanceof Expression.NameUse use; depth++) {
-      var next = Optional.ofNullable(lets.get(use.name())).or(() -> place.program()
+      var next = Optional.ofNullable(lets.get(use.name())).or(() -> place.program().filter(any -> takesDefaults)
           .map(program -> program.declaredParameters().get(use.name())).flatMap(parameter -> parameter.defaultValue()));
       if (next.isEmpty()) {
         break;

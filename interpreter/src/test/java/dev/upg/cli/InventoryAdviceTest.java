@@ -20,6 +20,7 @@ final class InventoryAdviceTest extends InProject {
       zookeeper | ZK=13 web=46                                                    | ZK
       redis     | redis-master=11 redis-slave=23 redis-sentinel=46                | redis-slave,redis-master
       cassandra | cassandra_seeds=13 cassandra_nodes=16                           | cassandra_nodes
+      kafka     | kafka_connect=13 kafka_exporter=46                              | GROUP
       cassandra | web=13 cache=46                                                 | GROUP
       """)
   void theHintNamesTheLikelyGroup(String database, String groups, String hint) throws IOException {

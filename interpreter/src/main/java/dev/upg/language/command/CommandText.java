@@ -6,7 +6,6 @@ import dev.upg.language.tree.TemplatePart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** The text of a {@code remote} or {@code probe}, and where each character of it stands in the playbook. */
 public final class CommandText {
@@ -45,10 +44,13 @@ public final class CommandText {
     return text.toString();
   }
 
-  /** The text with an ordinary word for each value put in. */
+  /** The text with an ordinary word or number for each value put in. */
   public String filled() {
     var filled = new StringBuilder();
-    text.chars().forEach(c -> filled.append(isHole((char) c) ? "x" : String.valueOf((char) c)));
+    for (int at = 0; at < text.length(); at++) {
+      char c = text.charAt(at);
+      filled.append(!isHole(c) ? c : script().site(at).context() == Site.Context.ARITHMETIC ? '1' : 'x');
+    }
     return filled.toString();
   }
 
@@ -89,17 +91,14 @@ public final class CommandText {
 
   /** The values that a second shell parses after the first has removed their quotes. */
   public List<TemplatePart.Hole> parsedAgain() {
-    var words = new ArrayList<ShellWord>();
-    for (var one : commands()) {
-      words.addAll(Wrappers.parsedAgain(one));
-      one.hereString().filter(word -> Wrappers.isInputScript(one, commands())).ifPresent(words::add);
-      if (List.of("echo", "printf").contains(one.program()) && Wrappers.isPipedToShell(one, commands())) {
-        words.addAll(one.arguments());
-      }
+    var found = new ArrayList<>(script().parsedAgain().chars().distinct().mapToObj(c -> hole((char) c))
+        .flatMap(Optional::stream).toList());
+    if (command.stdin().orElse(null) instanceof Expression.Template input
+        && new SecondShells(commands()).hasShellWithoutInput()) {
+      input.parts().stream().filter(TemplatePart.Hole.class::isInstance)
+          .forEach(part -> found.add((TemplatePart.Hole) part));
     }
-    return words.stream().flatMap(word -> IntStream.range(word.start(), Math.min(word.end(), text.length())).boxed())
-        .filter(at -> script().site(at).context().isUnquoted()).flatMap(at -> hole(text.charAt(at)).stream()).distinct()
-        .toList();
+    return found;
   }
 
   /** The same, with wrappers such as {@code sudo} replaced by what they run. */

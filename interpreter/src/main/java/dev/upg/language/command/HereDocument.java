@@ -15,7 +15,7 @@ public record HereDocument(ShellWord delimiter, boolean stripsTabs, int start, i
     return !delimiter.raw().equals(delimiter.text());
   }
 
-  public boolean contains(int position) {
-    return start <= position && position < end;
+  boolean isInputOf(ShellCommand command) {
+    return command.redirects().stream().anyMatch(redirect -> redirect.target().equals(delimiter));
   }
 }

@@ -61,7 +61,8 @@ public record Invocation(List<String> words, boolean isPolled) {
   }
 
   private static String input(ShellCommand command, Script script) {
-    return script.document(command).map(document -> document.input().text(script.text()).stripTrailing())
+    return script.documents().stream().filter(document -> document.isInputOf(command)).findFirst()
+        .map(document -> document.input().text(script.text()).stripTrailing())
         .or(() -> command.hereString().map(ShellWord::text)).orElse("");
   }
 

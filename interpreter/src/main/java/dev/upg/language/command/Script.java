@@ -2,9 +2,10 @@ package dev.upg.language.command;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** A text as a POSIX shell or bash reads it. Any text can be read: what isn't valid counts as words. */
@@ -22,6 +23,8 @@ public final class Script {
   final List<Nested> backquoted = new ArrayList<>();
   /** By the start of each word. */
   final Map<Integer, Excerpt> words = new HashMap<>();
+  /** The names of those that it defines. */
+  final Set<String> functions = new HashSet<>();
   int unknownFrom;
   private final int depth;
 
@@ -60,11 +63,6 @@ public final class Script {
     return documents;
   }
 
-  public Optional<HereDocument> document(ShellCommand command) {
-    return documents.stream().filter(document -> command.redirects().stream()
-        .anyMatch(redirect -> redirect.target().equals(document.delimiter()))).findFirst();
-  }
-
   public List<Nested> backquoted() {
     return backquoted;
   }
@@ -75,17 +73,39 @@ public final class Script {
    * @param fill replaces the interpolations in a word, as for {@link Invocation#in}
    */
   public List<Nested> passedOn(UnaryOperator<String> fill) {
-    var filled = commands.stream().map(command -> command.filled(fill)).toList();
-    var arguments = filled.stream().flatMap(command -> Wrappers.parsedAgain(command).stream()).toList();
+    var shells = new SecondShells(commands.stream().map(command -> command.filled(fill)).toList());
     var excerpts = new ArrayList<Excerpt>();
-    arguments.stream().filter(word -> word.raw().startsWith("\"") || word.raw().startsWith("'")).map(ShellWord::start)
-        .distinct().filter(words::containsKey).forEach(start -> excerpts.add(words.get(start)));
-    for (var command : filled) {
-      document(command).filter(document -> Wrappers.isInputScript(command, filled)
-          || document.input().text().matches("(?s)#!\\s*\\S*/(env +)?(ba|da|k|z)?sh\\s.*")
-          || arguments.stream().anyMatch(word -> word.start() < command.start() && command.end() < word.end()))
-          .ifPresent(document -> excerpts.add(document.input()));
+    shells.all().stream().flatMap(command -> SecondShells.arguments(command).stream())
+        .filter(word -> word.raw().startsWith("\"") || word.raw().startsWith("'")).map(ShellWord::start).distinct()
+        .filter(words::containsKey).forEach(start -> excerpts.add(words.get(start)));
+    for (var document : documents) {
+      var reader = shells.all().stream().filter(document::isInputOf).findFirst()
+          .filter(command -> !functions.contains(command.program()));
+      if (reader.map(shells::parsesInput).orElseGet(shells::hasShellWithoutInput)
+          || document.input().text().matches("(?s)#!\\s*\\S*/(env +)?(ba|da|k|z)?sh\\s.*")) {
+        excerpts.add(document.input());
+      }
     }
     return excerpts.stream().map(excerpt -> new Nested(excerpt, new Script(excerpt.text(), depth + 10, ""))).toList();
+  }
+
+  /** The characters that a second shell parses after this one has removed their quotes, also in the scripts that this one passes on. */
+  String parsedAgain() {
+    var shells = new SecondShells(commands);
+    var found = new StringBuilder();
+    for (var command : commands) {
+      var parsed = new ArrayList<>(SecondShells.arguments(command));
+      command.hereString().filter(word -> shells.parsesInput(command)).ifPresent(parsed::add);
+      if (List.of("echo", "printf").contains(command.program())
+          && (command.after() == ShellCommand.Joint.PIPE || command.substituted())
+          && shells.parsesOutput(command)) {
+        parsed.addAll(command.arguments());
+      }
+      parsed.stream().flatMap(word -> words.getOrDefault(word.start(), new Excerpt()).pieces().stream())
+          .filter(piece -> site(piece.start()).context().isUnquoted())
+          .forEach(piece -> found.append(piece.character()));
+    }
+    passedOn(word -> word).forEach(nested -> found.append(nested.script().parsedAgain()));
+    return found.toString();
   }
 }

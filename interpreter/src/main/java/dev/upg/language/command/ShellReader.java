@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Groups the tokens of a script, or of one substitution in it, into commands. */
 final class ShellReader {
@@ -51,6 +52,12 @@ final class ShellReader {
   }
 
   private void operator(String text) {
+    if (text.equals("\n") && words.isEmpty() && before == Joint.PIPE) {
+      return;
+    }
+    if (text.equals("(") && words.size() == 1) {
+      script.functions.add(words.getFirst().text());
+    }
     subshells += text.equals("(") ? 1 : 0;
     end(switch (text) {
       case "&&" -> Joint.AND;
@@ -88,13 +95,16 @@ final class ShellReader {
 
   private void argument(ShellWord word) {
     var program = words.getFirst().raw();
-    if (DECLARATIONS.contains(program)) {
-      assignment(word);
+    boolean isInteger = DECLARATIONS.contains(program) && assignment(word)
+        && words.stream().limit(3).anyMatch(option -> option.raw().matches("-[a-zA-Z]*i[a-zA-Z]*"));
+    if (inDoubleBrackets && words.getLast().raw().equals("=~")) {
+      IntStream.range(word.start(), word.end()).forEach(at -> scanner.misread(at, ".*[.+].*"));
     }
     // bash evaluates the operands of these as arithmetic, even in quotes.
     if (inDoubleBrackets && COMPARISON.matcher(word.raw()).matches()) {
       relabel(words.getLast(), Integer.MAX_VALUE, Context.ARITHMETIC);
-    } else if (program.equals("let") || (inDoubleBrackets && COMPARISON.matcher(words.getLast().raw()).matches())) {
+    } else if (isInteger || program.equals("let")
+        || (inDoubleBrackets && COMPARISON.matcher(words.getLast().raw()).matches())) {
       relabel(word, Integer.MAX_VALUE, Context.ARITHMETIC);
     }
     // Digits right before a redirection name a file descriptor, which is what `exec` wants.

@@ -3,6 +3,7 @@ package dev.upg.language.command;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Finds the commands that {@code sudo}, {@code sh -c}, {@code timeout} and the like run. */
@@ -16,25 +17,33 @@ final class Wrappers {
   private record Syntax(String valued, int operands) {}
 
   /** @param isScript whether a shell parses the words */
-  private record Wrapped(List<ShellWord> words, boolean isScript) {}
+  record Wrapped(List<ShellWord> words, boolean isScript) {}
 
   private static final int DEEPEST = 8;
   private static final Syntax PLAIN = new Syntax("", 0);
-  private static final Syntax SHELL = new Syntax("-o -eo -euo -euxo", 0);
-  private static final Set<String> SHELLS = Set.of("sh", "bash", "dash", "ksh", "zsh", "su", "runuser", "flock");
+  private static final Syntax SHELL = new Syntax("-o", 0);
+  static final Set<String> SHELLS = Set.of("sh", "bash", "dash", "ash", "ksh", "zsh", "$SHELL", "${SHELL}");
+  /** They pass the argument of {@code -c} to a shell. */
+  private static final Set<String> WITH_COMMAND = Set.of("su", "runuser", "flock", "sg", "script");
+  /** They run their arguments as a script. */
+  private static final Set<String> WITH_SCRIPT = Set.of("ssh", "eval", "watch");
+  /** Of what they run, only a shell or {@code ssh} is recognized. */
+  private static final Set<String> LAUNCHERS = Set.of("find", "nsenter", "unshare", "setpriv", "sshpass", "stdbuf",
+      "taskset",
+      "numactl");
   private static final Set<String> CONTAINERS = Set.of("docker", "podman", "docker-compose", "kubectl", "oc",
       "cephadm");
   private static final Syntax EXEC = new Syntax("-u --user -e --env -w --workdir -n --namespace -c", 1);
   private static final Map<String, Syntax> SYNTAX = Map.ofEntries(
       Map.entry("sudo", new Syntax("-u --user -g --group -p -C -D", 0)), Map.entry("doas", new Syntax("-u", 0)),
-      Map.entry("runuser", new Syntax("-u -g", 0)), Map.entry("env", new Syntax("-u -C", 0)),
+      Map.entry("runuser", new Syntax("-u -g -l -", 0)), Map.entry("env", new Syntax("-u -C", 0)),
       Map.entry("timeout", new Syntax("-s --signal -k --kill-after", 1)), Map.entry("nice", new Syntax("-n", 0)),
       Map.entry("ionice", new Syntax("-c -n", 0)), Map.entry("flock", new Syntax("-w -E", 1)),
       Map.entry("xargs", new Syntax("-n -I -P -L -d", 0)), Map.entry("chroot", new Syntax("", 1)),
       Map.entry("systemd-run", new Syntax("-u --unit -p --on-active", 0)),
       Map.entry("ssh", new Syntax("-i -o -p -l -J -F -b -c -E -L -R -S", 1)),
       Map.entry("nohup", PLAIN), Map.entry("setsid", PLAIN), Map.entry("exec", PLAIN), Map.entry("time", PLAIN),
-      Map.entry("eval", PLAIN), Map.entry("sh", SHELL), Map.entry("bash", SHELL), Map.entry("dash", SHELL),
+      Map.entry("eval", PLAIN), Map.entry("watch", new Syntax("-n", 0)),
       Map.entry("busybox", PLAIN));
 
   private Wrappers() {}
@@ -48,39 +57,8 @@ final class Wrappers {
     return inner.isEmpty() ? Stream.of(command) : inner.stream().flatMap(one -> unwrap(one, depth + 1));
   }
 
-  /** The arguments that a second shell parses. */
-  static List<ShellWord> parsedAgain(ShellCommand command) {
-    return layers(command, 0).map(Wrappers::wrapped).filter(wrapped -> wrapped.isScript).findFirst()
-        .map(Wrapped::words).orElse(List.of());
-  }
-
-  /**
-   * Whether a shell parses what the command reads, now or from the file that the command writes.
-   *
-   * @param all the commands of its script
-   */
-  static boolean isInputScript(ShellCommand command, List<ShellCommand> all) {
-    return layers(command, 0).anyMatch(one -> readsScript(one) || (List.of("cat", "tee").contains(one.program())
-        && (isPipedToShell(command, all) || Stream.concat(one.operands().stream(), one.redirects().stream()
-            .map(ShellCommand.Redirect::target)).anyMatch(file -> file.text().endsWith(".sh")))));
-  }
-
-  static boolean isPipedToShell(ShellCommand command, List<ShellCommand> all) {
-    return command.after() == ShellCommand.Joint.PIPE && all.stream()
-        .filter(next -> next.before() == ShellCommand.Joint.PIPE && next.start() > command.start()).findFirst()
-        .filter(next -> isInputScript(next, all)).isPresent();
-  }
-
-  private static boolean readsScript(ShellCommand command) {
-    var wrapped = wrapped(command);
-    return switch (command.program()) {
-      case "ssh", "su", "runuser", "sudo", "doas", "chroot" -> wrapped.words.isEmpty();
-      default -> SHELLS.contains(command.program()) && !wrapped.isScript
-          && (wrapped.words.isEmpty() || command.hasFlag('s'));
-    };
-  }
-
-  private static Stream<ShellCommand> layers(ShellCommand command, int depth) {
+  /** The command, and all that it runs. */
+  static Stream<ShellCommand> layers(ShellCommand command, int depth) {
     return Stream.concat(Stream.of(command),
         depth < DEEPEST ? inner(command).stream().flatMap(one -> layers(one, depth + 1)) : Stream.empty());
   }
@@ -97,13 +75,24 @@ final class Wrappers {
         .toList();
   }
 
-  private static Wrapped wrapped(ShellCommand command) {
+  static Wrapped wrapped(ShellCommand command) {
     var words = command.words();
     var program = command.program();
-    for (int i = 1; i < words.size() - 1; i++) {
+    if (SHELLS.contains(program)) {
+      var rest = rest(command, 1, SHELL);
+      boolean isScript = !rest.isEmpty()
+          && words.subList(1, words.size() - rest.size()).stream()
+              .anyMatch(word -> word.text().matches("-[a-z]*c[a-z]*"));
+      return new Wrapped(isScript ? rest.subList(0, 1) : rest, isScript);
+    }
+    for (int i = 1; i < words.size(); i++) {
       var word = words.get(i).text();
-      if (SHELLS.contains(program) && word.matches("-[a-z]*c|--command")) {
-        return new Wrapped(List.of(words.get(i + 1)), true);
+      if (WITH_COMMAND.contains(program) && word.matches("(?s)-[a-z]*c|--command(=.*)?")) {
+        return new Wrapped(words.stream().skip(word.contains("=") ? i : i + 1).limit(1).toList(), true);
+      }
+      if ((LAUNCHERS.contains(program) || (CONTAINERS.contains(program) && words.get(1).text().equals("run")))
+          && (SHELLS.contains(words.get(i).base()) || word.equals("ssh"))) {
+        return new Wrapped(words.subList(i, words.size()), false);
       }
       if (CONTAINERS.contains(program) && (word.equals("exec") || word.equals("shell"))) {
         int dashes = command.argument("--").map(words::indexOf).orElse(0);
@@ -113,7 +102,7 @@ final class Wrappers {
       }
     }
     var syntax = SYNTAX.get(program);
-    return new Wrapped(syntax == null ? List.of() : rest(command, 1, syntax), List.of("ssh", "eval").contains(program));
+    return new Wrapped(syntax == null ? List.of() : rest(command, 1, syntax), WITH_SCRIPT.contains(program));
   }
 
   private static List<ShellWord> rest(ShellCommand command, int from, Syntax syntax) {
@@ -128,8 +117,14 @@ final class Wrappers {
       if ((!word.matches("-.*|\\w+=\\S*") && operands-- == 0) || command.program().equals("eval")) {
         return words.subList(at, words.size());
       }
-      at += List.of(syntax.valued().split(" ")).contains(word) ? 2 : 1;
+      at += takesValue(word, List.of(syntax.valued().split(" "))) ? 2 : 1;
     }
     return List.of();
+  }
+
+  /** In {@code -iu kv} the value is the next word, and in {@code -ukv} it isn't. */
+  private static boolean takesValue(String option, List<String> valued) {
+    return valued.contains(option) || (option.matches("-[a-zA-Z]+") && IntStream.range(1, option.length())
+        .filter(at -> valued.contains("-" + option.charAt(at))).findFirst().orElse(0) == option.length() - 1);
   }
 }

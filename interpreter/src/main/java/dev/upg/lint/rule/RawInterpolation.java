@@ -33,7 +33,7 @@ final class RawInterpolation extends Rule {
 
   /** A text of the playbook itself, or one of a few that its type names. */
   static boolean isKnown(Expression value, Place at) {
-    var constant = new Constants(at, at.lets()).of(value);
+    var constant = new Constants(at, at.lets()).withoutDefaults(value);
     if (constant instanceof Expression.Conditional choice) {
       return isKnown(choice.then(), at) && isKnown(choice.otherwise(), at);
     }

@@ -24,7 +24,10 @@ public record DailyWindow(LocalTime start, LocalTime end, ZoneId zone) {
    * @throws IllegalArgumentException with the mistake, in words for the operator
    */
   public static DailyWindow parse(String text) {
-    var parts = TEXT.matcher(text);
+    var parts = TEXT.matcher(text.replaceFirst("(:\\d\\d)(?=[A-Z]{3}|[A-Z][a-z]{2})", "$1 "));
+    if (text.contains(",")) {
+      throw new IllegalArgumentException("it can have only one range of hours");
+    }
     if (!parts.matches()) {
       throw new IllegalArgumentException(text.matches("(?U)\\s*\\p{L}.*\\d:\\d.*")
           ? "it must start with a time, since a window applies to every day"

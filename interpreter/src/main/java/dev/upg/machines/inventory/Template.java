@@ -14,7 +14,9 @@ record Template(String text, boolean isSecret) {
       .compile("\\{\\{\\s*(?!(?:[tT]rue|[fF]alse|[nN]one)\\b)([a-zA-Z_]\\w*)\\s*\\}\\}");
 
   static Object orText(String text) {
-    return text.contains("{{") || text.contains("{%") ? new Template(text, false) : text;
+    return text.contains("{{") || text.contains("{%") || (text.contains("{#") && text.contains("#}"))
+        ? new Template(text, false)
+        : text;
   }
 
   /** The variable, if the template only names one. That needs no Jinja. */

@@ -21,6 +21,10 @@ final class LikelyGroups {
   /** Words for a part of one cluster, as in {@code kafka_controller}. */
   private static final String ROLES = "broker|controller|master|primary|leader|slave|replica|standby|follower|observer|seed";
 
+  /** Software that runs beside a database. */
+  private static final Pattern COMPANIONS = Pattern
+      .compile("(?i)connect|exporter|client|proxy|registry|mirror|backup|[-_](ui|rest)$");
+
   private LikelyGroups() {}
 
   /**
@@ -44,7 +48,9 @@ final class LikelyGroups {
     if (nodes.size() >= least) {
       return List.of(String.join(",", parts));
     }
-    var large = groups.keySet().stream().filter(name -> groups.getOrDefault(name, Set.of()).size() >= least).toList();
+    var large = groups.keySet().stream()
+        .filter(name -> !COMPANIONS.matcher(name).find() && groups.getOrDefault(name, Set.of()).size() >= least)
+        .toList();
     var similar = large.size() == 1 ? large : large.stream().filter(named::contains).toList();
     return similar.isEmpty() ? Spelling.nearest(wanted.toLowerCase(Locale.ROOT), large).stream().toList() : similar;
   }

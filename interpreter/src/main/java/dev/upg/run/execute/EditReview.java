@@ -63,8 +63,12 @@ final class EditReview {
         .forEach((item, changes) -> {
           var first = requests.entrySet().stream()
               .filter(request -> request.getKey().isUnder(item) && !request.getKey().isOfScope()).findFirst();
-          if (history.isDone(item) && first.isPresent() && different.containsAll(changes) && history.completed().noneMatch(change -> work(change.key()).equals(item) && !change.key().isOfScope() && !history.isEarlier(change.key())) && changes.stream()
-              .noneMatch(change -> edits.containsKey(change) && edits.get(change).what().equals(change.what()))) {
+          if (history.isDone(item) && first.isPresent() && different.containsAll(changes)
+              && history.completed()
+                  .noneMatch(change -> work(change.key()).equals(item) && !change.key().isOfScope()
+                      && !history.isEarlier(change.key()))
+              && changes.stream()
+                  .noneMatch(change -> edits.containsKey(change) && edits.get(change).what().equals(change.what()))) {
             changes.forEach(change -> edits.putIfAbsent(change, first.get().getValue()));
             replaced.addAll(changes);
           }

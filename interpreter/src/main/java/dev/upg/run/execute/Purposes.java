@@ -42,10 +42,16 @@ final class Purposes {
     } else if (statement instanceof Statement.Let let) {
       boolean holdsNode = block.module().typeOf(let.name().span())
           .filter(type -> Types.holds(type, Type.NodeWith.class::isInstance)).isPresent();
-      purpose = new Purpose(block.place(), holdsNode ? Use.NODE : isPassedOn(let, statements.subList(index + 1, statements.size()), block.module()) ? Use.VARIABLE : Use.DECISION);
+      purpose = new Purpose(block.place(),
+          holdsNode
+              ? Use.NODE
+              : isPassedOn(let, statements.subList(index + 1, statements.size()), block.module())
+                  ? Use.VARIABLE
+                  : Use.DECISION);
     } else {
       purpose = new Purpose(
-          isDecisive(statement, block) ? block.place() : position.place(), statement instanceof Statement.If ? Use.DECISION : Use.ARGUMENT);
+          isDecisive(statement, block) ? block.place() : position.place(),
+          statement instanceof Statement.If ? Use.DECISION : Use.ARGUMENT);
     }
     return block.at(position.serving(purpose));
   }

@@ -66,7 +66,8 @@ record ReplacedMachines(RunServices run, Program program, Questions questions) {
     var interrupted = state.open(Place.ROOT);
     return state.begun(Place.ROOT).stream()
         .filter(change -> change.node().equals(Optional.of(node)) && !change.key().isOfScope())
-        .filter(change -> (!isFinished && List.of("", node).contains(state.node(change.key()))) || interrupted.contains(change))
+        .filter(change -> (!isFinished && List.of("", node).contains(state.node(change.key())))
+            || interrupted.contains(change))
         .map(Entry.Intent::key).map(key -> state.node(key).equals(node) ? state.work(key) : key)
         .filter(place -> place.parent().items().stream().noneMatch(run.ledger().history()::isDone)).distinct().toList();
   }

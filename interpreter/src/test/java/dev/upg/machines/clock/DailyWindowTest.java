@@ -38,7 +38,7 @@ class DailyWindowTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"22:00 - 05:00 UTC", " 22:00–5:00  UTC ", "22:00\u00a0-05:00\u00a0UTC"})
+  @ValueSource(strings = {"22:00 - 05:00 UTC", "22:00-05:00UTC", " 22:00–5:00  UTC ", "22:00\u00a0-05:00\u00a0UTC"})
   void readsOtherSpellings(String text) {
     assertEquals("22:00-05:00 UTC", DailyWindow.parse(text).toString());
   }
@@ -46,6 +46,7 @@ class DailyWindowTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       22:00 UTC                | it needs two times with `-` between them
+      1:00-2:00,3:00-4:00 UTC  | it can have only one range of hours
       22:00-05:00              | it has no time zone
       22:00-05:00 berlin       | `berlin` isn't a time zone; write `Europe/Berlin`
       22:00-05:00 utc          | `utc` isn't a time zone; write `UTC`

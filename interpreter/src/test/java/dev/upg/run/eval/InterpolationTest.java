@@ -62,6 +62,23 @@ final class InterpolationTest {
       cat >start.sh <<'E'¶ls @¶E => a b => cat >start.sh <<'E'¶ls 'a b'¶E
       cat >f <<'E'¶#!/bin/sh¶ls @¶E => a b => cat >f <<'E'¶#!/bin/sh¶ls 'a b'¶E
       eval "$(cat <<'E'¶ls @¶E¶)" => a b => eval "$(cat <<'E'¶ls 'a b'¶E¶)"
+      (cd . && sh) <<E¶ls @¶E => a b => (cd . && sh) <<E¶ls 'a b'¶E
+      run() { sh; }; run <<E¶ls @¶E => a b => run() { sh; }; run <<E¶ls 'a b'¶E
+      { cat <<E¶ls @¶E¶} | sh => a b => { cat <<E¶ls 'a b'¶E¶} | sh
+      cat <<E |¶ls @¶E¶sh => a b => cat <<E |¶ls 'a b'¶E¶sh
+      sudo -iu kv <<E¶ls @¶E => a b => sudo -iu kv <<E¶ls 'a b'¶E
+      runuser -l kv <<E¶ls @¶E => a b => runuser -l kv <<E¶ls 'a b'¶E
+      nsenter -t 1 -m sh <<E¶ls @¶E => a b => nsenter -t 1 -m sh <<E¶ls 'a b'¶E
+      . /dev/stdin <<E¶ls @¶E => a b => . /dev/stdin <<E¶ls 'a b'¶E
+      $SHELL -euo pipefail <<E¶ls @¶E => a b => $SHELL -euo pipefail <<E¶ls 'a b'¶E
+      cat >kv.env <<E¶A=@¶E¶. ./kv.env => a b => cat >kv.env <<E¶A='a b'¶E¶. ./kv.env
+      sudo tee /etc/default/kv <<E¶A=@¶E => a b => sudo tee /etc/default/kv <<E¶A='a b'¶E
+      install -m 755 /dev/stdin a.sh <<E¶ls @¶E => a b => install -m 755 /dev/stdin a.sh <<E¶ls 'a b'¶E
+      cat <<E | cat - a.sh¶a=@¶E => a b => cat <<E | cat - a.sh¶a=a b¶E
+      sudo -iu kv psql <<E¶@¶E => a b => sudo -iu kv psql <<E¶a b¶E
+      cat >kv.conf <<E¶a=@¶E¶curl -s url | sh => a b => cat >kv.conf <<E¶a=a b¶E¶curl -s url | sh
+      while read a; do :; done <<E¶@¶E => a b => while read a; do :; done <<E¶a b¶E
+      [[ $a =~ ^@$ ]] => 1.2 => [[ $a =~ ^'1.2'$ ]]
       sh -c @ => a b => sh -c 'a b'
       """)
   void aValueIsWrittenForItsPlace(String template, String value, String expected) {
@@ -72,6 +89,7 @@ final class InterpolationTest {
   @CsvSource(delimiterString = "=>", quoteCharacter = '~', textBlock = """
       echo $((@ + 1)) => a[$(touch ran)] => a whole number
       echo $((2 * @)) => 1+1 => a whole number
+      declare -i x=@ => a[$(touch ran)] => a whole number
       ((x = @)) => x => a whole number
       [[ -n $x && 1 -lt @ ]] => a[$(touch ran)] => a whole number
       echo ${x:@} => a b => a whole number

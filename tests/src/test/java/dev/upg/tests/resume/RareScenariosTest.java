@@ -62,7 +62,8 @@ final class RareScenariosTest {
 
   @Test
   void aRepeatTakesTheBranchThatHasTheFailedCheck() throws IOException {
-    var branch = new Statement(4, Kind.BRANCH, 0, Set.of(), List.of(statement(5, Kind.RESTART, 2, Set.of(Option.RERUN))),
+    var branch = new Statement(4, Kind.BRANCH, 0, Set.of(),
+        List.of(statement(5, Kind.RESTART, 2, Set.of(Option.RERUN))),
         List.of(statement(6, Kind.WORK, 0, Set.of())));
     play(statement(1, Kind.CALL, 0, Set.of(),
         statement(2, Kind.NODES, 0, Set.of(), statement(3, Kind.WORK, 0, Set.of(Option.RERUN)), branch)),
