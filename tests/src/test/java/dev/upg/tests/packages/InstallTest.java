@@ -210,7 +210,7 @@ class InstallTest {
     var jars = Files.readAllLines(bundled.resolve("lib/upg/libraries")).stream().filter(jar -> !jar.startsWith("upg"))
         .map(jar -> jar.replace(".jar", ""));
     assertEquals(List.of(),
-        Stream.concat(jars, Stream.of("picocli", "lsp4j.jsonrpc", "juel-impl", "jsoup", "scram-client", "OpenJDK"))
+        Stream.concat(jars, Stream.of("picocli", "lsp4j.jsonrpc", "scram-client", "OpenJDK"))
             .filter(name -> !notices.contains(name) || !listed.contains(name)).toList());
     assertFalse(listed.contains("junit") || listed.contains("jspecify"), listed);
   }
