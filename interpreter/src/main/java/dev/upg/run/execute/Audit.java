@@ -23,7 +23,7 @@ record Audit(RunServices run, Bound bound, Questions questions) {
     var nodes = ledger.state().loopNodes(false);
     var removed = removed();
     var open = ledger.state().unfinished().stream()
-        .filter(item -> !ledger.isLeftOut(item)
+        .filter(item -> ledger.state().mayHaveChanged(item) && !ledger.isLeftOut(item)
             && item.itemNames().noneMatch(name -> ledger.isGivenUp(name) || removed.contains(name))
             && !(item.isRemoved() && (ledger.instructions().edited() == Entry.Edited.Choice.SKIP
                 || nodes.stream().anyMatch(node -> item.itemName().equals(Optional.of(node.name()))

@@ -16,6 +16,7 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.OpenScope;
+import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import java.io.IOException;
@@ -70,16 +71,17 @@ final class Decisions {
     while (true) {
       try {
         if (again) {
-          tryAgain(frame);
+          tryAgain(frame, frame.place());
         }
         return once.get();
       } catch (Failure failure) {
         if (!isAsked(statement, frame, failure)) {
           throw failure;
         }
+        var repeated = questions.harmful().outermost().orElse(frame.place());
         questions.harmful().leaveFor(true, () -> {
           switch (decide(statement, frame, failure)) {
-            case RETRY, GIVE_UP -> tryAgain(frame);
+            case RETRY, GIVE_UP -> tryAgain(frame, repeated);
             case SKIP -> {
             }
             case STOP -> throw failure.decided();
@@ -150,9 +152,9 @@ final class Decisions {
   }
 
   /** As if the run were resumed at this statement: what it finished isn't done again, and what was cut is settled. */
-  private void tryAgain(Frame frame) {
+  private void tryAgain(Frame frame, Place repeated) {
     try {
-      new InterruptedChanges(run, bound, questions, false).settle(ledger.state().open(frame.place()));
+      new InterruptedChanges(run, bound, questions, false).settle(ledger.state().open(repeated));
       ledger.verdicts().unsettle(frame.position());
       ledger.again(List.of(frame.position()));
     } catch (IOException e) {

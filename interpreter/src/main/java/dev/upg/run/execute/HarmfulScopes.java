@@ -3,6 +3,7 @@ package dev.upg.run.execute;
 import dev.upg.run.journal.Place;
 import dev.upg.run.state.Rerun;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -37,6 +38,11 @@ final class HarmfulScopes {
 
   boolean isHeld() {
     return held.get() != null;
+  }
+
+  /** The {@code with} that would be left. */
+  Optional<Place> outermost() {
+    return Optional.ofNullable(held.get()).map(Held::with);
   }
 
   /**

@@ -33,6 +33,8 @@ final class LoopOrder {
   private final List<Item> others = new ArrayList<>();
   /** Begun items that a check has left for later, and what was waited for there. */
   private final Map<Item, List<Place>> deferred = new HashMap<>();
+  /** Finished items that run again. They go before the others, but they are up, so they wait for room. */
+  private final Set<Item> reopened = new HashSet<>();
   private final Set<Item> undecided = new HashSet<>();
   private final Set<Value> last = new HashSet<>();
   private final boolean isResumed;
@@ -45,7 +47,11 @@ final class LoopOrder {
     this.isResumed = isResumed;
     var history = ledger.history();
     for (var item : left) {
-      (history.isStarted(item.place()) && !defer(item) ? begun : others).add(item);
+      if (history.isStarted(item.place()) && history.isReopened(item.place())) {
+        deferred.put(item, List.of());
+        reopened.add(item);
+      }
+      (history.isStarted(item.place()) && !reopened.contains(item) && !defer(item) ? begun : others).add(item);
     }
     var started = history.started(frame.place());
     begun.sort(Comparator.comparing((Item item) -> !history.isUnfinished(item.place()))
@@ -94,7 +100,8 @@ final class LoopOrder {
     last.clear();
     taken.stream().filter(item -> keys.getOrDefault(item, Value.bool(true)).equals(Value.bool(true)))
         .forEach(item -> last.add(item.value()));
-    var chosen = taken.stream().sorted(Comparator.comparing(keys::get, Comparator.nullsLast(Order::compare))).toList();
+    var chosen = taken.stream().sorted(Comparator.comparing((Item item) -> !reopened.contains(item))
+        .thenComparing(keys::get, Comparator.nullsLast(Order::compare))).toList();
     // What was waited for before other nodes were changed may no longer hold.
     chosen.stream().skip(begun.isEmpty() ? 1 : 0).filter(deferred::containsKey)
         .flatMap(item -> deferred.getOrDefault(item, List.of()).stream())

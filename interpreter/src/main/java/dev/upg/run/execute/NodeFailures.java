@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,6 +79,11 @@ final class NodeFailures {
     return failures.stream().flatMap(one -> one.failure().resumeOption().stream())
         .max(Comparator.comparing(Option::isNeeded))
         .map(all::resumable).orElse(all);
+  }
+
+  /** The same for the nodes that loops continued after. */
+  synchronized Optional<Option> option() {
+    return tolerated.isEmpty() ? Optional.empty() : failure(tolerated).resumeOption();
   }
 
   /** One failure for several nodes: the first in full, of the others what failed. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Work belongs to a machine. Before a resume, this finds the nodes that are other machines now, and has the operator decide. */
 record ReplacedMachines(RunServices run, Program program, Questions questions) {
@@ -64,11 +65,13 @@ record ReplacedMachines(RunServices run, Program program, Questions questions) {
   private List<Place> work(String node, boolean isFinished) {
     var state = run.ledger().state();
     var interrupted = state.open(Place.ROOT);
-    return state.begun(Place.ROOT).stream()
+    var own = state.unfinished().stream().filter(item -> !isFinished && state.node(item).equals(node)).map(state::work);
+    var changed = state.begun(Place.ROOT).stream()
         .filter(change -> change.node().equals(Optional.of(node)) && !change.key().isOfScope())
         .filter(change -> (!isFinished && List.of("", node).contains(state.node(change.key())))
             || interrupted.contains(change))
-        .map(Entry.Intent::key).map(key -> state.node(key).equals(node) ? state.work(key) : key)
+        .map(Entry.Intent::key).map(key -> state.node(key).equals(node) ? state.work(key) : key);
+    return Stream.concat(changed, own)
         .filter(place -> place.parent().items().stream().noneMatch(run.ledger().history()::isDone)).distinct().toList();
   }
 

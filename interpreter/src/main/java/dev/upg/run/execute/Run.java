@@ -149,7 +149,8 @@ public final class Run implements Stoppable {
           .map(Map.Entry::getKey).toList();
       // Several nodes that are unreachable at once are more likely cut off than dead.
       options = Stream
-          .concat(failure.resumeOption().stream(), lost.stream().filter(any -> lost.size() == 1).map(Option::givingUp))
+          .concat(failure.resumeOption().or(nodeFailures::option).stream(),
+              lost.stream().filter(any -> lost.size() == 1).map(Option::givingUp))
           .toList();
       failed(nodeFailures.beside(failure.diagnostic()));
       return Outcome.FAILED;

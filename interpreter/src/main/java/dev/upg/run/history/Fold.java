@@ -70,6 +70,7 @@ final class Fold {
       }
       case Entry.Done done -> {
         tree.at(done.place()).doneAt = index;
+        tree.at(done.place()).wasDone = true;
         ended(done.place());
       }
       case Entry.Rescued rescued -> {
@@ -115,6 +116,7 @@ final class Fold {
       var place = around.place;
       around.sent++;
       around.isCleanedUp = false;
+      around.wasDone = false;
       // Work that a check, or restoring, repeats as needed can't be left half done.
       around.isUnfinished |= place.isItem() && !place.isOfScope() && !key.after(place.depth()).isIn(Part.LEAVE)
           && intent.within().filter(place::isUnder).isEmpty();

@@ -280,6 +280,11 @@ public final class History {
     return tree.is(item, state -> state.sent > 0);
   }
 
+  /** Whether an item had completed, and is to run again. */
+  public synchronized boolean isReopened(Place item) {
+    return tree.is(item, state -> state.wasDone && !state.isDone());
+  }
+
   /** Those items of a loop, in the order of their first changes. */
   public synchronized List<Place> started(Place loop) {
     return tree.find(loop).stream().flatMap(state -> state.children().stream())

@@ -69,6 +69,8 @@ final class PlaceState {
   boolean isRepeated;
   /** The same without a rollback, until it completes. */
   boolean isPendingRepeat;
+  /** It has completed once, and no change has begun in it since. */
+  boolean wasDone;
   /** It was rolled back while its result was unknown, so that result won't count. */
   boolean isUndone;
   /** It failed, and runs again with the values of its first attempt. */

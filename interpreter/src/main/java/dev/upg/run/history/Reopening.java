@@ -152,7 +152,7 @@ record Reopening(PlaceTree tree) {
     reopen(item);
   }
 
-  /** The changes under a place run again, and so do the checks after them, unless a change that stays has followed. */
+  /** The changes under a place run again, and so do the checks after them, unless a change that stays has followed and they didn't confirm them. */
   private void repeat(Place place, boolean isRollback) {
     var first = firstResult(place);
     for (var state : tree.under(place)) {

@@ -87,6 +87,11 @@ public final class RunState {
     return attempts(place).filter(attempt -> !attempt.isVoid).map(attempt -> attempt.intent).toList();
   }
 
+  /** Whether a change under a place still counts, or was skipped. */
+  public synchronized boolean hasUndropped(Place place) {
+    return attempts(place).anyMatch(attempt -> !attempt.isVoid || attempt.outcome == Change.Outcome.SKIPPED);
+  }
+
   /** The nodes that changes under a place may have reached. */
   public synchronized Set<String> changedNodes(Place place) {
     return attempts(place).filter(ChangeAttempt::wasSent).flatMap(attempt -> attempt.intent.node().stream())

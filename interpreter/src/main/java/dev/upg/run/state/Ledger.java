@@ -184,7 +184,8 @@ public final class Ledger {
 
   /** The same for a rollback, unless an earlier process has already recorded what that undid. */
   boolean hasRolledBack(Position branch) {
-    return mayHaveChanged(branch) || (hasChanged(branch) && verdicts.isRollbackCut(branch));
+    return (mayHaveChanged(branch) && state.hasUndropped(branch.place()))
+        || (hasChanged(branch) && verdicts.isRollbackCut(branch));
   }
 
   /** Whether this process may have changed something on the way to a place, or in a loop below it. */

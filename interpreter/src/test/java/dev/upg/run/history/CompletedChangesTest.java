@@ -126,12 +126,14 @@ final class CompletedChangesTest {
 
   /** The change after it may have made it false, and isn't repeated. */
   @Test
-  void aCheckThatALaterChangeHasActedOnIsNotRepeated() {
+  void ofTheChecksThatALaterChangeHasActedOnOnlyTheOneThatConfirmedARepeatedChangeIsRepeated() {
     changed("0#0");
     held("1");
-    changed("2#0");
+    held("2");
+    changed("3#0");
     entries.add(new Entry.Dropped(AT, Place.parse("0#0"), Reason.IN_DOUBT));
-    assertEquals(Optional.of(Entry.Gate.Verdict.HELD), History.of(entries).verdict(Place.parse("1")));
+    assertEquals(Optional.empty(), History.of(entries).verdict(Place.parse("1")));
+    assertEquals(Optional.of(Entry.Gate.Verdict.HELD), History.of(entries).verdict(Place.parse("2")));
   }
 
   /** Nobody knows its end, and it may be at work still: that is found out first. */

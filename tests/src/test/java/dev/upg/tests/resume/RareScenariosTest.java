@@ -70,12 +70,44 @@ final class RareScenariosTest {
         new Disaster(Disaster.Kind.FAILED_START, 3, 0, 0), new Round(false, List.of(), false, List.of()));
   }
 
+  @Test
+  void aRetryOutsideAHarmfulScopeFirstSettlesAllThatWasInterruptedInIt() throws IOException {
+    play(statement(1, Kind.SCOPE, 0, Set.of(Option.HARMFUL),
+        statement(2, Kind.TRY, 0, Set.of(Option.RESCUE_FAILS), statement(3, Kind.WORK, 0, Set.of()))),
+        List.of(new Disaster(Disaster.Kind.OUTAGE_AFTER_EFFECT, 3, 0, 0),
+            new Disaster(Disaster.Kind.RETRY, Disaster.START, 0, 0)));
+  }
+
+  @Test
+  void anItemWhoseOnlyChangeWasRestoredNeedNotBeReachedAgain() throws IOException {
+    play(
+        statement(1, Kind.BRANCH, -1, Set.of(Option.LEADER),
+            statement(2, Kind.NODES, 0, Set.of(), statement(3, Kind.SCOPE, 0, Set.of()))),
+        new Disaster(Disaster.Kind.FAILED_COMMAND, 3, 0, 0),
+        new Round(true, List.of(new Change(Change.Kind.LEADER_MOVED, 3)), false, List.of()));
+  }
+
+  @Test
+  void finishedNodesThatStartOverWaitForRoom() throws IOException {
+    var restart = statement(4, Kind.RESTART, 3, Set.of(), statement(5, Kind.WORK, 3, Set.of()));
+    play(
+        statement(6, Kind.STEP, 0, Set.of(),
+            statement(1, Kind.NODES, 0, Set.of(), statement(2, Kind.WORK, 0, Set.of())),
+            statement(3, Kind.NODES, 0, Set.of(Option.PARALLEL), restart)),
+        new Disaster(Disaster.Kind.FAILED_COMMAND, 4, 5, 0),
+        new Round(true, List.of(new Change(Change.Kind.COMMANDS_REPLACED, 0)), false, List.of()));
+  }
+
   private static Statement statement(int id, Kind kind, int target, Set<Option> options, Statement... body) {
     return new Statement(id, kind, target, options, List.of(body), List.of());
   }
 
   private void play(Statement statement, Disaster disaster, Round... rounds) throws IOException {
-    var story = new Story(3, 2, List.of(), List.of(disaster), List.of(rounds), false);
+    play(statement, List.of(disaster), rounds);
+  }
+
+  private void play(Statement statement, List<Disaster> disasters, Round... rounds) throws IOException {
+    var story = new Story(3, 2, List.of(), disasters, List.of(rounds), true);
     assertEquals(Optional.empty(),
         Trial.play(new Upg(directory), new Scenario(new Playbook(List.of(statement)), story)).violation());
   }
