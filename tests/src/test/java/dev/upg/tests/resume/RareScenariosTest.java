@@ -89,12 +89,13 @@ final class RareScenariosTest {
 
   @Test
   void finishedNodesThatStartOverWaitForRoom() throws IOException {
-    var restart = statement(4, Kind.RESTART, 3, Set.of(), statement(5, Kind.WORK, 3, Set.of()));
+    var restart = statement(4, Kind.RESTART, 3, Set.of(), statement(5, Kind.WORK, 3, Set.of()),
+        statement(7, Kind.LOCAL, 3, Set.of(Option.PAUSE)));
     play(
         statement(6, Kind.STEP, 0, Set.of(),
             statement(1, Kind.NODES, 0, Set.of(), statement(2, Kind.WORK, 0, Set.of())),
             statement(3, Kind.NODES, 0, Set.of(Option.PARALLEL), restart)),
-        new Disaster(Disaster.Kind.FAILED_COMMAND, 4, 5, 0),
+        new Disaster(Disaster.Kind.FAILED_COMMAND, 4, 4, 0),
         new Round(true, List.of(new Change(Change.Kind.COMMANDS_REPLACED, 0)), false, List.of()));
   }
 
