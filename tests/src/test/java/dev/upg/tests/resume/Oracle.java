@@ -122,7 +122,7 @@ final class Oracle {
                 && loop.all().anyMatch(it -> it.id() == request.statement() && !it.has(Option.DUPLICATES)))
             .collect(Collectors.partitioningBy(request -> request.time() > time.getAsInt()));
         work.get(false).stream()
-            .filter(old -> loop.kind() == Statement.Kind.NODES && !work.get(true).isEmpty()
+            .filter(old -> loop.kind() == Statement.Kind.NODES && !node.dead && !work.get(true).isEmpty()
                 && work.get(true).stream()
                     .noneMatch(again -> again.verb().equals(old.verb()) && again.key().equals(old.key())))
             .findFirst().ifPresent(old -> {
