@@ -76,8 +76,11 @@ public final class Script {
     var shells = new SecondShells(commands.stream().map(command -> command.filled(fill)).toList());
     var excerpts = new ArrayList<Excerpt>();
     shells.all().stream().flatMap(command -> SecondShells.arguments(command).stream())
-        .filter(word -> word.raw().startsWith("\"") || word.raw().startsWith("'")).map(ShellWord::start).distinct()
-        .filter(words::containsKey).forEach(start -> excerpts.add(words.get(start)));
+        .map(ShellWord::start).distinct().filter(words::containsKey).map(words::get)
+        // A value outside the quotes is a part of that script's code.
+        .filter(word -> word.pieces().stream()
+            .noneMatch(piece -> CommandText.isHole(piece.character()) && site(piece.start()).context().isUnquoted()))
+        .forEach(excerpts::add);
     for (var document : documents) {
       var reader = shells.all().stream().filter(document::isInputOf).findFirst()
           .filter(command -> !functions.contains(command.program()));

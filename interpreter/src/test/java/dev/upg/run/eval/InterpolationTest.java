@@ -79,6 +79,7 @@ final class InterpolationTest {
       cat >kv.conf <<E¶a=@¶E¶curl -s url | sh => a b => cat >kv.conf <<E¶a=a b¶E¶curl -s url | sh
       while read a; do :; done <<E¶@¶E => a b => while read a; do :; done <<E¶a b¶E
       [[ $a =~ ^@$ ]] => 1.2 => [[ $a =~ ^'1.2'$ ]]
+      sh -c 'cd /; '@ => a b => sh -c 'cd /; ''a b'
       sh -c @ => a b => sh -c 'a b'
       """)
   void aValueIsWrittenForItsPlace(String template, String value, String expected) {
