@@ -39,9 +39,14 @@ record SecondShells(List<ShellCommand> all) {
   /** Such a shell reads what a function or a group of commands around it is given, or what a group before it prints. */
   boolean hasShellWithoutInput() {
     return IntStream.range(0, all.size())
-        .anyMatch(i -> all.get(i).redirects().stream().noneMatch(redirect -> redirect.operator().contains("<"))
+        .anyMatch(i -> !hasInput(all.get(i))
             && (i == 0 || all.get(i).before() != Joint.PIPE || all.get(i - 1).after() != Joint.PIPE)
-            && Wrappers.layers(all.get(i), 0).anyMatch(SecondShells::readsScript));
+            && Wrappers.layers(all.get(i), 0).anyMatch(one -> readsScript(one) && !hasInput(one)
+                && (one.before() != Joint.PIPE || all.get(i).before() == Joint.PIPE)));
+  }
+
+  private static boolean hasInput(ShellCommand command) {
+    return command.redirects().stream().anyMatch(redirect -> redirect.operator().contains("<"));
   }
 
   /** The files into which the command copies its input. */

@@ -80,6 +80,7 @@ final class InterpolationTest {
       while read a; do :; done <<E¶@¶E => a b => while read a; do :; done <<E¶a b¶E
       [[ $a =~ ^@$ ]] => 1.2 => [[ $a =~ ^'1.2'$ ]]
       sh -c 'cd /; '@ => a b => sh -c 'cd /; ''a b'
+      cat <<E¶@¶E¶sh -c 'ls | sh; sh <f' => a b => cat <<E¶a b¶E¶sh -c 'ls | sh; sh <f'
       sh -c @ => a b => sh -c 'a b'
       """)
   void aValueIsWrittenForItsPlace(String template, String value, String expected) {

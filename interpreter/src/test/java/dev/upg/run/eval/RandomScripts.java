@@ -58,7 +58,7 @@ final class RandomScripts {
       case 4 -> matching();
       case 5 -> number();
       case 6 -> value().between("printf %s ", any(">&1", "</dev/null"));
-      case 7 -> document(lines(() -> random.nextBoolean() ? value() : text("$x", "`", "\\", "'", "\"", "E", "k = ")),
+      case 7 -> document(lines(() -> random.nextBoolean() ? value() : text("$x", "`", "\\n", "'", "\"", "E", "k = ")),
           true, "cat");
       case 8 -> document(lines(() -> expanded(depth, true)), false, "cat");
       case 9 -> script(depth - 1).then(script(depth - 1));
