@@ -30,7 +30,7 @@ class DolphindbServiceTest {
       systemd.set("host-1", "unit=controller");
       assertFails(upgrade.run("upgrade.upg", Map.of()), "`unit` is ambiguous on host-1");
       systemd.set("host-1", "controller_unit=controller agent_unit=controller");
-      assertFails(upgrade.run("check.upg", Map.of()), "the unit controller on host-1 doesn't run the agent");
+      assertFails(upgrade.run("check.upg", Map.of()), "host-1: the unit controller doesn't run the agent");
       systemd.set("host-1", "container=dolphindb");
       assertFails(upgrade.run("check.upg", Map.of()), "`container` is set on host-1");
       systemd.set("host-1", "controller_unit=controller agent_unit=agent");

@@ -31,7 +31,7 @@ class OpenmldbServiceTest {
       addUnit(upgrade, systemd, "nameserver");
       systemd.set("apiserver-1", "unit=nameserver");
       assertFails(upgrade.run("apiserver.upg", Map.of()),
-          "the unit nameserver on apiserver-1 doesn't run the apiserver");
+          "apiserver-1: the unit nameserver doesn't run the apiserver");
       systemd.set("apiserver-1", "unit=apiserver");
       assertFails(upgrade.run("apiserver.upg", Map.of("mon", "yes")), "can't be started under `mon`");
       assertEquals(List.of(), systemd.calls());

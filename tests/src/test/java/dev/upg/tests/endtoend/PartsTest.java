@@ -158,7 +158,7 @@ class PartsTest {
 
   @Test
   void roomIsWantedOnTheCollectorToo() throws IOException {
-    var little = "collector-1 has less than 1000TiB free in ";
+    var little = "collector-1: has less than 1000TiB free in ";
     try (var upgrade = new Upgrade(PLAYBOOKS.resolve("collector.upg"), PracticeShape.USUAL)) {
       var alone = upgrade.run(Map.of("room", "1000TiB"));
       assertTrue(alone.failure().title().startsWith("preflight failed, nothing was changed: " + little),

@@ -64,7 +64,7 @@ final class PegasusJobsTest extends PegasusAdvice {
     Files.writeString(config(NODE), edited);
     var back = quoted(fails(run("upgrade.upg", "--set", "version=2.4.0", "--set", "archive=", "--set",
         "install_command=true"), "newer than 2.4.0"), "2.4.0: use");
-    fails(run(back, "--set", "version=2.3.0", "--set", "archive="), "the earlier version on replica-2 is 2.4.0");
+    fails(run(back, "--set", "version=2.3.0", "--set", "archive="), "replica-2: the earlier version is 2.4.0");
     succeeds(run(back, "--set", "version=2.4.0", "--set", "archive="));
     assertTrue(cluster.now().nodes().stream().allMatch(node -> node.version().equals("2.4.0") && node.running()));
     assertEquals(edited, Files.readString(config(NODE)));

@@ -48,8 +48,8 @@ final class PegasusServiceTest extends PegasusAdvice {
     systemd.set(NODE, "unit=pegasus@meta");
     systemd.set("collector-1", "unit=other");
     var wrong = cluster.run(Map.of());
-    for (var finding : List.of("the unit pegasus@meta on replica-2 doesn't run the replica server from",
-        "the unit other is not running on collector-1")) {
+    for (var finding : List.of("replica-2: the unit pegasus@meta doesn't run the replica server from",
+        "collector-1: the unit other is not running")) {
       assertTrue(wrong.failure().toString().contains(finding), wrong::toString);
     }
     assertEquals(List.of(), wrong.changes());

@@ -91,7 +91,7 @@ class ReleaseTest {
   @Test
   void pegasusGetsAnImage() throws Exception {
     try (var upgrade = new Upgrade(Upgrade.playbook("simplified.upg"), PracticeShape.USUAL)) {
-      assertFails(upgrade.run(IMAGE), "has no container in the inventory, which `image` requires");
+      assertFails(upgrade.run(IMAGE), "has no container in the inventory");
       var systemd = upgrade.systemd();
       for (var node : PEGASUS) {
         var machine = upgrade.machine(node);

@@ -73,7 +73,7 @@ class CassandraFilesTest {
       printf 'dc=dc1\\nrack=rack1\\n' > conf/cassandra-rackdc.properties                       | []
       printf 'dc=dc1\\nrack=b\\n' > conf/cassandra-rackdc.properties                           | would lose conf/cassandra-rackdc.properties on
       touch conf/.keystore conf/kept conf-5.0.2/kept                                           | would lose conf/.keystore on
-      touch lib/cassandra-ldap-4.1.jar                                                         | would remove lib/cassandra-ldap-4.1.jar on
+      touch lib/cassandra-ldap-4.1.jar                                                         | would remove lib/cassandra-ldap-4.1.jar. Add
       echo "# export JAVA_HOME=$PWD/jdk1.8" >> start                                           | []
       echo "export JAVA_HOME='$PWD/jdk1.8'" >> start                                           | jdk1.8/bin/java`, which is Java 8
       echo "JAVA_HOME=$PWD/removed true" >> start                                              | removed/bin/java`, which doesn't run

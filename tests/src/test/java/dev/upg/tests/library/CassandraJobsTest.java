@@ -82,7 +82,7 @@ class CassandraJobsTest {
     install("");
     shell(
         "mkdir -p .packages/old-1/lib; touch .packages/old-1/lib/apache-cassandra-4.1.6.jar; echo old-1 > .packages/previous");
-    assertEquals(List.of("", "", "the earlier version on host-1 is 4.1.6",
+    assertEquals(List.of("", "", "host-1: the earlier version is 4.1.6",
         "host-1 has 4.1.7, whose data files 4.0.13 may not read", "host-1 has 4.1.7, which is older than 4.1.8"),
         MACHINE.said(home,
             """

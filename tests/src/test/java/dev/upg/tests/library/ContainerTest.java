@@ -70,14 +70,14 @@ class ContainerTest {
     node.file("after-stop", RUNNING + 0);
     node.file("breaks", "Cannot connect to the Docker daemon");
     assertContains("can't read the container kv on host-1: docker: Cannot connect", node.run("server.stop()"));
-    assertContains("found no container kv on host-1 (docker: Cannot connect",
+    assertContains("host-1: found no container kv (docker: Cannot connect",
         node.run("say server.control_findings()[0]"));
   }
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      State=running Temporary=true     | stopping the container kv on host-1 would delete it
-      State=running Manager=kv.service | runs under systemd: set its unit, kv.service,
+      State=running Temporary=true     | host-1: stopping the container kv would delete it
+      State=running Manager=kv.service | runs under systemd. Set its unit, kv.service,
       State=running Task=kv-0          | belongs to Kubernetes or Swarm
       State=paused                     | is paused
       State=running                    | Docker doesn't record how it was created

@@ -96,7 +96,7 @@ final class DistributionTest {
               let release = service.release([server], wanted, packages: ["kv"])
               say "${release.version} ${release.packages[0].packages[0].to}"
             }"""));
-    assertFails("host-1 finds no kv 1.2.3-1~deb12u1, only 5:1.2.30-1PGDG.rhel9, " + NEW + ", " + OLD,
+    assertFails("host-1: finds no kv 1.2.3-1~deb12u1, only 5:1.2.30-1PGDG.rhel9, " + NEW + ", " + OLD,
         upgrade(repository, "1.2.3-1~deb12u1"));
     assertFails("no node has the package kw installed",
         run(repository, "let release = service.release([server], \"newest\", packages: [\"kv\", \"kw\"])"));
@@ -133,10 +133,10 @@ final class DistributionTest {
     repository.run("publish kv " + NEW + " missing-library");
     assertFails("missing-library", upgrade(repository, "newest"));
     repository.run("publish kv 5:1.2.3-2; hold kv");
-    assertFails("kv is held at " + OLD + " on host-1: lift the hold to install 5:1.2.3-2",
+    assertFails("host-1: kv is held at " + OLD + ". Lift the hold to install 5:1.2.3-2",
         upgrade(repository, "newest"));
     repository.run("mv repository gone");
-    assertFails("can't refresh the package lists of host-1", upgrade(repository, "newest"));
+    assertFails("host-1: can't refresh the package lists", upgrade(repository, "newest"));
     assertEquals(List.of("true"), run(repository, "say \"${server.running()}\""));
     assertEquals(1, starts().size());
   }

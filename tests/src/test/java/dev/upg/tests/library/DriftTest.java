@@ -60,8 +60,8 @@ class DriftTest {
   void theDefaultStartMustNotLoseAVariable(String name, String environment, String script, String lost)
       throws IOException {
     Files.writeString(home.resolve("env.sh"), script + "\n");
-    var expected = "kv on host-1 was started with " + lost
-        + ", which a restart would lose: set `start_command` in the inventory";
+    var expected = "host-1: kv was started with " + lost
+        + ", which a restart would lose. Set `start_command` in the inventory";
     assertEquals(List.of(lost == null ? "" : expected), started(environment, "main",
         "say server.default_start_findings([\"HEAP\", \"PATH\"], [\"env.sh\", \"missing.sh\"], [\"-Xmx1G\"]).join(\"\")"));
   }

@@ -255,7 +255,7 @@ class KafkaChangesTest {
     try (var port = start("", "")) {
       assertEquals("", kafka.findings("cluster.upgrade_findings(" + release("3.9.1") + ", 1B)"), port::toString);
       var rollback = "cluster.preflight(service.Rollout(service.rollback(cluster.processes(), \"3.9.1\"))); say \"passed\"";
-      assertContains("n1 has no earlier version in", kafka.run(rollback));
+      assertContains("n1: has no earlier version in", kafka.run(rollback));
       kafka.file(".packages/previous", "old-1\n");
       kafka.file(".packages/old-1/libs/kafka_2.13-3.9.1.jar", "");
       assertEquals("passed", kafka.run(rollback));

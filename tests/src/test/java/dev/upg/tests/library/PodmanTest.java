@@ -112,7 +112,7 @@ class PodmanTest {
     shell("echo A=2 > env");
     assertContains("now gives other Config.Env", node.run(UPGRADE));
     shell("podman exec kv sh -c 'echo > /cache; echo > /dump.db'");
-    assertContains("would lose /dump.db:", node.run(FINDINGS));
+    assertContains("would lose /dump.db. Move", node.run(FINDINGS));
   }
 
   @Test

@@ -76,7 +76,7 @@ class RightsTest {
             .formatted(server.home()));
     var kv = "let kv = service.Service(node: node, name: \"kv\", home: node.home, programs: [], unit: \"kv\")\n";
     var findings = kv + "say kv.control_findings().join(\"; \")\n";
-    assertContains("add a NOPASSWD rule, or give the password", run(findings, ""));
+    assertContains("Add a NOPASSWD rule, or give the password", run(findings, ""));
     assertContains("sudo rejected the password", run(findings, "ansible_become_password=wrong"));
     assertEquals("", run(findings + "kv.start()", "ansible_become_password='open sesame'"));
     assertEquals(List.of("0 start -- kv"), Files.readAllLines(server.home().resolve("calls")));
@@ -90,19 +90,19 @@ class RightsTest {
         tar -C new -czf kv.tgz bin conf
         chmod 600 key kv/conf/kv.conf; chmod 700 closed; chown 5091 kv kv/conf""");
     assertEquals("""
-        the user oper on host-1 can't write to HOME/closed for the snapshot
-        gone doesn't exist on host-1
-        the user oper on host-1 can't read key, closed/key for `options`
-        the user oper on host-1 can't write to HOME/kv/bin to install the archive
-        the user oper on host-1 can't read HOME/kv/conf/kv.conf for `carry`
-        the user oper on host-1 may not stop kv""".replace("HOME", server.home().toString()),
+        host-1: the user oper can't write to HOME/closed for the snapshot
+        host-1: gone doesn't exist
+        host-1: the user oper can't read key, closed/key for `options`
+        host-1: the user oper can't write to HOME/kv/bin to install the archive
+        host-1: the user oper can't read HOME/kv/conf/kv.conf for `carry`
+        host-1: the user oper may not stop kv""".replace("HOME", server.home().toString()),
         run("""
             let files = service.option_values("--key=key --cert closed/key --tls --ca gone --keys x", ["--key", "--cert", "--ca"])
             let problems = service.write_findings(node, node.home, ["new one/a", "closed/a/b"], "for the snapshot")
               + service.read_findings(node, node.home, files, "options")
               + service.replace_findings(node, "${node.home}/kv", "%s/kv.tgz", ["conf"])
               + service.signal_findings(node, "kv", ["%d"])
-            foreach problem in problems { say problem.before(": ") }
+            foreach problem in problems { say problem.before(". ") }
             """
             .formatted(server.home(), ProcessHandle.current().pid()), ""));
   }

@@ -223,11 +223,11 @@ class ServiceTest {
   @Test
   void preflightRequiresExactlyOneProcess() throws IOException {
     var findings = "say server.control_findings().join(\";\").before(\" in \")";
-    assertEquals(List.of("found no kv process"), run(findings));
+    assertEquals(List.of("host-1: found no kv process"), run(findings));
     sleep(home, "600");
     assertEquals(List.of(""), run(findings));
     sleep(home, "600");
-    assertEquals(List.of("found 2 kv processes"), run(findings));
+    assertEquals(List.of("host-1: found 2 kv processes"), run(findings));
   }
 
   @Test
@@ -238,8 +238,8 @@ class ServiceTest {
 
   @Test
   void preflightNamesTheProblem() throws IOException {
-    assertEquals(List.of("set either `archive` or `install_command`, but not both", "expected one primary, found none",
-        "host-1 runs 3, which is newer than 2: this playbook doesn't downgrade", "host-1 is not responding"), run("""
+    assertEquals(List.of("expected one way to install. Set either `archive` or `install_command`, but not both", "expected one primary, found none",
+        "host-1: runs 3, which is newer than 2. This playbook doesn't downgrade", "host-1: is not responding"), run("""
             let two = version("2")
             let problems = service.release_findings([server], service.Release(version: two))
               + service.leader_findings([], "primary") + service.leader_findings(host)

@@ -112,7 +112,7 @@ class SystemdTest {
     program("id", "echo 1000");
     program("sudo", "echo 'sudo: a password is required' >&2; exit 1");
     var findings = "say server.control_findings().join(\";\").before(\" without\")";
-    assertEquals(List.of("sudo on host-1 doesn't allow `systemctl stop kv` or `systemctl start kv`"), run(findings));
+    assertEquals(List.of("host-1: sudo doesn't allow `systemctl stop kv` or `systemctl start kv`"), run(findings));
     program("sudo", """
         case $* in
           '-n -l') echo '    (root) NOPASSWD: /usr/bin/systemctl stop kv.service' ;;
@@ -120,7 +120,7 @@ class SystemdTest {
           '-n systemctl stop kv.service') shift; "$@" ;;
           *) exit 1 ;;
         esac""");
-    assertEquals(List.of("sudo on host-1 doesn't allow `systemctl start kv`"), run(findings + "; server.stop()"));
+    assertEquals(List.of("host-1: sudo doesn't allow `systemctl start kv`"), run(findings + "; server.stop()"));
     assertEquals(List.of("stop kv.service"), Files.readAllLines(home.resolve("calls")));
   }
 
