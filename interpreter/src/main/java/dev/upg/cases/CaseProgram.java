@@ -85,6 +85,10 @@ public final class CaseProgram {
     return path;
   }
 
+  static CheckedProgram compile(Path playbook) {
+    return compile(CaseFile.parse(playbook, ""), playbook);
+  }
+
   private static CheckedProgram compile(CaseFile file, Path source) {
     var text = CaseFile.text(source);
     var statements = file.statements(CaseProgram::says);

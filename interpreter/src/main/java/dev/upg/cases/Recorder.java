@@ -1,5 +1,7 @@
 package dev.upg.cases;
 
+import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.type.Type;
 import dev.upg.run.event.Cause;
 import dev.upg.run.history.RunRecord;
 import dev.upg.show.evidence.Evidence;
@@ -71,23 +73,44 @@ public record Recorder(RunRecord run, Evidence evidence) {
   }
 
   /** The run's nodes with the variables that the playbook declares, as YAML. The real inventory may be gone, dynamic or encrypted. */
-  public String inventory() {
-    var yaml = new StringBuilder();
+  public String inventory(Path playbook) {
     var nodes = identity("node ");
-    identity("group ").forEach((group, members) -> {
-      yaml.append(group).append(":\n  hosts:\n");
-      for (var node : names(members)) {
-        // HOST[:PORT] {NAME=VALUE, ...}
-        var parts = nodes.getOrDefault(node, node + " {}").split(" \\{", 2);
-        yaml.append("    ").append(quoted(node)).append(":\n      ansible_host: ")
-            .append(quoted(parts[0].replaceFirst("^([^:]*):\\d+$", "$1"))).append('\n');
-        Stream.of(parts[1].substring(0, parts[1].length() - 1).split("(?U), (?=\\w+=)", -1))
-            .filter(pair -> !pair.isEmpty())
-            .map(pair -> pair.split("=", 2))
-            .forEach(pair -> yaml.append("      " + pair[0] + ": " + quoted(pair[1]) + "\n"));
+    var members = identity("group ");
+    // By the names that an inventory has for them, which `from` may have changed.
+    var groups = new LinkedHashMap<String, Map<String, Map<String, String>>>();
+    for (var group : CaseProgram.compile(playbook).groups().values()) {
+      var hosts = groups.computeIfAbsent(group.declaration().source().orElse(group.name()),
+          any -> new LinkedHashMap<>());
+      for (var node : names(members.getOrDefault(group.name(), ""))) {
+        hosts.computeIfAbsent(node, any -> new LinkedHashMap<>())
+            .putAll(variables(nodes.getOrDefault(node, node + " {}"), group));
       }
+    }
+    var yaml = new StringBuilder();
+    groups.forEach((group, hosts) -> {
+      yaml.append(key(group)).append(":\n  hosts:\n");
+      hosts.forEach((node, variables) -> {
+        yaml.append("    ").append(quoted(node)).append(":\n");
+        variables.forEach((name, value) -> yaml.append("      " + key(name) + ": " + quoted(value) + "\n"));
+      });
     });
     return yaml.isEmpty() ? "all:\n  hosts:\n" : yaml.toString();
+  }
+
+  /** @param node as the journal has it: {@code HOST[:PORT] {NAME=VALUE, ...}} */
+  private static Map<String, String> variables(String node, CheckedProgram.Group group) {
+    var parts = node.split(" \\{", 2);
+    var variables = new LinkedHashMap<String, String>();
+    variables.put("ansible_host", parts[0].replaceFirst("^([^:]*):\\d+$", "$1"));
+    Stream.of(parts[1].substring(0, parts[1].length() - 1).split("(?U), (?=\\w+=)", -1))
+        .filter(pair -> !pair.isEmpty()).map(pair -> pair.split("=", 2))
+        .filter(pair -> !(pair[1].equals("none") && group.type().variables().get(pair[0]) instanceof Type.OptionalOf))
+        .forEach(pair -> variables.put(group.declaration().source(pair[0]), pair[1]));
+    return variables;
+  }
+
+  private static String key(String name) {
+    return name.matches("(?U)[\\w-]+") ? name : quoted(name);
   }
 
   private Map<String, String> identity(String prefix) {

@@ -62,7 +62,8 @@ final class CommandLineRun {
     var stored = continuation.filter(run -> store.isShared() || StoredPlaybook.isReadyMade(run));
     var playbook = stored.flatMap(run -> rollout.isPresent()
         ? StoredPlaybook.forRetry(run, options.playbook(), environment)
-        : StoredPlaybook.forResume(run, environment, display::hint));
+        : StoredPlaybook.forResume(run, environment, display::hint))
+        .or(() -> planned.flatMap(plan -> StoredPlaybook.forPlan(plan, options.playbook(), environment)));
     var shared = continuation.map(run -> StoredPlaybook.sharedModules(run, options.playbook(),
         run.acceptChanges() || rollout.isPresent(), environment, display::hint));
     return preparation.execute(continuation.flatMap(PinnedLibrary::of).or(() -> planned.flatMap(PinnedLibrary::of)),

@@ -5,8 +5,9 @@ import dev.upg.language.compile.SharedModules;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.SourceFile;
 import dev.upg.run.session.Continuation;
+import dev.upg.run.session.PinnedLibrary;
+import dev.upg.run.session.PlanFile;
 import dev.upg.run.session.RunIdentity;
-
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -39,6 +40,12 @@ record StoredPlaybook(SourceFile playbook, Map<String, String> texts) {
       }
     }));
     return stored;
+  }
+
+  /** The ready-made playbook as it was in the release that made the plan. */
+  static Optional<StoredPlaybook> forPlan(PlanFile plan, Path playbook, Environment environment) {
+    return ReadyMade.of(playbook, environment).flatMap(found -> PinnedLibrary.playbook(plan, found.name())
+        .map(text -> new StoredPlaybook(new SourceFile(found.name(), text), Map.of())));
   }
 
   /** A retried job may have the same files at another path. Empty if they differ, so that the difference is reported. */

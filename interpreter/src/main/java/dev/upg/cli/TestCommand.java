@@ -147,7 +147,7 @@ final class TestCommand implements Callable<Integer> {
     var playbook = ReadyMade.locate(Path.of(recorder.run().opened().facts().getOrDefault("playbook", "")), environment);
     try {
       if (inventory.isEmpty()) {
-        Files.writeString(hosts, recorder.inventory());
+        Files.writeString(hosts, recorder.inventory(playbook));
       }
       Files.writeString(file, recorder.test(file, directory.relativize(playbook.toAbsolutePath().normalize()),
           directory.relativize(hosts.toAbsolutePath().normalize())));

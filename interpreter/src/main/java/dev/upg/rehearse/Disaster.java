@@ -1,6 +1,7 @@
 package dev.upg.rehearse;
 
 import dev.upg.language.source.Span;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -9,9 +10,14 @@ import java.util.Optional;
  *
  * @param id stays the same as long as the playbook does, and needs no quotes in a shell
  * @param description such as {@code upg is killed after `./kv restart` finishes on kv-2, then resumed}
- * @param at the statement of the playbook; empty if the disaster isn't tied to one
+ * @param path the statement of the playbook, then those of the user's functions that it calls; empty if the disaster isn't tied to one
  */
-public record Disaster(String id, Kind kind, String description, Optional<Span> at) {
+public record Disaster(String id, Kind kind, String description, List<Span> path) {
+  /** The innermost of those statements. */
+  public Optional<Span> at() {
+    return path.stream().reduce((outer, inner) -> inner);
+  }
+
   /** In the order in which they are first tried. */
   public enum Kind {
     /** upg is killed, then the run is aborted. */

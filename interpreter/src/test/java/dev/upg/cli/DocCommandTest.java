@@ -8,17 +8,18 @@ import dev.upg.language.check.BuiltInModules;
 import dev.upg.language.check.FunctionSignature;
 import dev.upg.language.check.ModuleSignature;
 import dev.upg.language.library.Library;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
-
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 class DocCommandTest {
   private static final List<ModuleSignature> MODULES = List.of(
@@ -64,6 +65,27 @@ class DocCommandTest {
         Stream.of("doc", "doc kv", "doc kv.hidden", "doc kv.hiden", "doc kv.Three", "doc older", "doc older.four",
             "doc oldr").map(command -> shown(command, modules)).collect(Collectors.joining("\n")));
     assertEquals(List.of("kv"), library.listed().stream().filter(name -> !BuiltInModules.ALL.contains(name)).toList());
+  }
+
+  @Test
+  void aFileHasPagesToo() throws IOException {
+    Files.writeString(folder.resolve("store.upg"), """
+        ## A store.
+        module store
+        ## One server.
+        type Server = node { home: path }
+        ## Returns the port. It is the same everywhere.
+        fun port() -> int { return _base() }
+        fun _base() -> int { return 7000 }
+        """);
+    Files.writeString(folder.resolve("wrong.upg"), "module wrong\nfun one() -> int { return two }\n");
+    Files.writeString(folder.resolve("roll.upg"), "playbook \"Roll\"\n");
+    Golden.compare(Path.of("src/test/resources/cli/doc-file.txt"),
+        Stream.of("doc store.upg", "doc ./store.upg port", "doc store.upg.Server", "doc store.upg pord",
+            "doc store.upg _base", "doc ./store", "doc store", "doc stor.upg", "doc roll.upg", "doc wrong.upg",
+            "doc @ops/lb.upg",
+            "doc text trim").map(command -> new Session(folder).run(command.split(" ")).shown(command))
+            .collect(Collectors.joining("\n")));
   }
 
   private String shown(String command) {

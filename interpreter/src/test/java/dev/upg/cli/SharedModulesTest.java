@@ -70,6 +70,13 @@ class SharedModulesTest extends CommandsInFolder {
   }
 
   @Test
+  void docShowsAFetchedModule() {
+    expect("doc @ops/lb.upg", 0, "action greet()");
+    expect("doc @ops/lb.upg greet", 0, "`use \"@ops/lb.upg\" as lb`");
+    expect("doc @ops/lib/word.upg", 2, "words.upg");
+  }
+
+  @Test
   void worksOfflineAndResumesWithoutTheCache() throws IOException {
     remove(origin.resolve(".git"));
     expect("fetch --locked", 0, "already fetched");

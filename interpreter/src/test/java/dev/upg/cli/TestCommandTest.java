@@ -6,10 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.upg.Golden;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,6 +16,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code upg test}, on the example of its guide. */
 class TestCommandTest {
@@ -125,6 +126,21 @@ class TestCommandTest {
     } finally {
       server.stop(0);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"group members from \"db\" { nodes 2 } | ''",
+      "group members from \"db\" { nodes 2; home: path from \"db-home\"; port: int?; zone: string? } | ''",
+      "group members from \"db\" { nodes 2 }; group again from \"db\" { nodes 1.. } | ''",
+      "group members from \"etcd\" { nodes 2 } | ' --group members=db'"})
+  void aRecordedInventoryHasTheNamesThatThePlaybookLooksFor(String groups, String options) throws IOException {
+    write("hosts.ini", "[db]\na zone=east\nb\n[db:vars]\nansible_connection=local\ndb-home=/srv/db\n");
+    write("a.upg", "playbook \"a\"\ninventory { " + groups + " }\n"
+        + "require members.all(node -> (probe node timeout 1m \"echo ok\").code == 0)\n");
+    assertEquals(Exit.FINE, upg("run a.upg -i hosts.ini" + options).code());
+    var recording = upg("test new/a.case --from-run 2");
+    assertEquals(Exit.FINE, recording.code(), recording.seen());
+    assertFalse(Files.readString(folder.resolve("new/a.hosts.yml")).contains("none"));
   }
 
   private Session.Result upg(String command) {

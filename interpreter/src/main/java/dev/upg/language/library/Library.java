@@ -141,7 +141,7 @@ public final class Library implements ModuleSource {
     return names.stream().map(name -> describe(load(name))).toList();
   }
 
-  private static ModuleSignature describe(CheckedModule module) {
+  public static ModuleSignature describe(CheckedModule module) {
     var declarations = module.unit().declarations().stream()
         .filter(declaration -> !declaration.name().text().startsWith("_")).toList();
     return new ModuleSignature(module.name(), module.unit().doc(),

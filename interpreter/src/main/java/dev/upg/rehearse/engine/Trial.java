@@ -127,8 +127,8 @@ final class Trial implements AutoCloseable {
         scope + " stayed set while upg waited at the failure prompt", Optional.empty())));
     violations.addAll(inspect(exit, state));
     violations.sort(Comparator.comparing(Violation::invariant));
-    var hit = disaster.flatMap(Disaster::at).map(Set::of).orElseGet(() -> injector.struck().stream()
-        .flatMap(point -> sources.statement(point.place()).stream()).collect(Collectors.toSet()));
+    var hit = disaster.map(Disaster::path).filter(path -> !path.isEmpty()).map(Set::copyOf).orElseGet(() -> injector
+        .struck().stream().flatMap(point -> sources.statements(point.place()).stream()).collect(Collectors.toSet()));
     return story.result(disaster, servers.isTriggered(state), hit, monitor.outage(),
         violations.stream().map(upg::withoutSecrets).toList(),
         violations.isEmpty() ? Optional.empty() : upg.keep(keepIn), wall.since(start));

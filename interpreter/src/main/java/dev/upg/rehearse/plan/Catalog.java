@@ -84,8 +84,9 @@ public final class Catalog {
 
   /** The statements that have a disaster, and the changes that the undisturbed run didn't reach. */
   public List<Span> statements() {
-    return Stream.concat(disasters().stream().flatMap(disaster -> disaster.at().stream()), sources.changes()).distinct()
-        .sorted(Comparator.comparingInt(Span::start)).toList();
+    return Stream.concat(disasters().stream().flatMap(disaster -> disaster.path().stream()), sources.changes())
+        .distinct()
+        .sorted(Comparator.comparing((Span at) -> at.file().name()).thenComparingInt(Span::start)).toList();
   }
 
   public List<Scenario> select(RehearsalRequest.Selection selection) throws RehearsalRefused {
@@ -108,7 +109,7 @@ public final class Catalog {
     var rounds = new EnumMap<Round, List<Scenario>>(Round.class);
     for (var one : chosen) {
       var kind = one.disaster().kind();
-      boolean first = seen.add(List.of(kind, one.disaster().at()));
+      boolean first = seen.add(List.of(kind, one.disaster().path()));
       boolean firstInFunction = seen.add(List.of(kind, scenarios.get(one).place().pattern()));
       rounds.computeIfAbsent(first ? Round.PLAYBOOK : firstInFunction ? Round.FUNCTIONS : Round.REST,
           round -> new ArrayList<>()).add(one);
@@ -197,7 +198,8 @@ public final class Catalog {
             : Priority.CHANGE;
       default -> Priority.OTHER;
     };
-    scenarios.put(new Scenario(disaster(kind, sources.statement(point.place()).map(Span::line).orElse(0) + ":" + digest,
+    int line = sources.statements(point.place()).stream().findFirst().map(Span::line).orElse(0);
+    scenarios.put(new Scenario(disaster(kind, line + ":" + digest,
         strike.at(point) + then, point.place()), () -> onceAt(List.of(point), strike), event),
         new Target(point.place(), priority));
   }
@@ -284,6 +286,6 @@ public final class Catalog {
 
   private Disaster disaster(Kind kind, String name, String description, Place place) {
     return new Disaster(kind.id() + ":" + name.replaceAll("[^\\w.:-]", "_"), kind, description,
-        sources.statement(place));
+        sources.statements(place));
   }
 }

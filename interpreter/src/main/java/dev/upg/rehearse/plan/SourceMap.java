@@ -1,21 +1,27 @@
 package dev.upg.rehearse.plan;
 
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.library.Library;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
+import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds what the journal refers to in the sources. */
@@ -26,42 +32,108 @@ public final class SourceMap {
     this.program = program;
   }
 
-  /** The innermost statement of the playbook itself that contains a place. */
+  /** The innermost statement of the user's files that contains a place. */
   public Optional<Span> statement(Place place) {
-    Optional<Statement> found = Optional.empty();
+    return statements(place).stream().reduce((outer, inner) -> inner);
+  }
+
+  /** The playbook's innermost statement that contains a place, then that of each of the user's functions and scopes on the way there. */
+  public List<Span> statements(Place place) {
+    var path = new ArrayList<Span>();
+    var module = program.module();
+    // The statement that the steps have reached, or the playbook or declaration that they have just entered.
+    Node reached = program.unit();
     Step part = Step.Part.BODY;
     for (var step : place.steps()) {
       if (step instanceof Step.Statement(var index)) {
-        var block = found.isEmpty()
-            ? program.unit().statements()
-            : block(found.get(), part).map(Block::statements).orElse(List.of());
+        var block = block(reached, part);
         if (index >= block.size()) {
           break;
         }
-        found = Optional.of(block.get(index));
+        if (reached instanceof Statement) {
+          path.removeLast();
+        }
+        reached = block.get(index);
+        path.add(reached.span());
+      } else if (step instanceof Step.Call || step instanceof Step.Scope) {
+        var called = called(reached, step, module);
+        if (called.isEmpty()) {
+          break;
+        }
+        module = called.get().module();
+        reached = called.get().declaration();
       } else if (!(step instanceof Step.Part || step instanceof Step.Item)) {
         break;
       }
       part = step;
     }
-    return found.map(Statement::span);
+    return path.stream().filter(SourceMap::isOwn).toList();
   }
 
-  /** The statements of the playbook itself that make a change, whether or not a run reaches them. Those with a block are left out. */
-  Stream<Span> changes() {
-    var found = new ArrayList<Statement>();
-    program.unit().statements().forEach(top -> Children.walk(top, node -> {
-      if (node instanceof Statement statement && !Children.any(node, Block.class::isInstance)
-          && Children.any(node, part -> isChange(part, program.module()))) {
-        found.add(statement);
+  private static Optional<CheckedFunction> called(Node caller, Step step, CheckedModule module) {
+    if (step instanceof Step.Scope(var index)) {
+      return caller instanceof Statement.With with && with.scopes().get(index) instanceof Expression.Call call
+          ? module.called(call)
+          : Optional.empty();
+    }
+    return calls(caller, module).stream()
+        .filter(function -> step instanceof Step.Call call && call.function().equals(function.signature().name()))
+        .findFirst();
+  }
+
+  private static List<CheckedFunction> calls(Node caller, CheckedModule module) {
+    var found = new ArrayList<CheckedFunction>();
+    Children.walk(caller, node -> {
+      if (node instanceof Expression.Call call) {
+        module.called(call).ifPresent(found::add);
       }
-    }));
-    return found.stream().map(Statement::span);
+    });
+    return found;
+  }
+
+  /**
+   * The statements that make a change, in the playbook and in the user's functions that it calls, whether or not a run reaches them. Those with a block
+   * are left out.
+   */
+  Stream<Span> changes() {
+    var found = new ArrayList<Span>();
+    var seen = new HashSet<CheckedFunction>();
+    program.unit().statements().forEach(top -> addChanges(top, program.module(), found, seen));
+    return found.stream().filter(SourceMap::isOwn);
+  }
+
+  private static void addChanges(Node code, CheckedModule module, List<Span> found, Set<CheckedFunction> seen) {
+    Children.walk(code, node -> {
+      if (node instanceof Statement && !Children.any(node, Block.class::isInstance)
+          && Children.any(node, part -> isChange(part, module))) {
+        found.add(node.span());
+      }
+    });
+    for (var function : calls(code, module)) {
+      if (function.signature().kind().effect() == Effect.ACTION && seen.add(function)) {
+        addChanges(function.declaration(), function.module(), found, seen);
+      }
+    }
+  }
+
+  private static boolean isOwn(Span span) {
+    return !span.file().name().startsWith(Library.PREFIX);
   }
 
   public static boolean isChange(Node node, CheckedModule module) {
     return node instanceof Expression.RemoteCommand command && command.changes()
         || node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION;
+  }
+
+  private static List<Statement> block(Node node, Step part) {
+    return switch (node) {
+      case SourceUnit.Playbook playbook -> playbook.statements();
+      case Declaration.Function function -> function.body().map(Block::statements).orElse(List.of());
+      case Declaration.Scope scope when part == Step.Part.ENTER -> scope.enter().statements();
+      case Declaration.Scope scope -> part == Step.Part.LEAVE ? scope.leave().statements() : scope.before();
+      case Statement statement -> block(statement, part).map(Block::statements).orElse(List.of());
+      default -> List.of();
+    };
   }
 
   private static Optional<Block> block(Statement statement, Step part) {

@@ -184,7 +184,7 @@ public final class Failure extends RuntimeException {
     related.add(new Label(innermost.span(), innermost.text()));
     for (var call : calls.subList(0, calls.size() - 1)) {
       if (!call.file().equals(calls.getLast().file())) {
-        related.add(new Label(call, "called from here"));
+        related.add(new Label(call, Label.CALLED_FROM_HERE));
       }
     }
     related.addAll(diagnostic.related());

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A failure for the operator: named facts, with the chain of calls folded into two places. The journal keeps the one that ended a run.
@@ -33,7 +34,7 @@ public record Cause(String code, String title, List<Note> facts) {
     var facts = new ArrayList<>(diagnostic.notes().stream().filter(note -> note.name().equals("more")).toList());
     diagnostic.at().ifPresent(outer -> {
       var inner = outer.text().equals(Label.IN_THIS_CALL) ? diagnostic.related().getFirst() : outer;
-      facts.addAll(places(outer.span(), inner.span()));
+      facts.addAll(places(outer.span(), inner.span(), diagnostic.related()));
       var result = result(diagnostic, inner);
       if (!result.isEmpty()) {
         facts.add(new Note("result", result));
@@ -43,16 +44,22 @@ public record Cause(String code, String title, List<Note> facts) {
     return new Cause(diagnostic.code().id(), diagnostic.title(), facts);
   }
 
-  private static List<Note> places(Span outer, Span inner) {
+  private static List<Note> places(Span outer, Span inner, List<Label> related) {
     if (inner.equals(outer)) {
       // What concerns the whole run points at the playbook's title.
       return outer.file().lineText(outer.line()).startsWith("playbook ")
           ? List.of()
           : List.of(new Note("at", outer.toString()));
     }
-    return isInLibrary(inner)
-        ? List.of(new Note("at", outer.toString()), new Note("library", inner.toString()))
-        : List.of(new Note("at", inner + ", called from " + outer));
+    var calls = related.stream().filter(label -> label.text().equals(Label.CALLED_FROM_HERE)).map(Label::span);
+    var at = new Note("at", at(Stream.concat(Stream.of(inner), calls).map(Span::toString), outer.toString()));
+    return isInLibrary(inner) ? List.of(at, new Note("library", inner.toString())) : List.of(at);
+  }
+
+  /** The innermost place in the user's files, and the playbook's call that led there. */
+  public static String at(Stream<String> innermostFirst, String outer) {
+    return innermostFirst.filter(place -> !place.startsWith(Library.PREFIX)).findFirst()
+        .map(place -> place + ", called from ").orElse("") + outer;
   }
 
   private static String result(Diagnostic diagnostic, Label inner) {

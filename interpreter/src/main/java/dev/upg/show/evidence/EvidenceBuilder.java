@@ -2,6 +2,7 @@ package dev.upg.show.evidence;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.upg.language.diagnostic.Label;
+import dev.upg.run.event.Cause;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.json.RecordCodec;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Puts the lines of a file together: what began with what ended. */
 final class EvidenceBuilder {
@@ -94,11 +96,19 @@ final class EvidenceBuilder {
     var label = diagnostic.path("label").asText();
     var notes = new ArrayList<Map.Entry<String, String>>();
     diagnostic.path("notes").forEach(note -> notes.add(Map.entry(text(note, "name"), text(note, "text"))));
+    var related = diagnostic.path("related");
+    var calls = IntStream.range(0, label.equals(Label.IN_THIS_CALL) ? related.size() : 0)
+        .filter(i -> i == 0 || related.path(i).path("label").asText().equals(Label.CALLED_FROM_HERE))
+        .mapToObj(i -> place(related.path(i))).flatMap(Optional::stream);
     return new Evidence.Problem(processes.size() - 1, at, optional(event, "node"), text(diagnostic, "code"),
-        text(diagnostic, "title"), optional(diagnostic, "file").map(file -> file + ":" + diagnostic.path("line").asInt()
-            + ":" + diagnostic.path("column").asInt()),
-        label, label.equals(Label.IN_THIS_CALL) ? diagnostic.path("related").path(0).path("label").asText() : label,
+        text(diagnostic, "title"), place(diagnostic).map(outer -> Cause.at(calls, outer)),
+        label, label.equals(Label.IN_THIS_CALL) ? related.path(0).path("label").asText() : label,
         notes, asked);
+  }
+
+  private static Optional<String> place(JsonNode label) {
+    return optional(label, "file")
+        .map(file -> file + ":" + label.path("line").asInt() + ":" + label.path("column").asInt());
   }
 
   private static String text(JsonNode event, String name) {

@@ -147,7 +147,7 @@ final class RehearsalReportTest {
   }
 
   private static TrialResult trial(String id, Kind kind, int strikes, int steps, Violation... violations) {
-    return new TrialResult(Optional.of(new Disaster(id, kind, kind.title(), OFF)), strikes, 0,
+    return new TrialResult(Optional.of(new Disaster(id, kind, kind.title(), OFF.stream().toList())), strikes, 0,
         IntStream.rangeClosed(1, steps).mapToObj(step -> "step " + step).toList(),
         strikes == 0 ? Set.of() : Set.of(OFF.orElseThrow()), kind == Kind.SLOW ? TWO_DOWN : ONE_DOWN,
         List.of(violations),

@@ -8,21 +8,31 @@ import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.type.Signature;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class PinnedLibraryTest {
-  @Test
-  void theReleasedLibraryStillCompilesAndItsNativesKeepTheirParameters(@TempDir Path folder) throws IOException {
-    var texts = PinnedLibrary.released();
+  static List<String> releases() {
+    return PinnedLibrary.RELEASES;
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void aReleasedLibraryStillCompilesAndItsNativesKeepTheirParameters(String release, @TempDir Path folder)
+      throws IOException {
+    var texts = PinnedLibrary.released(release);
     texts.values().removeIf(String::isEmpty);
     for (var file : texts.entrySet()) {
       Files.createDirectories(folder.resolve(file.getKey()).getParent());
@@ -37,6 +47,17 @@ class PinnedLibraryTest {
     var missing = natives(Library.of(texts));
     missing.removeAll(natives(Library.standard()));
     assertEquals(Set.of(), missing);
+  }
+
+  @Test
+  void aPlanOfAReadyMadePlaybookGetsTheReleasedTextAndNeverItsOwn() {
+    var own = "playbook \"Other\"\n";
+    Function<String, Optional<String>> planned = digest -> PinnedLibrary.playbook(
+        new PlanFile(Map.of(), Map.of("file etcd/upgrade", digest), Map.of("etcd/upgrade", own), List.of()),
+        "etcd/upgrade");
+    var released = "4c9ea90ef429ddd2";
+    assertEquals(Optional.of(released), planned.apply(released).map(RunIdentity::digest));
+    assertEquals(Optional.empty(), planned.apply(RunIdentity.digest(own)));
   }
 
   private static Set<String> natives(Library library) {

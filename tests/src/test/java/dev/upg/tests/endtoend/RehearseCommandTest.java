@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Gate;
 import dev.upg.Golden;
@@ -78,6 +79,40 @@ final class RehearseCommandTest {
       assertEquals(List.of(),
           files.filter(file -> Files.isRegularFile(file) && Golden.read(file).contains("hunter2")).toList());
     }
+  }
+
+  @Test
+  void theStatementsOfOwnModulesAreCounted() throws IOException {
+    Files.writeString(folder.resolve("store.upg"), """
+        module store
+        scope paused(node: node { home: path }) {
+          enter { remote node in node.home "./kv balancer off" }
+          leave { remote node in node.home "./kv balancer on" }
+        }
+        action flush(node: node) { remote node on resume rerun "true" }
+        action unused(node: node) { remote node "false" }
+        action roll(nodes: list<node { home: path }>) {
+          with paused(nodes[0]) {
+            foreach node in nodes where node == nodes[0] { flush(node) }
+          }
+          if nodes.is_empty() { remote nodes[0] "echo never" }
+        }
+        """);
+    Files.writeString(folder.resolve("a.upg"), """
+        playbook "In a module"
+        use "./store.upg" as store
+        inventory { group kv { nodes 3..; home: path } }
+        store.roll(kv)
+        """);
+    var result = rehearse("a.upg", "--only", "fail", "--seed", "1", "--format", "json");
+    var json = new ObjectMapper().readTree(result.out());
+    assertEquals(List.of("store.upg:3", "store.upg:4", "store.upg:6"), lines(json.get("runs")), result::seen);
+    assertEquals(List.of("store.upg:12"), lines(json.get("neverHit")), result::seen);
+  }
+
+  private static List<String> lines(JsonNode entries) {
+    return entries.valueStream().filter(entry -> entry.hasNonNull("at"))
+        .map(entry -> entry.at("/at/file").asText() + ":" + entry.at("/at/line").asInt()).distinct().sorted().toList();
   }
 
   @Test

@@ -3,15 +3,16 @@ package dev.upg.tests.endtoend;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Gate;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A failed run and a plan that upg 0.1.0 wrote. The library has changed since. Never edit these files: they contain checksums. */
+/** A failed run that upg 0.1.0 wrote, and a plan of each release. The library has changed since. Never edit these files: they contain checksums. */
 @Timeout(300)
 class ReleasedLibraryTest {
   private static final Path STORED = Path.of("src/test/resources/released");
@@ -30,11 +31,12 @@ class ReleasedLibraryTest {
   }
 
   @Gate
-  @Test
-  void aPlanRunsAndItsRunResumesWithTheStoredLibrary() throws Exception {
-    copy(folder, "restart.upg", "hosts.ini", "restart.upgplan");
+  @ParameterizedTest
+  @ValueSource(strings = {"restart.upgplan", "restart-c755b9d1.upgplan", "restart-0.2.0.upgplan"})
+  void aPlanRunsAndItsRunResumesWithTheStoredLibrary(String plan) throws Exception {
+    copy(folder, "restart.upg", "hosts.ini", plan);
     Files.createFile(folder.resolve("up"));
-    assertExits(3, "run", "restart.upgplan");
+    assertExits(3, "run", plan);
     Files.createFile(folder.resolve("fixed"));
     assertExits(0, "resume");
     assertEquals("stopped\nstarted\n", Files.readString(folder.resolve("history")));

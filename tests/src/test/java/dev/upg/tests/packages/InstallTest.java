@@ -7,16 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Thorough;
+import dev.upg.language.library.Library;
 import dev.upg.lsp.Client;
 import dev.upg.machines.postgres.PostgresServer;
 import dev.upg.tests.hygiene.Links;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -26,6 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** `.package/build`, in a copy of the tree without its build output. */
 @Thorough
@@ -197,6 +197,9 @@ class InstallTest {
     var pages = bundled.resolve("share/upg");
     assertTrue(Files.readString(pages.resolve("grammar/README.md")).startsWith("# The language"));
     assertEquals(List.of(), Links.broken(pages));
+    for (var file : Library.standard().files().entrySet()) {
+      assertEquals(file.getValue(), Files.readString(pages.resolve(file.getKey())), file.getKey());
+    }
     assertEquals(Files.readString(pages.resolve("CHANGELOG.md")),
         Files.readString(bundled.resolve("share/doc/upg/CHANGELOG.md")));
   }
