@@ -91,7 +91,7 @@ final class PackagesTest {
           runreport: clock diagnostic event evidence history journal json report
           notify: diagnostic event history
           rehearse: bind builtin check clock diagnostic effect eval event evidence execute host inventory journal json local meaning practice report runreport session shell source tree type value view
-          cases: ansible bind builtin check clock compile diagnostic eval event evidence execute history host inventory journal library report source state tree value vault
+          cases: ansible bind builtin check clock compile diagnostic eval event evidence execute history host inventory journal library report source state tree type value vault
           lsp: check compile diagnostic format inventory library lint parse source tree type worstcase
           """);
 
