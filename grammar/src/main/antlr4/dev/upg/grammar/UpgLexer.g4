@@ -82,6 +82,9 @@ ACCEPT: 'accept';
 FROM: 'from';
 TYPE: 'type';
 DISCOVER: 'discover';
+IMPLEMENTS: 'implements';
+REQUIRED: 'required';
+OPTIONAL: 'optional';
 
 NAME: LETTER (LETTER | MARK)*;
 

@@ -14,21 +14,29 @@ item
   : PLAYBOOK title=template                                                    # playbookItem
   | MODULE name=identifier                                                     # moduleItem
   | USE (path=template | name=identifier) (AS alias=identifier)?               # useItem
+  | IMPLEMENTS (path=template | name=identifier) (AS alias=identifier)? bindings? # implementsItem
   | INVENTORY inventoryBody                                                    # inventoryItem
   | declaration                                                                # declarationItem
   | statement                                                                  # statementItem
   ;
 
+bindings: LBRACE binding? (fieldSeparator binding?)* RBRACE;
+
+binding: member=identifier ASSIGN target=identifier;
+
 // ---- declarations
 
 declaration
-  : PARAM name=identifier COLON type (ASSIGN defaultValue=expression)?         # paramDeclaration
+  : PARAM name=identifier (COLON type (ASSIGN defaultValue=expression)? | FROM type) # paramDeclaration
   | RECORD name=identifier fields                                              # recordDeclaration
   | TYPE name=identifier ASSIGN type                                           # aliasDeclaration
   | NATIVE kind=(FUN | PROBE | ACTION) name=identifier typeVariables? parameters (ARROW result=type)? onResume? # nativeDeclaration
-  | kind=(FUN | PROBE | ACTION) name=identifier typeVariables? parameters (ARROW result=type)? body=block # functionDeclaration
-  | SCOPE name=identifier parameters body=scopeBody                            # scopeDeclaration
+  | OPTIONAL? kind=(FUN | PROBE | ACTION) name=identifier (typeVariables? parameters (ARROW result=type)? body=block | export) # functionDeclaration
+  | OPTIONAL? SCOPE name=identifier (parameters body=scopeBody | export)       # scopeDeclaration
+  | REQUIRED (TYPE name=identifier (COLON bound=type)? | kind=(FUN | PROBE | ACTION) name=identifier parameters (ARROW result=type)?) # requiredDeclaration
   ;
+
+export: ASSIGN (module=identifier DOT)? target=identifier;
 
 typeVariables: LESS identifier (COMMA identifier)* COMMA? GREATER;
 
@@ -221,7 +229,7 @@ templatePart
 identifier
   : NAME | NATIVE | GROUP | NODE | NODES | ENTER | LEAVE | UNTIL | TIMES | EVERY | TIMEOUT | REPEATING | WHERE | ORDER | BY
   | BATCH | SPREAD | STOP | AFTER | FAILURES | FAILURE | AS | ENV | STDIN | ON | RESUME | RERUN | SKIP_OVER | ASK | ACCEPT
-  | FROM | TYPE | DISCOVER | PARALLEL | APART
+  | FROM | TYPE | DISCOVER | PARALLEL | APART | IMPLEMENTS | REQUIRED | OPTIONAL
   ;
 
 // After `.` and before `:` every word is a name.

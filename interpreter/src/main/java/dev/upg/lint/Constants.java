@@ -33,7 +33,8 @@ public final class Constants {
     var value = expression;
     for (int depth = 0; depth < DEEPEST && value instanceof Expression.NameUse use; depth++) {
       var next = Optional.ofNullable(lets.get(use.name())).or(() -> place.program().filter(any -> takesDefaults)
-          .map(program -> program.declaredParameters().get(use.name())).flatMap(parameter -> parameter.defaultValue()));
+          .map(program -> program.declaredParameters().get(use.name()))
+          .filter(parameter -> parameter.source().isEmpty()).flatMap(parameter -> parameter.defaultValue()));
       if (next.isEmpty()) {
         break;
       }

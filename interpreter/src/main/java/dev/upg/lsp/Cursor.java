@@ -129,7 +129,8 @@ final class Cursor {
     var declarations = plusLater(unit.declarations(), document.unit().declarations());
     return switch (unit) {
       case SourceUnit.Module module ->
-        new SourceUnit.Module(unit.span(), module.name(), unit.uses(), module.environments(), declarations, unit.doc());
+        new SourceUnit.Module(unit.span(), module.name(), unit.uses(), module.environments(), declarations,
+            unit.members(), unit.doc());
       case SourceUnit.Playbook playbook -> new SourceUnit.Playbook(unit.span(), playbook.title(), unit.uses(),
           plusLater(playbook.groups(), document.groups()), declarations, playbook.statements(), unit.doc());
     };

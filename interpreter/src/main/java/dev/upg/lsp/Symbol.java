@@ -53,6 +53,8 @@ record Symbol(Kind kind, String name, Optional<Span> declared, String detail, St
   static Kind kind(Declaration declaration) {
     return switch (declaration) {
       case Declaration.Param ignored -> Kind.PARAM;
+      case Declaration.ParamSet ignored -> Kind.PARAM;
+      case Declaration.Export ignored -> Kind.FUNCTION;
       case Declaration.Group ignored -> Kind.GROUP;
       case Declaration.Alias ignored -> Kind.TYPE;
       case Declaration.RecordDeclaration ignored -> Kind.TYPE;

@@ -70,6 +70,7 @@ final class CallChecker {
       return arguments(call, context);
     }
     var known = new TreeSet<>(context.module().functions().keySet());
+    known.addAll(context.module().exports().keySet());
     known.addAll(context.modules().builtIn("core").functions().keySet());
     var elsewhere = context.module().uses().entrySet().stream()
         .filter(entry -> entry.getValue().function(use.name()).isPresent()).map(java.util.Map.Entry::getKey)
@@ -110,6 +111,10 @@ final class CallChecker {
       return arguments(call, context);
     }
     var owner = owner(receiver, context);
+    if (receiver instanceof Type.RecordOf record && owner.isPresent() && !scopeWanted
+        && member.name().text().equals("with")) {
+      return RecordCopies.check(call, member, owner.get().function(record.name()).orElseThrow(), context);
+    }
     var function = method(member, owner);
     if (function.isEmpty()) {
       context.report(noMethod(member, receiver, owner, context));
@@ -187,8 +192,9 @@ final class CallChecker {
   private static Type callFunction(Expression.Call call, CheckedFunction function, Optional<Receiver> receiver,
       boolean scopeWanted, Context context) {
     var signature = function.signature();
-    if (function.isPrivate() && function.module() != context.module()) {
-      context.report(NameErrors.isPrivate(function.module(), signature.name(), nameSpan(call.callee())));
+    var name = nameSpan(call.callee());
+    if (name.text().startsWith("_") && !context.module().function(name.text()).equals(Optional.of(function))) {
+      context.report(NameErrors.isPrivate(function.module(), name.text(), name));
     }
     PositionCalls.check(call, function, context);
     boolean isScope = signature.kind() == Signature.Kind.SCOPE;
@@ -215,7 +221,7 @@ final class CallChecker {
   }
 
   /** Checks the arguments of a call that isn't understood, for the mistakes in themselves. */
-  private static Type arguments(Expression.Call call, Context context) {
+  static Type arguments(Expression.Call call, Context context) {
     call.arguments().stream().map(argument -> argument.value()).filter(value -> !(value instanceof Expression.Lambda))
         .forEach(value -> ExpressionChecker.type(value, context));
     return Simple.UNKNOWN;

@@ -37,9 +37,7 @@ public record CheckedFunction(Signature signature, Declaration declaration, Chec
       case Declaration.Function function -> function.parameters();
       case Declaration.Scope scope -> scope.parameters();
       case Declaration.RecordDeclaration record -> record.fields();
-      case Declaration.Alias alias -> List.of();
-      case Declaration.Param param -> List.of();
-      case Declaration.Group group -> List.of();
+      default -> List.of();
     };
   }
 

@@ -1,8 +1,14 @@
 package dev.upg.language.check;
 
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.source.Span;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Name;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
@@ -30,6 +36,8 @@ public final class CheckedModule {
   private final boolean isLibrary;
   private final Map<String, CheckedModule> uses = new LinkedHashMap<>();
   private final Map<String, CheckedFunction> functions = new LinkedHashMap<>();
+  private final Map<String, Export> exports = new LinkedHashMap<>();
+  private final Map<CheckedFunction, Members.Bound> bound = new HashMap<>();
   private final Map<CheckedFunction, Marks> marks = new ConcurrentHashMap<>();
   private final Map<String, Integer> depths = new LinkedHashMap<>();
   private final Map<String, Type> aliases = new LinkedHashMap<>();
@@ -45,7 +53,7 @@ public final class CheckedModule {
   /** Null unless an editor asked for the check. */
   private Inspection inspection;
 
-  /** @param name of the module; {@code ""} for a playbook */
+  /** @param name of the module; {@code ""} for a playbook, and {@code rolling for etcd} for the binding of an interface */
   CheckedModule(String name, SourceUnit unit, boolean isLibrary) {
     this.isLibrary = isLibrary;
     this.name = name;
@@ -69,6 +77,16 @@ public final class CheckedModule {
     return uses;
   }
 
+  /** The module that stands before a dot. Reports it if it isn't imported. */
+  Optional<CheckedModule> used(Name prefix, Diagnostics diagnostics) {
+    if (!uses.containsKey(prefix.text()) && !isMissing(prefix.text())) {
+      diagnostics.add(Diagnostic.error(Code.UNKNOWN_MODULE, "Module `" + prefix.text() + "` is not imported",
+          prefix.span(), Spelling.label(prefix.text(), uses.keySet(), "no `use` for this module"))
+          .help("Add `use " + prefix.text() + "` at the top of the file."));
+    }
+    return Optional.ofNullable(uses.get(prefix.text()));
+  }
+
   /** Notes a {@code use} that failed: it was told where it stands, and isn't again wherever its name is used. */
   void missing(String name) {
     missing.add(name);
@@ -81,6 +99,34 @@ public final class CheckedModule {
   /** Functions, scopes and records, in the order declared. */
   public Map<String, CheckedFunction> functions() {
     return functions;
+  }
+
+  /**
+   * A function under a name of this module that doesn't declare it.
+   *
+   * @param declaration the re-export; for a function of an implemented interface, its own
+   */
+  public record Export(CheckedFunction function, Declaration declaration) {}
+
+  /** Its re-exports, then the functions that it gets from interfaces. */
+  public Map<String, Export> exports() {
+    return exports;
+  }
+
+  /** In the binding of an interface: what the implementing file supplies for each member. */
+  Map<CheckedFunction, Members.Bound> bound() {
+    return bound;
+  }
+
+  /** The bindings of the interfaces that it implements. */
+  public List<CheckedModule> implemented() {
+    return uses.values().stream().filter(used -> !used.unit.members().isEmpty()).toList();
+  }
+
+  /** Whether a re-export or an implemented interface calls this function of the file. */
+  public boolean passesOn(CheckedFunction function) {
+    return exports.values().stream().anyMatch(export -> export.function.equals(function)) || implemented().stream()
+        .anyMatch(binding -> binding.bound.values().stream().anyMatch(member -> member.function().equals(function)));
   }
 
   Marks marks(CheckedFunction function) {
@@ -113,14 +159,17 @@ public final class CheckedModule {
   }
 
   public Optional<CheckedFunction> function(String wanted) {
-    return Optional.ofNullable(functions.get(wanted));
+    return Optional.ofNullable(functions.get(wanted))
+        .or(() -> Optional.ofNullable(exports.get(wanted)).map(Export::function));
   }
 
   /** The names to propose to other files. */
   Set<String> visibleNames() {
-    return functions.values().stream()
-        .filter(function -> !function.isPrivate() && Docs.isListed(function.declaration().doc()))
-        .map(function -> function.signature().name()).collect(Collectors.toCollection(TreeSet::new));
+    return Stream
+        .concat(functions.values().stream().map(CheckedFunction::declaration),
+            exports.values().stream().map(Export::declaration))
+        .filter(declaration -> Docs.isListed(declaration.doc())).map(declaration -> declaration.name().text())
+        .filter(one -> !one.startsWith("_")).collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** What a call of this file calls. */
@@ -161,7 +210,8 @@ public final class CheckedModule {
   }
 
   void resolve(Expression.Call call, Resolution resolution) {
-    calls.put(call, resolution);
+    calls.put(call, resolution.function().map(function -> function.module().bound.get(function))
+        .map(member -> member.of(resolution)).orElse(resolution));
   }
 
   /** Notes the type of a name that a {@code let} or a loop declares. */

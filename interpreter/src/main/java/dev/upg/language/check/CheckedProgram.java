@@ -8,23 +8,30 @@ import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** A playbook that checks, with what the checker found out about it. Nothing else can be run. */
 public final class CheckedProgram {
   private final SourceUnit.Playbook unit;
   private final CheckedModule module;
   private final Map<String, Parameter> parameters;
+  private final Map<String, Type.RecordOf> sets;
   private final Map<String, Group> groups;
 
-  /** A {@code param}. */
-  public record Parameter(String name, Type type, Optional<Expression> defaultValue, String doc, Span span) {}
+  /**
+   * A {@code param}, or a field of a set.
+   *
+   * @param source for a field, the module that has its default
+   */
+  public record Parameter(String name, Type type, Optional<Expression> defaultValue, String doc, Span span,
+      Optional<CheckedModule> source) {}
 
   /** A group of the inventory block; {@code type} is what each of its nodes has. */
   public record Group(Declaration.Group declaration, Type.NodeWith type) {
@@ -56,7 +63,8 @@ public final class CheckedProgram {
   }
 
   CheckedProgram(SourceUnit.Playbook unit, CheckedModule module, Map<String, Parameter> parameters,
-      Map<String, Group> groups) {
+      Map<String, Type.RecordOf> sets, Map<String, Group> groups) {
+    this.sets = Map.copyOf(sets);
     this.unit = unit;
     this.module = module;
     this.parameters = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
@@ -80,6 +88,31 @@ public final class CheckedProgram {
   /** Its {@code param}s by name. */
   public Map<String, Parameter> declaredParameters() {
     return parameters;
+  }
+
+  /**
+   * The values of its own parameters and of its sets, by the names that it has for them.
+   *
+   * @param value of a parameter
+   * @param record makes a set from its type's name and its fields
+   */
+  public <V> Map<String, V> parameterVariables(Function<Parameter, V> value,
+      BiFunction<String, Map<String, V>, V> record) {
+    var variables = new LinkedHashMap<String, V>();
+    parameters.values().stream().filter(one -> one.source.isEmpty())
+        .forEach(one -> variables.put(one.name, value.apply(one)));
+    sets.forEach((name, type) -> {
+      var fields = new LinkedHashMap<String, V>();
+      type.fields().forEach(field -> fields.put(field.name(), value.apply(parameters.get(field.name()))));
+      variables.put(name, record.apply(type.name(), fields));
+    });
+    return variables;
+  }
+
+  /** Whether a set takes this parameter's value. */
+  public boolean isInSet(String parameter) {
+    return sets.values().stream()
+        .anyMatch(type -> type.fields().stream().anyMatch(field -> field.name().equals(parameter)));
   }
 
   /** Its inventory groups by name. */

@@ -4,13 +4,9 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.Span;
-import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.type.Type;
-import dev.upg.language.type.Types;
-
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /** The entry: a tree in, a checked module or program out, and all mistakes told. */
@@ -67,10 +63,10 @@ public final class Checker {
     declarations.declare();
     var top = new Context(declarations.module(), modules, declarations.types(), diagnostics, globals,
         Allowed.anything(unit.span()), Optional.empty());
-    var parameters = parameters(unit, top);
+    var parameters = new ParameterChecker(unit, top);
     var groups = new LinkedHashMap<String, CheckedProgram.Group>();
     unit.groups().forEach(group -> groups.putIfAbsent(group.name().text(), GroupChecker.group(group, top)));
-    parameters.values().forEach(parameter -> globals.declare(parameter.name(), parameter.type(), parameter.span()));
+    parameters.declareIn(globals);
     groups.values().forEach(group -> GroupChecker.discovery(group, top));
     groups.values().forEach(group -> globals.declare(group.name(), new Type.ListOf(group.type()), group.span()));
     declarations.bodies(globals);
@@ -83,27 +79,7 @@ public final class Checker {
     }
     return diagnostics.hasErrors()
         ? Optional.empty()
-        : Optional.of(new CheckedProgram(unit, declarations.module(), parameters, groups));
-  }
-
-  private static Map<String, CheckedProgram.Parameter> parameters(SourceUnit.Playbook unit, Context context) {
-    var parameters = new LinkedHashMap<String, CheckedProgram.Parameter>();
-    for (var declaration : unit.declarations()) {
-      if (declaration instanceof Declaration.Param param) {
-        var type = context.types().resolve(param.type());
-        if (Types.holds(type, part -> part instanceof Type.NodeWith || part == Type.Simple.JSON)) {
-          context.report(Diagnostic.error(Code.WRONG_TYPE, "A parameter can't be " + TypeErrors.a(type),
-              param.type().span(), "this type can't be passed to a run")
-              .help(
-                  "Get nodes from a group in the `inventory` block. Pass JSON as a `string` and read it with `json.parse`."));
-        }
-        param.defaultValue().ifPresent(value -> ConstantChecker.check(value, type,
-            "the default value of `" + param.name().text() + "`", context));
-        parameters.putIfAbsent(param.name().text(), new CheckedProgram.Parameter(param.name().text(), type,
-            param.defaultValue(), param.doc(), param.name().span()));
-      }
-    }
-    return parameters;
+        : Optional.of(new CheckedProgram(unit, declarations.module(), parameters.all(), parameters.sets(), groups));
   }
 
   private static Span end(Span span) {

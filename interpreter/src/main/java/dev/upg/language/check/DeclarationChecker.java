@@ -36,11 +36,19 @@ final class DeclarationChecker {
   private final ModuleSource modules;
   private final Diagnostics diagnostics;
   private final Map<String, Type.RecordOf> records = new LinkedHashMap<>();
-  private TypeResolver types;
+  private final List<DeclarationChecker> bindings = new ArrayList<>();
+  private final TypeResolver types;
+  /** The module's name in signatures. */
+  private final String owner;
 
   DeclarationChecker(SourceUnit unit, String name, ModuleSource modules, Diagnostics diagnostics) {
-    this.unit = unit;
-    this.module = new CheckedModule(name, unit, modules.isLibrary());
+    this(new CheckedModule(name, unit, modules.isLibrary()), name, modules, diagnostics);
+  }
+
+  private DeclarationChecker(CheckedModule module, String owner, ModuleSource modules, Diagnostics diagnostics) {
+    this.unit = module.unit();
+    this.module = module;
+    this.owner = owner;
     this.modules = modules;
     this.diagnostics = diagnostics;
     this.types = new TypeResolver(records, module, diagnostics);
@@ -58,6 +66,40 @@ final class DeclarationChecker {
   void declare() {
     use();
     distinctNames();
+    unit.members().stream().filter(SourceUnit.Member::isOpaque).map(member -> member.name().text())
+        .forEach(name -> module.aliases().put(name, new Type.RecordOf(name)));
+    declareTypes();
+    var members = unit.uses().stream().filter(use -> use.bindings().isPresent()).flatMap(use -> bind(use).stream())
+        .toList();
+    declareFunctions();
+    Exports.declare(module, diagnostics);
+    members.forEach(Members::bindFunctions);
+    members.forEach(Members::exportProvided);
+  }
+
+  /** Replaces an interface with a copy in which its types are this file's. */
+  private Optional<Members> bind(SourceUnit.Use use) {
+    var name = use.shownName().text();
+    var template = module.uses().get(name);
+    if (template == null) {
+      return Optional.empty();
+    }
+    var copy = new CheckedModule(template.name() + " for " + (owner.isEmpty() ? "the playbook" : owner),
+        modules.reread(template), template.isLibrary());
+    copy.uses().putAll(template.uses());
+    var members = new Members(use, template, copy, module, diagnostics);
+    members.bindTypes(wanted -> Optional.<Type>ofNullable(records.get(wanted))
+        .or(() -> Optional.ofNullable(module.aliases().get(wanted))));
+    var binding = new DeclarationChecker(copy, owner.isEmpty() ? template.name() : owner, modules, diagnostics);
+    binding.declareTypes();
+    binding.declareFunctions();
+    Exports.declare(copy, diagnostics);
+    bindings.add(binding);
+    module.uses().put(name, copy);
+    return Optional.of(members);
+  }
+
+  private void declareTypes() {
     for (var declaration : unit.declarations()) {
       if (declaration instanceof Declaration.RecordDeclaration record) {
         notBuiltIn(record.name());
@@ -68,8 +110,12 @@ final class DeclarationChecker {
       }
     }
     types.aliases().resolveAll();
+  }
+
+  private void declareFunctions() {
     for (var declaration : unit.declarations()) {
-      if (declaration instanceof Declaration.Function function && function.isNative() && !modules.isLibrary()) {
+      if (declaration instanceof Declaration.Function function && function.isNative() && !module.isLibrary()
+          && unit.members().stream().noneMatch(member -> member.name().equals(function.name()))) {
         diagnostics.add(Diagnostic.error(Code.MISPLACED, "Only the standard library can declare `native` functions",
             function.name().span(), "no implementation")
             .help("Remove `native` and add a body: `{ … }`."));
@@ -110,13 +156,14 @@ final class DeclarationChecker {
   private void use() {
     for (var use : unit.uses()) {
       var name = use.shownName();
-      modules.find(use, diagnostics).ifPresentOrElse(found -> {
-        if (module.uses().putIfAbsent(name.text(), found) != null) {
-          var first = unit.uses().stream().map(SourceUnit.Use::shownName)
-              .filter(other -> other.text().equals(name.text())).findFirst().orElseThrow();
-          diagnostics.add(twice(name, first));
-        }
-      }, () -> module.missing(name.text()));
+      modules.find(use, diagnostics).filter(found -> Members.isImportedRight(use, unit, found, diagnostics))
+          .ifPresentOrElse(found -> {
+            if (module.uses().putIfAbsent(name.text(), found) != null) {
+              var first = unit.uses().stream().map(SourceUnit.Use::shownName)
+                  .filter(other -> other.text().equals(name.text())).findFirst().orElseThrow();
+              diagnostics.add(twice(name, first));
+            }
+          }, () -> module.missing(name.text()));
     }
   }
 
@@ -127,23 +174,21 @@ final class DeclarationChecker {
 
   private Optional<Signature> signature(Declaration declaration) {
     return switch (declaration) {
-      case Declaration.Function function -> Optional.of(new Signature(module.name(), function.name().text(),
+      case Declaration.Function function -> Optional.of(new Signature(owner, function.name().text(),
           switch (function.kind()) {
             case FUN -> Kind.FUN;
             case PROBE -> Kind.PROBE;
             case ACTION -> Kind.ACTION;
           }, parameters(function.parameters(), written -> types.ofParameter(written, function.typeVariables())),
           function.result().map(result -> types.resolve(result, function.typeVariables())).orElse(Simple.NOTHING)));
-      case Declaration.Scope scope -> Optional.of(new Signature(module.name(), scope.name().text(), Kind.SCOPE,
+      case Declaration.Scope scope -> Optional.of(new Signature(owner, scope.name().text(), Kind.SCOPE,
           parameters(scope.parameters(), written -> types.ofParameter(written, List.of())), Simple.NOTHING));
       case Declaration.RecordDeclaration record -> {
         var type = records.get(record.name().text());
         type.fields(parameters(record.fields(), types::resolve));
-        yield Optional.of(new Signature(module.name(), record.name().text(), Kind.RECORD, type.fields(), type));
+        yield Optional.of(new Signature(owner, record.name().text(), Kind.RECORD, type.fields(), type));
       }
-      case Declaration.Alias ignored -> Optional.empty();
-      case Declaration.Param ignored -> Optional.empty();
-      case Declaration.Group ignored -> Optional.empty();
+      default -> Optional.empty();
     };
   }
 
@@ -164,14 +209,23 @@ final class DeclarationChecker {
 
   /** Checks the bodies. {@code globals} is what every function of the file sees: a playbook's parameters and groups. */
   void bodies(Variables globals) {
+    allBodies(globals);
+    // A member that doesn't fit would cause errors in the interface's file.
+    if (!diagnostics.hasErrors()) {
+      bindings.forEach(binding -> binding.allBodies(Variables.none()));
+    }
+    Recursion.check(module, diagnostics).forEach(function -> function.module().depths().put(function.signature().name(),
+        Depth.of(List.of(function.declaration()), function.module(), diagnostics)));
+  }
+
+  private void allBodies(Variables globals) {
     moduleEnvironments();
     new ArrayList<>(module.functions().values()).forEach(function -> whole(function, globals));
-    Recursion.check(module, diagnostics).forEach(name -> module.function(name).ifPresent(
-        function -> module.depths().put(name, Depth.of(List.of(function.declaration()), module, diagnostics))));
   }
 
   /** Checks each body when somebody asks what is in it. What is found in it then is a mistake of whoever vouched for the file. */
   void bodiesLater() {
+    bindings.forEach(DeclarationChecker::bodiesLater);
     moduleEnvironments();
     module.later(new LaterBodies(module.functions().values(), function -> {
       whole(function, Variables.none());
@@ -191,7 +245,7 @@ final class DeclarationChecker {
   private void whole(CheckedFunction function, Variables globals) {
     var variables = globals.inner();
     var span = function.declaration().name().span();
-    var described = "the " + function.signature().kind().name().toLowerCase(java.util.Locale.ROOT) + " `"
+    var described = "the " + function.signature().kind().word() + " `"
         + function.signature().name() + "`";
     var context = new Context(module, modules, types, diagnostics, variables,
         new Allowed(function.signature().kind().effect(), described, span, Allowed.Reason.FUNCTION),
@@ -228,13 +282,7 @@ final class DeclarationChecker {
         }
       });
       case Declaration.Scope scope -> scope(scope, context);
-      case Declaration.RecordDeclaration ignored -> {
-      }
-      case Declaration.Alias ignored -> {
-      }
-      case Declaration.Param ignored -> {
-      }
-      case Declaration.Group ignored -> {
+      default -> {
       }
     }
   }
@@ -279,6 +327,7 @@ final class DeclarationChecker {
     var functions = new HashSet<String>();
     for (var declaration : unit.declarations()) {
       if (declaration instanceof Declaration.Param || declaration instanceof Declaration.Alias
+          || declaration instanceof Declaration.ParamSet || declaration instanceof Declaration.Export
           || functions.add(declaration.name().text())) {
         names.add(declaration.name());
       }

@@ -71,7 +71,8 @@ record MarkArguments(CheckedFunction function, Marks written) {
           ? among(coverable(), word, "expected `none`, or for a cluster's gate a parameter or its field")
           : Optional.of("needs `@gate` on the same function");
       case FUNCTION -> among(Stream.concat(Stream.of(function.module()), function.module().uses().values().stream())
-          .flatMap(module -> module.functions().keySet().stream()), word,
+          .flatMap(module -> Stream.concat(module.functions().keySet().stream(), module.exports().keySet().stream())),
+          word,
           "not defined in this module or any module it uses");
     };
   }

@@ -7,6 +7,7 @@ import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -19,30 +20,34 @@ import java.util.TreeMap;
 
 /**
  * A program always ends, so nothing may call itself. Modules can't use each other in a circle, so a circle of calls lies
- * within one file.
+ * within one file and the interfaces that it implements.
  */
 final class Recursion {
+  private final CheckedModule module;
   private final Diagnostics diagnostics;
   /** For each function the functions of this file that it calls, and where it does so first. */
-  private final Map<String, Map<String, Span>> calls;
-  private final Set<String> finished = new LinkedHashSet<>();
+  private final Map<CheckedFunction, Map<CheckedFunction, Span>> calls = new HashMap<>();
+  private final Set<CheckedFunction> finished = new LinkedHashSet<>();
 
   private Recursion(CheckedModule module, Diagnostics diagnostics) {
+    this.module = module;
     this.diagnostics = diagnostics;
-    this.calls = calls(module);
+    var modules = new ArrayList<>(module.implemented());
+    modules.addFirst(module);
+    modules.forEach(one -> collect(one, modules));
   }
 
-  /** Returns the names of the functions, each after those that it calls. */
-  static Set<String> check(CheckedModule module, Diagnostics diagnostics) {
+  /** Returns the functions, each after those that it calls. */
+  static Set<CheckedFunction> check(CheckedModule module, Diagnostics diagnostics) {
     var recursion = new Recursion(module, diagnostics);
-    module.functions().keySet().forEach(recursion::follow);
+    module.functions().values().forEach(recursion::follow);
     return recursion.finished;
   }
 
   /** Goes along all chains of calls that begin at a function. They may be longer than Java's stack is deep. */
-  private void follow(String first) {
+  private void follow(CheckedFunction first) {
     // Caller to the place of its call.
-    var path = new LinkedHashMap<String, Span>();
+    var path = new LinkedHashMap<CheckedFunction, Span>();
     var ahead = new ArrayDeque<Visit>();
     ahead.push(visit(first));
     while (!ahead.isEmpty()) {
@@ -63,55 +68,60 @@ final class Recursion {
     }
   }
 
-  private record Visit(String function, Iterator<Map.Entry<String, Span>> calls) {}
+  private record Visit(CheckedFunction function, Iterator<Map.Entry<CheckedFunction, Span>> calls) {}
 
-  private Visit visit(String function) {
+  private Visit visit(CheckedFunction function) {
     return new Visit(function, calls.getOrDefault(function, Map.of()).entrySet().iterator());
   }
 
-  private void report(String repeated, LinkedHashMap<String, Span> path) {
-    var circle = new ArrayList<Map.Entry<String, Span>>();
+  private void report(CheckedFunction repeated, LinkedHashMap<CheckedFunction, Span> path) {
+    var circle = new ArrayList<Map.Entry<CheckedFunction, Span>>();
     for (var step : path.entrySet()) {
       if (!circle.isEmpty() || step.getKey().equals(repeated)) {
         circle.add(step);
       }
     }
     circle.forEach(step -> finished.add(step.getKey()));
+    // The error belongs in the file that is checked, not in its interface.
+    while (circle.getLast().getKey().module() != module
+        && circle.stream().anyMatch(step -> step.getKey().module() == module)) {
+      Collections.rotate(circle, 1);
+    }
     var last = circle.getLast();
-    var error = Diagnostic.error(Code.RECURSION, "`" + repeated + "` calls itself"
+    var name = circle.getFirst().getKey().signature().name();
+    var error = Diagnostic.error(Code.RECURSION, "`" + name + "` calls itself"
         + (circle.size() > 1 ? " through " + String.join(", ", names(circle.subList(1, circle.size()))) : ""),
-        last.getValue(), "calls `" + repeated + "` again");
+        last.getValue(), "calls `" + name + "` again");
     for (var step : circle.subList(0, circle.size() - 1)) {
-      error = error.related(step.getValue(), "called from `" + step.getKey() + "`");
+      error = error.related(step.getValue(), "called from `" + step.getKey().signature().name() + "`");
     }
     diagnostics
         .add(error
             .help("Recursion is not allowed, so that every run finishes. Use `foreach` or `wait until … timeout`."));
   }
 
-  private static List<String> names(List<Map.Entry<String, Span>> circle) {
-    return circle.stream().map(step -> "`" + step.getKey() + "`").toList();
+  private static List<String> names(List<Map.Entry<CheckedFunction, Span>> circle) {
+    return circle.stream().map(step -> "`" + step.getKey().signature().name() + "`").toList();
   }
 
   /** Sorts each call, in the order written, to the function that it stands in; those of a playbook's statements to none. */
-  private static Map<String, Map<String, Span>> calls(CheckedModule module) {
+  private void collect(CheckedModule caller, List<CheckedModule> callees) {
     // A module may stand in several files, and places of two files don't compare.
     var beginnings = new HashMap<SourceFile, TreeMap<Integer, CheckedFunction>>();
-    for (var function : module.functions().values()) {
+    for (var function : caller.functions().values()) {
       var span = function.declaration().span();
       beginnings.computeIfAbsent(span.file(), file -> new TreeMap<>()).put(span.start(), function);
     }
-    var calls = new HashMap<String, Map<String, Span>>();
-    module.resolutions().entrySet().stream()
+    caller.resolutions().entrySet().stream()
         .sorted(Comparator.comparingInt(entry -> entry.getKey().span().start()))
-        .forEach(entry -> entry.getValue().function().filter(called -> called.module() == module).ifPresent(called -> {
-          var place = entry.getKey().span();
-          var around = beginnings.getOrDefault(place.file(), new TreeMap<>()).floorEntry(place.start());
-          if (around != null && place.end() <= around.getValue().declaration().span().end()) {
-            calls.computeIfAbsent(around.getValue().signature().name(), name -> new LinkedHashMap<>())
-                .putIfAbsent(called.signature().name(), place);
-          }
-        }));
-    return calls;
+        .forEach(entry -> entry.getValue().function().filter(called -> callees.contains(called.module()))
+            .ifPresent(called -> {
+              var place = entry.getKey().span();
+              var around = beginnings.getOrDefault(place.file(), new TreeMap<>()).floorEntry(place.start());
+              if (around != null && place.end() <= around.getValue().declaration().span().end()) {
+                calls.computeIfAbsent(around.getValue(), any -> new LinkedHashMap<>())
+                    .putIfAbsent(called, place);
+              }
+            }));
   }
 }

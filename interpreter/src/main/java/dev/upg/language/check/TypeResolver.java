@@ -128,13 +128,8 @@ final class TypeResolver {
   }
 
   private Type ofModule(TypeName.Named named, Name prefix) {
-    var used = module.uses().get(prefix.text());
+    var used = module.used(prefix, diagnostics).orElse(null);
     if (used == null) {
-      if (!module.isMissing(prefix.text())) {
-        diagnostics.add(Diagnostic.error(Code.UNKNOWN_MODULE, "Module `" + prefix.text() + "` is not imported",
-            prefix.span(), Spelling.label(prefix.text(), module.uses().keySet(), "no `use` for this module"))
-            .help("Add `use " + prefix.text() + "` at the top of the file."));
-      }
       return Simple.UNKNOWN;
     }
     var name = named.name();

@@ -13,7 +13,7 @@ import java.util.Set;
 final class Words {
   /** Rules whose members are separated by ends of lines, semicolons or commas. */
   static final Set<String> BLOCKS = Set.of("block", "scopeBody", "fields", "inventoryBody", "groupBody",
-      "nodeVariables");
+      "nodeVariables", "bindings");
 
   private final List<Word> words = new ArrayList<>();
   private final List<Span> spans = new ArrayList<>();

@@ -96,6 +96,11 @@ public final class Library implements ModuleSource {
   }
 
   @Override
+  public SourceUnit.Module reread(CheckedModule module) {
+    return Parts.reread(module.unit());
+  }
+
+  @Override
   public boolean isLibrary() {
     return true;
   }
@@ -142,13 +147,24 @@ public final class Library implements ModuleSource {
   }
 
   public static ModuleSignature describe(CheckedModule module) {
-    var declarations = module.unit().declarations().stream()
+    var declarations = Stream.concat(module.unit().declarations().stream(), module.exports().values().stream()
+        .map(CheckedModule.Export::declaration).filter(declaration -> !(declaration instanceof Declaration.Export)))
         .filter(declaration -> !declaration.name().text().startsWith("_")).toList();
     return new ModuleSignature(module.name(), module.unit().doc(),
         declarations.stream().filter(Library::isType)
             .map(record -> new FunctionSignature(record.name().text(), record.span().text(), record.doc())).toList(),
         declarations.stream().filter(declaration -> !isType(declaration))
-            .map(function -> new FunctionSignature(function.name().text(), header(function), function.doc())).toList());
+            .map(function -> new FunctionSignature(function.name().text(), header(function, module), function.doc()))
+            .toList());
+  }
+
+  /** A re-export shows its target's signature. */
+  private static String header(Declaration declaration, CheckedModule module) {
+    var target = declaration instanceof Declaration.Export
+        ? module.function(declaration.name().text()).orElseThrow().declaration()
+        : declaration;
+    return header(target).replaceFirst("(?<= )" + Pattern.quote(target.name().text()) + "(?=[(<])",
+        declaration.name().text());
   }
 
   private static boolean isType(Declaration declaration) {
@@ -190,6 +206,8 @@ public final class Library implements ModuleSource {
       case Declaration.RecordDeclaration ignored -> text;
       case Declaration.Alias ignored -> text;
       case Declaration.Param ignored -> text;
+      case Declaration.ParamSet ignored -> text;
+      case Declaration.Export ignored -> text;
       case Declaration.Group ignored -> text;
     };
   }

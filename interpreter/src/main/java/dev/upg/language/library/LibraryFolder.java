@@ -168,6 +168,11 @@ public final class LibraryFolder implements ModuleSource {
   }
 
   @Override
+  public SourceUnit.Module reread(CheckedModule module) {
+    return Parts.reread(module.unit());
+  }
+
+  @Override
   public boolean isLibrary() {
     return true;
   }

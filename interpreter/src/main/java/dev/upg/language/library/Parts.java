@@ -1,10 +1,12 @@
 package dev.upg.language.library;
 
+import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.parse.Parser;
 import dev.upg.language.tree.SourceUnit;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Modules of several files, for the library only: what one declares all see, and each {@code use} counts for all. {@code x.f()} finds {@code f} in the module that
@@ -41,6 +43,14 @@ final class Parts {
     return new SourceUnit.Module(first.span(), first.name(),
         parts.stream().flatMap(part -> part.uses().stream()).toList(),
         parts.stream().flatMap(part -> part.environments().stream()).toList(),
-        parts.stream().flatMap(part -> part.declarations().stream()).toList(), first.doc());
+        parts.stream().flatMap(part -> part.declarations().stream()).toList(),
+        parts.stream().flatMap(part -> part.members().stream()).toList(), first.doc());
+  }
+
+  /** A new tree of the same files, which have no mistakes. */
+  static SourceUnit.Module reread(SourceUnit unit) {
+    return joined(
+        Stream.concat(Stream.of(unit), unit.declarations().stream()).map(node -> node.span().file()).distinct()
+            .map(file -> (SourceUnit.Module) Parser.outline(file, new Diagnostics()).orElseThrow()).toList());
   }
 }

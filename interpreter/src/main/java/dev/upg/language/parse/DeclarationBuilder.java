@@ -2,7 +2,6 @@ package dev.upg.language.parse;
 
 import dev.upg.grammar.UpgParser;
 import dev.upg.grammar.UpgParser.*;
-import dev.upg.grammar.UpgParser.DiscoverMemberContext;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Block;
@@ -25,6 +24,10 @@ final class DeclarationBuilder extends Family<Declaration> {
 
   @Override
   public Declaration visitParamDeclaration(ParamDeclarationContext context) {
+    if (context.FROM() != null) {
+      return new Declaration.ParamSet(span(context), name(context.name), building.type(context.type()),
+          building.docs().aboveOrTrailing(span(context)));
+    }
     return new Declaration.Param(span(context), name(context.name), building.type(context.type()),
         Optional.ofNullable(context.defaultValue).map(building::expression),
         building.docs().aboveOrTrailing(span(context)));
@@ -32,8 +35,30 @@ final class DeclarationBuilder extends Family<Declaration> {
 
   @Override
   public Declaration visitRecordDeclaration(RecordDeclarationContext context) {
-    return new Declaration.RecordDeclaration(span(context), name(context.name),
-        building.types().fields(context.fields().field()), doc(context));
+    var fields = building.types().fields(context.fields().field());
+    return new Declaration.RecordDeclaration(span(context), name(context.name), fields,
+        fields.stream().map(
+            field -> field.span().line() == span(context).line() ? "" : building.docs().aboveOrTrailing(field.span()))
+            .toList(),
+        doc(context));
+  }
+
+  @Override
+  public Declaration visitRequiredDeclaration(RequiredDeclarationContext context) {
+    var name = name(context.name);
+    return context.TYPE() != null
+        ? new Declaration.Alias(span(context), name,
+            context.bound == null
+                ? new TypeName.Named(name.span(), Optional.empty(), name, List.of())
+                : building.type(context.bound),
+            doc(context))
+        : new Declaration.Function(span(context), kind(context.kind), name, List.of(), parameters(context.parameters()),
+            Optional.ofNullable(context.result).map(building::type), Optional.empty(), Optional.empty(), doc(context));
+  }
+
+  private Declaration export(ParserRuleContext context, Token kind, IdentifierContext name, ExportContext export) {
+    return new Declaration.Export(span(context), new Name(span(kind), span(kind).text()), name(name),
+        Optional.ofNullable(export.module).map(this::name), name(export.target), doc(context));
   }
 
   @Override
@@ -60,6 +85,9 @@ final class DeclarationBuilder extends Family<Declaration> {
 
   @Override
   public Declaration visitFunctionDeclaration(FunctionDeclarationContext context) {
+    if (context.export() != null) {
+      return export(context, context.kind, context.name, context.export());
+    }
     if (context.typeVariables() != null) {
       building.report(Diagnostic
           .error(Code.MISPLACED, "Only a `native` function can have type parameters", span(context.typeVariables()),
@@ -73,7 +101,9 @@ final class DeclarationBuilder extends Family<Declaration> {
 
   @Override
   public Declaration visitScopeDeclaration(ScopeDeclarationContext context) {
-    return building.nested(() -> scope(context));
+    return context.export() != null
+        ? export(context, context.SCOPE().getSymbol(), context.name, context.export())
+        : building.nested(() -> scope(context));
   }
 
   private Declaration scope(ScopeDeclarationContext context) {

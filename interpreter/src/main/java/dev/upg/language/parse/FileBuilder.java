@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import dev.upg.grammar.UpgParser;
 import dev.upg.grammar.UpgParser.*;
 
 /** A whole file: what may stand in it, and in which order. */
@@ -24,6 +25,7 @@ final class FileBuilder {
   private final List<Declaration.Group> groups = new ArrayList<>();
   private final List<Statement> statements = new ArrayList<>();
   private final List<Statement.Env> environments = new ArrayList<>();
+  private final List<SourceUnit.Member> members = new ArrayList<>();
   private ItemContext header;
   private InventoryItemContext inventory;
   /** The first item that a `use` can't follow any more. */
@@ -61,7 +63,7 @@ final class FileBuilder {
       case PlaybookItemContext playbook -> Optional.of(new SourceUnit.Playbook(whole,
           Optional.of(building.template(playbook.title)), uses, groups, declarations, statements, doc()));
       case ModuleItemContext module ->
-        Optional.of(new SourceUnit.Module(whole, name(module.name), uses, environments, declarations, doc()));
+        Optional.of(new SourceUnit.Module(whole, name(module.name), uses, environments, declarations, members, doc()));
       default -> throw new IllegalStateException("not a header: " + header.getClass());
     };
   }
@@ -74,7 +76,9 @@ final class FileBuilder {
     boolean endsUses = switch (item) {
       case PlaybookItemContext playbook -> addHeader(playbook);
       case ModuleItemContext module -> addHeader(module);
-      case UseItemContext use -> addUse(use);
+      case UseItemContext use -> addUse(use, use.path, use.name, use.alias, Optional.empty());
+      case ImplementsItemContext use ->
+        addUse(use, use.path, use.name, use.alias, Optional.of(bindings(use.bindings())));
       case InventoryItemContext block -> addInventory(block);
       case DeclarationItemContext declaration -> addDeclaration(declaration);
       case StatementItemContext env when isEnv(env) -> addEnv(env);
@@ -98,18 +102,27 @@ final class FileBuilder {
     return false;
   }
 
-  private boolean addUse(UseItemContext use) {
+  private List<SourceUnit.Binding> bindings(BindingsContext block) {
+    return block == null
+        ? List.of()
+        : block.binding().stream().filter(binding -> binding.exception == null)
+            .map(binding -> new SourceUnit.Binding(name(binding.member), name(binding.target))).toList();
+  }
+
+  private boolean addUse(ItemContext use, TemplateContext path, IdentifierContext name, IdentifierContext as,
+      Optional<List<SourceUnit.Binding>> bindings) {
+    var word = first(use).text();
     if (afterUses != null) {
-      building.report(misplaced("`use` must be at the top of the file", use, "move this up")
-          .related(first(afterUses), "`use` must come before this")
+      building.report(misplaced("`" + word + "` must be at the top of the file", use, "move this up")
+          .related(first(afterUses), "`" + word + "` must come before this")
           .help("Move it directly below the `playbook` or `module` line."));
     }
-    var alias = Optional.ofNullable(use.alias).map(this::name);
-    if (use.path == null) {
-      uses.add(new SourceUnit.Use(span(use), Optional.empty(), name(use.name), alias));
+    var alias = Optional.ofNullable(as).map(this::name);
+    if (path == null) {
+      uses.add(new SourceUnit.Use(span(use), Optional.empty(), name(name), alias, bindings));
       return false;
     }
-    var template = building.template(use.path);
+    var template = building.template(path);
     if (template.constant().isEmpty()) {
       building.report(Diagnostic
           .error(Code.MISPLACED, "A module path must be a plain string", template.span(), "`${…}` is not allowed here")
@@ -118,14 +131,15 @@ final class FileBuilder {
       building.report(Diagnostic
           .error(Code.MISSING_CLAUSE, "Library modules are imported without quotes", template.span(),
               "quotes make this a file path")
-          .help("Write `use " + template.constant().get() + "`, or `use \"./file.upg\" as name` for a file."));
+          .help("Write `" + word + " " + template.constant().get() + "`, or `" + word
+              + " \"./file.upg\" as name` for a file."));
     } else if (alias.isEmpty()) {
       building.report(Diagnostic
-          .error(Code.MISSING_CLAUSE, "An imported file needs a name", building.spans().after(use.stop),
+          .error(Code.MISSING_CLAUSE, "An imported file needs a name", building.spans().after(path.stop),
               "expected `as` and a name")
-          .help("Write `use " + template.span().text() + " as name`."));
+          .help("Write `" + word + " " + template.span().text() + " as name`."));
     } else {
-      uses.add(new SourceUnit.Use(span(use), template.constant(), alias.get(), alias));
+      uses.add(new SourceUnit.Use(span(use), template.constant(), alias.get(), alias, bindings));
     }
     return false;
   }
@@ -154,16 +168,33 @@ final class FileBuilder {
     }
     var declaration = declarationBuilder.visit(item.declaration());
     declarations.add(declaration);
-    if (declaration instanceof Declaration.Param param) {
+    int word = item.start.getType();
+    if (word == UpgParser.REQUIRED || word == UpgParser.OPTIONAL) {
+      addMember(item, declaration);
+    } else if (declaration instanceof Declaration.Export && !(header instanceof ModuleItemContext)) {
+      building.report(misplaced("Only a module can re-export", item, "nothing can import a playbook")
+          .help("Call the function by its own name."));
+    } else if (word == UpgParser.PARAM) {
       if (header instanceof ModuleItemContext) {
         building.report(misplaced("A module can't have a `param`", item, "this belongs in a playbook")
             .related(first(header), "this file is a module")
-            .help("Make `" + param.name().text() + "` a parameter of the functions that need it."));
+            .help("Make `" + declaration.name().text()
+                + "` a parameter of the functions that need it, or a field of a record that playbooks take with `param … from`."));
       } else {
         beforeStatements(item, "param");
       }
     }
     return true;
+  }
+
+  private void addMember(DeclarationItemContext item, Declaration declaration) {
+    if (!(header instanceof ModuleItemContext) || declaration instanceof Declaration.Export) {
+      building.report(misplaced("`" + first(item).text() + "` is not allowed here", item,
+          "only for the members of a module that is an interface").help("Remove it."));
+    }
+    members.add(new SourceUnit.Member(declaration.name(), item.start.getType() == UpgParser.REQUIRED,
+        item.declaration() instanceof RequiredDeclarationContext required && required.TYPE() != null
+            && required.bound == null));
   }
 
   private static boolean isEnv(StatementItemContext item) {

@@ -18,7 +18,8 @@ final class TokenNames {
       UpgParser.STOP, UpgParser.AFTER, UpgParser.FAILURES, UpgParser.FAILURE, UpgParser.AS, UpgParser.ENV,
       UpgParser.STDIN, UpgParser.ON,
       UpgParser.RESUME, UpgParser.RERUN, UpgParser.SKIP_OVER, UpgParser.ASK, UpgParser.ACCEPT, UpgParser.FROM,
-      UpgParser.TYPE, UpgParser.DISCOVER, UpgParser.PARALLEL, UpgParser.APART);
+      UpgParser.TYPE, UpgParser.DISCOVER, UpgParser.PARALLEL, UpgParser.APART, UpgParser.IMPLEMENTS, UpgParser.REQUIRED,
+      UpgParser.OPTIONAL);
   private static final Set<Integer> OPERATORS = Set.of(UpgParser.OR_ELSE, UpgParser.OR, UpgParser.AND, UpgParser.EQUAL,
       UpgParser.NOT_EQUAL, UpgParser.LESS, UpgParser.LESS_OR_EQUAL, UpgParser.GREATER, UpgParser.GREATER_OR_EQUAL,
       UpgParser.MATCHES, UpgParser.PLUS, UpgParser.MINUS, UpgParser.STAR, UpgParser.SLASH);

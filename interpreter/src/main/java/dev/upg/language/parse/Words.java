@@ -15,7 +15,8 @@ final class Words {
       BATCH);
 
   /** What has these at the beginning of its line has a block. */
-  static final Set<Integer> WITH_BLOCK = Set.of(INVENTORY, RECORD, GROUP, FUN, PROBE, ACTION, SCOPE, ENTER, LEAVE,
+  static final Set<Integer> WITH_BLOCK = Set.of(IMPLEMENTS, OPTIONAL, INVENTORY, RECORD, GROUP, FUN, PROBE, ACTION,
+      SCOPE, ENTER, LEAVE,
       FOREACH,
       WAIT, ENSURE, GUARD, WITH, STEP, TRY, RESCUE, ALWAYS, IF, ELSE, REPEATING);
 

@@ -96,6 +96,9 @@ public final class Children {
         each.accept(param.type());
         param.defaultValue().ifPresent(each);
       }
+      case Declaration.ParamSet set -> each.accept(set.type());
+      case Declaration.Export ignored -> {
+      }
       case Declaration.Alias alias -> each.accept(alias.type());
       case Declaration.RecordDeclaration record -> all(record.fields(), each);
       case Declaration.Function function -> {

@@ -16,13 +16,30 @@ public sealed interface Declaration extends Node {
       implements
         Declaration {}
 
+  /** {@code param name from Record}: each field of the record is a parameter, and the name holds their values. */
+  record ParamSet(Span span, Name name, TypeName type, String doc) implements Declaration {}
+
+  /**
+   * {@code probe name = module.target}: another name for a function or scope.
+   *
+   * @param kind the first word
+   */
+  record Export(Span span, Name kind, Name name, Optional<Name> module, Name target,
+      String doc) implements Declaration {}
+
   /** {@code type Name = type}: another name for a type, not a new type. */
   record Alias(Span span, Name name, TypeName type, String doc) implements Declaration {}
 
-  /** {@code record Name { field: type; … }}. */
-  record RecordDeclaration(Span span, Name name, List<Parameter> fields, String doc) implements Declaration {
+  /**
+   * {@code record Name { field: type; … }}.
+   *
+   * @param fieldDocs the comments of the fields, in their order
+   */
+  record RecordDeclaration(Span span, Name name, List<Parameter> fields, List<String> fieldDocs,
+      String doc) implements Declaration {
     public RecordDeclaration {
       fields = List.copyOf(fields);
+      fieldDocs = List.copyOf(fieldDocs);
     }
   }
 
@@ -31,7 +48,7 @@ public sealed interface Declaration extends Node {
    *
    * @param typeVariables only natives may have them
    * @param onResume only native actions may have it
-   * @param body empty for natives, present otherwise
+   * @param body empty for natives and for the required members of an interface
    */
   record Function(Span span, Kind kind, Name name, List<Name> typeVariables, List<Parameter> parameters,
       Optional<TypeName> result, Optional<OnResume> onResume, Optional<Block> body, String doc) implements Declaration {

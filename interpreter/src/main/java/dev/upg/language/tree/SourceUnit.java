@@ -11,6 +11,10 @@ public sealed interface SourceUnit extends Node {
 
   List<Declaration> declarations();
 
+  default List<Member> members() {
+    return List.of();
+  }
+
   /** The {@code ##} comment at the top of the file. */
   String doc();
 
@@ -30,12 +34,17 @@ public sealed interface SourceUnit extends Node {
     }
   }
 
-  /** A file that declares functions for others: {@code module name}. */
+  /**
+   * A file that declares functions for others: {@code module name}.
+   *
+   * @param members the declarations that an implementing file supplies. A module that has any is an interface
+   */
   record Module(Span span, Name name, List<Use> uses, List<Statement.Env> environments, List<Declaration> declarations,
-      String doc)
+      List<Member> members, String doc)
       implements
         SourceUnit {
     public Module {
+      members = List.copyOf(members);
       environments = List.copyOf(environments);
       uses = List.copyOf(uses);
       declarations = List.copyOf(declarations);
@@ -43,13 +52,24 @@ public sealed interface SourceUnit extends Node {
   }
 
   /**
+   * A declaration after {@code required} or {@code optional}. A required type is an alias of its bound.
+   *
+   * @param isOpaque a required type without a bound
+   */
+  record Member(Name name, boolean isRequired, boolean isOpaque) {}
+
+  /** {@code member = target} in the block of {@code implements}. */
+  record Binding(Name member, Name target) {}
+
+  /**
    * {@code use pegasus [as p]} or {@code use "./lib/minos.upg" as minos}.
    *
    * @param path of the user's own file; empty for a module of the library
    * @param name of the library's module; for a file, the name after {@code as}
    * @param alias the name after {@code as}, where given
+   * @param bindings present for {@code implements}
    */
-  record Use(Span span, Optional<String> path, Name name, Optional<Name> alias) {
+  record Use(Span span, Optional<String> path, Name name, Optional<Name> alias, Optional<List<Binding>> bindings) {
     /** What the module is called in this file. */
     public Name shownName() {
       return alias.orElse(name);

@@ -1,6 +1,7 @@
 package dev.upg.language.type;
 
 import java.util.List;
+import java.util.Locale;
 
 /**
  * What a caller must know of something that can be called.
@@ -22,6 +23,10 @@ public record Signature(String module, String name, Kind kind, List<Parameter> p
 
   public enum Kind {
     FUN, PROBE, ACTION, SCOPE, RECORD;
+
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
 
     public Effect effect() {
       return switch (this) {

@@ -30,6 +30,14 @@ final class Uses {
   Uses(Place at) {
     this.at = at;
     Children.walk(at.module().unit(), this::note);
+    at.module().functions().values().stream().filter(at.module()::passesOn)
+        .forEach(function -> all.add(function.signature().name()));
+    at.module().unit().uses().forEach(use -> use.bindings().ifPresent(bindings -> {
+      qualified.add(use.shownName().text());
+      bindings.forEach(binding -> all.add(binding.target().text()));
+      at.module().implemented()
+          .forEach(binding -> binding.unit().members().forEach(member -> all.add(member.name().text())));
+    }));
   }
 
   private void note(Node node) {
@@ -41,6 +49,9 @@ final class Uses {
           all.add(function.signature().name());
         }
       });
+      case Declaration.Export export -> export.module().ifPresent(module -> qualified.add(module.text()));
+      case Declaration.Param param when at.program().orElseThrow().isInSet(param.name().text()) ->
+        all.add(param.name().text());
       case TypeName.Named named -> {
         all.add(named.name().text());
         named.module().ifPresent(module -> qualified.add(module.text()));
@@ -62,6 +73,8 @@ final class Uses {
   static String kind(Declaration declaration) {
     return switch (declaration) {
       case Declaration.Param ignored -> "parameter";
+      case Declaration.ParamSet ignored -> "set of parameters";
+      case Declaration.Export export -> export.kind().text();
       case Declaration.Alias ignored -> "type";
       case Declaration.RecordDeclaration ignored -> "record";
       case Declaration.Function function -> function.kind().word();

@@ -22,10 +22,12 @@ public final class Globals {
     var bound = context.program().bound();
     var globals = context.program().globals();
     var constants = Frame.top(context, bound.program().module(), new Environment());
-    for (var parameter : bound.program().declaredParameters().values()) {
-      globals.set(parameter.name(),
-          orDefault(bound.parameters().get(parameter.name()), parameter.defaultValue(), constants));
-    }
+    bound.program()
+        .<Value>parameterVariables(
+            parameter -> orDefault(bound.parameters().get(parameter.name()), parameter.defaultValue(),
+                Frame.top(context, parameter.source().orElse(constants.module()), new Environment())),
+            Value.Fields::new)
+        .forEach(globals::set);
     bound.program().groups().values().forEach(group -> setGroup(group, node -> Map.of(), constants));
     bound.parameters().values().forEach(context.run().reporter()::keepSecrets);
     return constants.with(globals.inner()).at(Position.START);

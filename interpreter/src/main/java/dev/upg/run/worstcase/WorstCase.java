@@ -8,12 +8,11 @@ import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.eval.NativeFunction;
-
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The longest time a program can take: see the package's rules. For a checked program its parameters and groups stay in
@@ -31,28 +30,23 @@ public final class WorstCase {
   }
 
   public static WorstCase of(CheckedProgram program, Map<String, NativeFunction> natives) {
-    return new WorstCase(new Analysis(program, natives, names(program), Optional.empty()));
+    return new WorstCase(
+        new Analysis(program, natives, globals(program, parameter -> Optional.empty()), Optional.empty()));
   }
 
   /** For a checked program as it is usually run: a parameter that has a default counts with it. */
   public static WorstCase usual(CheckedProgram program, Map<String, NativeFunction> natives) {
     var unbound = new Analysis(program, natives, Map.of(), Optional.empty());
-    var globals = new HashMap<String, AbstractValue>(names(program));
-    program.declaredParameters().values().forEach(parameter -> parameter.defaultValue()
-        .ifPresent(value -> globals.put(parameter.name(), unbound.expressions().evaluate(value,
-            Place.of(program.module(), Map.of(), Place.Around.NOTHING)).value())));
-    return new WorstCase(new Analysis(program, natives, globals, Optional.empty()));
+    return new WorstCase(
+        new Analysis(program, natives, globals(program, parameter -> byDefault(parameter, unbound)), Optional.empty()));
   }
 
   public static WorstCase of(Bound bound, Map<String, NativeFunction> natives) {
     var program = bound.program();
     var unbound = new Analysis(program, natives, Map.of(), Optional.empty());
-    var globals = new HashMap<String, AbstractValue>();
-    program.declaredParameters().values().forEach(parameter -> globals.put(parameter.name(),
-        Optional.ofNullable(bound.parameters().get(parameter.name())).map(AbstractValue::of)
-            .or(() -> parameter.defaultValue().map(value -> unbound.expressions().evaluate(value,
-                Place.of(program.module(), Map.of(), Place.Around.NOTHING)).value()))
-            .orElseGet(() -> new AbstractValue.Named(parameter.name()))));
+    var globals = globals(program,
+        parameter -> Optional.ofNullable(bound.parameters().get(parameter.name())).map(AbstractValue::of)
+            .or(() -> byDefault(parameter, unbound)));
     program.groups().values().forEach(group -> globals.put(group.name(), AbstractValue.of(new Value.Items(
         bound.groups().getOrDefault(group.name(), List.of()).stream()
             .<Value>map(node -> complete(node, group, unbound)).toList()))));
@@ -99,16 +93,21 @@ public final class WorstCase {
           .nativeCall(function, arguments, function.declaration().span(), Place.Around.NOTHING).time();
       case Declaration.Function declared -> alone.statements().run(declared.body().orElseThrow().statements(), inside);
       case Declaration.Scope scope -> alone.statements().scope(scope, inside);
-      case Declaration.Alias ignored -> TimeBound.ZERO;
-      case Declaration.RecordDeclaration ignored -> TimeBound.ZERO;
-      case Declaration.Param ignored -> TimeBound.ZERO;
-      case Declaration.Group ignored -> TimeBound.ZERO;
+      default -> TimeBound.ZERO;
     };
   }
 
-  private static Map<String, AbstractValue> names(CheckedProgram program) {
-    var names = new HashMap<String, AbstractValue>();
-    program.declaredParameters().keySet().forEach(name -> names.put(name, new AbstractValue.Named(name)));
+  private static Optional<AbstractValue> byDefault(CheckedProgram.Parameter parameter, Analysis unbound) {
+    return parameter.defaultValue().map(value -> unbound.expressions().evaluate(value,
+        Place.of(parameter.source().orElse(unbound.program().module()), Map.of(), Place.Around.NOTHING)).value());
+  }
+
+  /** Groups, and parameters without a known value, stand for themselves. */
+  private static Map<String, AbstractValue> globals(CheckedProgram program,
+      Function<CheckedProgram.Parameter, Optional<AbstractValue>> known) {
+    var names = program.<AbstractValue>parameterVariables(
+        parameter -> known.apply(parameter).orElseGet(() -> new AbstractValue.Named(parameter.name())),
+        (type, fields) -> new AbstractValue.Fields(fields));
     program.groups().keySet().forEach(name -> names.put(name, new AbstractValue.Named(name)));
     return names;
   }

@@ -42,7 +42,15 @@ public final class RandomTrees {
 
   private SourceUnit module() {
     return new SourceUnit.Module(NOWHERE, name(), some(2, this::use), List.of(),
-        Stream.generate(this::declaration).filter(one -> !(one instanceof Declaration.Param)).limit(3).toList(), "");
+        Stream.generate(() -> random.nextInt(5) == 0 ? export() : declaration())
+            .filter(one -> !(one instanceof Declaration.Param || one instanceof Declaration.ParamSet)).limit(3)
+            .toList(),
+        List.of(), "");
+  }
+
+  private Declaration export() {
+    return new Declaration.Export(NOWHERE, new Name(NOWHERE, one(List.of("fun", "probe", "action", "scope"))), name(),
+        maybe(this::name), name(), doc());
   }
 
   private SourceUnit playbook() {
@@ -51,19 +59,25 @@ public final class RandomTrees {
   }
 
   private SourceUnit.Use use() {
+    var bindings = maybe(() -> some(2, () -> new SourceUnit.Binding(name(), name())));
     if (random.nextBoolean()) {
-      return new SourceUnit.Use(NOWHERE, Optional.empty(), name(), maybe(this::name));
+      return new SourceUnit.Use(NOWHERE, Optional.empty(), name(), maybe(this::name), bindings);
     }
     var alias = name();
-    return new SourceUnit.Use(NOWHERE, Optional.of("./" + one(NAMES) + ".upg"), alias, Optional.of(alias));
+    return new SourceUnit.Use(NOWHERE, Optional.of("./" + one(NAMES) + ".upg"), alias, Optional.of(alias), bindings);
   }
 
   // ---- declarations
 
   private Declaration declaration() {
-    return switch (random.nextInt(5)) {
+    return switch (random.nextInt(6)) {
+      case 4 -> new Declaration.ParamSet(NOWHERE, name(), type(1), doc());
       case 0 -> new Declaration.Param(NOWHERE, name(), type(2), maybe(() -> expression(2)), doc());
-      case 1 -> new Declaration.RecordDeclaration(NOWHERE, name(), fields(), doc());
+      case 1 -> {
+        var fields = fields();
+        yield new Declaration.RecordDeclaration(NOWHERE, name(), fields, fields.stream().map(any -> "").toList(),
+            doc());
+      }
       case 2 -> new Declaration.Scope(NOWHERE, name(), parameters(), some(2, () -> statement(1)),
           maybe(() -> new Declaration.Reentry(maybe(() -> expression(2)))), maybe(() -> template(1)), block(2),
           random.nextBoolean(), maybe(() -> template(1)), block(2),

@@ -53,7 +53,10 @@ public final class SourcePrinter {
 
   private static String use(SourceUnit.Use use) {
     var alias = maybe(use.alias(), name -> " as " + name.text());
-    return "use " + use.path().map(SourcePrinter::quoted).orElse(use.name().text()) + alias;
+    return (use.bindings().isPresent() ? "implements " : "use ")
+        + use.path().map(SourcePrinter::quoted).orElse(use.name().text()) + alias
+        + maybe(use.bindings(),
+            all -> " { " + each(all, "; ", one -> one.member().text() + " = " + one.target().text()) + " }");
   }
 
   // ---- declarations
@@ -65,6 +68,9 @@ public final class SourcePrinter {
     return doc + switch (declaration) {
       case Declaration.Param param -> "param " + param.name().text() + ": " + type(param.type())
           + maybe(param.defaultValue(), value -> " = " + expression(value));
+      case Declaration.ParamSet set -> "param " + set.name().text() + " from " + type(set.type());
+      case Declaration.Export export -> export.kind().text() + " " + export.name().text() + " = "
+          + maybe(export.module(), module -> module.text() + ".") + export.target().text();
       case Declaration.Alias alias -> "type " + alias.name().text() + " = " + type(alias.type());
       case Declaration.RecordDeclaration record ->
         "record " + record.name().text() + " { " + each(record.fields(), "; ", SourcePrinter::parameter) + " }";

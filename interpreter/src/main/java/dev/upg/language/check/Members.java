@@ -1,0 +1,237 @@
+package dev.upg.language.check;
+
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.diagnostic.Spelling;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Name;
+import dev.upg.language.tree.SourceUnit;
+import dev.upg.language.type.Signature;
+import dev.upg.language.type.Type;
+import dev.upg.language.type.Types;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Binds the members of an interface to the declarations of the file that implements it. The interface's code is checked against the members' own
+ * signatures, and each call is then resolved to the file's function, so nothing after the checker sees a member.
+ *
+ * @param template the interface as it was checked alone
+ * @param binding its copy for this file
+ * @param host the file
+ */
+record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding, CheckedModule host,
+    Diagnostics diagnostics) {
+  private static final Pattern TYPE_NAME = Pattern.compile("(?<![.\\w])\\p{Lu}\\w*");
+
+  /** @param sources for each parameter of the function, the position of the member's parameter; -1 where its default applies */
+  record Bound(CheckedFunction function, List<Integer> sources) {
+    Resolution of(Resolution call) {
+      return new Resolution(Optional.of(function),
+          sources.stream().map(at -> Optional.of(at).filter(any -> at >= 0).flatMap(call.arguments()::get)).toList(),
+          function.signature().kind().effect());
+    }
+  }
+
+  /** Reports an interface after {@code use}, and anything else after {@code implements}. */
+  static boolean isImportedRight(SourceUnit.Use use, SourceUnit from, CheckedModule found, Diagnostics diagnostics) {
+    boolean isInterface = !found.unit().members().isEmpty();
+    var name = "`" + found.name() + "`";
+    if (isInterface != use.bindings().isPresent()) {
+      diagnostics.add(Diagnostic
+          .error(Code.BAD_MEMBER, name + (isInterface ? " is an interface" : " is not an interface"), use.name().span(),
+              isInterface ? "its functions need your members" : "has no `required` or `optional` member")
+          .help(isInterface
+              ? "Write `implements` instead of `use`, or use a module that implements it."
+              : "Write `use` instead of `implements`."));
+      return false;
+    }
+    if (isInterface && !from.members().isEmpty()) {
+      diagnostics.add(Diagnostic
+          .error(Code.BAD_MEMBER, "An interface can't implement another", use.name().span(), "not allowed here")
+          .related(from.members().getFirst().name().span(), "this member makes the file an interface"));
+      return false;
+    }
+    return true;
+  }
+
+  /** @param types the file's records and aliases */
+  void bindTypes(Function<String, Optional<Type>> types) {
+    checkNames();
+    for (var member : template.unit().members()) {
+      var name = member.name().text();
+      var wanted = template.aliases().get(name);
+      if (wanted != null) {
+        var found = types.apply(target(name));
+        if (found.isEmpty()) {
+          missing(name, "the type",
+              member.isOpaque()
+                  ? "type " + target(name) + " = …` or `record " + target(name) + " { … }"
+                  : "type " + target(name) + " = " + wanted);
+        } else if (!member.isOpaque() && !Types.accepts(wanted, found.get())) {
+          diagnostics.add(Diagnostic
+              .error(Code.BAD_MEMBER, "`" + target(name) + "` doesn't fit `" + template.name() + "`",
+                  declared(name).span(),
+                  "expected " + TypeErrors.a(wanted) + ", found " + TypeErrors.a(found.get()))
+              .related(member.name().span(), "required here"));
+        }
+        binding.aliases().put(name,
+            found.filter(type -> member.isOpaque() || Types.accepts(wanted, type)).orElse(Type.Simple.UNKNOWN));
+      }
+    }
+  }
+
+  private void checkNames() {
+    var known = template.unit().members().stream().map(member -> member.name().text()).toList();
+    var seen = new HashMap<String, Name>();
+    for (var one : use.bindings().orElseThrow()) {
+      var name = one.member();
+      Optional.ofNullable(seen.putIfAbsent(name.text(), name))
+          .ifPresent(first -> diagnostics.add(DeclarationChecker.twice(name, first)));
+      if (!known.contains(name.text())) {
+        diagnostics.add(Diagnostic
+            .error(Code.BAD_MEMBER, "`" + template.name() + "` has no member `" + name.text() + "`", name.span(),
+                Spelling.label(name.text(), known, "unknown member"))
+            .note("Its members: " + String.join(", ", known) + "."));
+      }
+    }
+  }
+
+  void bindFunctions() {
+    var optional = new ArrayList<CheckedFunction>();
+    for (var one : template.unit().members()) {
+      var name = one.name().text();
+      var member = binding.functions().get(name);
+      if (member == null) {
+        continue;
+      }
+      var found = host.function(target(name));
+      if (found.isPresent()) {
+        var sources = sources(member.signature(), found.get().signature());
+        binding.bound().put(member, new Bound(found.get(), sources));
+        mismatch(member.signature(), found.get().signature(), sources).ifPresent(why -> diagnostics.add(
+            Diagnostic
+                .error(Code.BAD_MEMBER, "`" + target(name) + "` doesn't fit `" + template.name() + "`",
+                    declared(name).span(), why)
+                .help("Declare it as `" + header(member) + "`. It may leave out parameters that it doesn't need.")));
+      } else if (one.isRequired() || named(name).isPresent()) {
+        missing(name, "the " + member.signature().kind().word(), header(member) + " { … }");
+      } else {
+        optional.add(member);
+      }
+    }
+    optional.forEach(this::warnOfMisspelling);
+  }
+
+  /** A misspelled optional member would silently leave the default in place. */
+  private void warnOfMisspelling(CheckedFunction member) {
+    var name = member.signature().name();
+    var unused = host.functions().values().stream()
+        .filter(own -> !host.passesOn(own) && own.signature().kind() == member.signature().kind()
+            && mismatch(member.signature(), own.signature(), sources(member.signature(), own.signature())).isEmpty())
+        .map(own -> own.signature().name()).filter(own -> binding.function(own).isEmpty()).toList();
+    Spelling.nearest(name, unused).flatMap(host::function).ifPresent(own -> diagnostics.add(Diagnostic
+        .warning(Code.BAD_MEMBER, "`" + template.name() + "` doesn't call `" + own.signature().name() + "`",
+            own.declaration().name().span(),
+            "did you mean `" + name + "`?")
+        .help("Rename it: to `" + name + "` if it is that member, or else to something different.")));
+  }
+
+  /** Offers the interface's public functions as the file's own, unless it declares their names. */
+  void exportProvided() {
+    var members = template.unit().members().stream().map(member -> member.name().text()).toList();
+    binding.functions().forEach((name, function) -> {
+      if (!function.isPrivate() && !members.contains(name) && function.signature().kind() != Signature.Kind.RECORD
+          && host.function(name).isEmpty()) {
+        host.exports().put(name, new CheckedModule.Export(function, function.declaration()));
+      }
+    });
+  }
+
+  /** A parameter takes the member's parameter of its name. Otherwise, unless it has a default, it takes the only other one of its type. */
+  private static List<Integer> sources(Signature member, Signature own) {
+    var offered = CallChecker.parameterNames(member);
+    var taken = CallChecker.parameterNames(own);
+    var sources = new ArrayList<Integer>();
+    for (var parameter : own.parameters()) {
+      var fitting = IntStream.range(0, offered.size())
+          .filter(at -> !taken.contains(offered.get(at)) && !sources.contains(at)
+              && Types.accepts(parameter.type(), member.parameters().get(at).type()))
+          .boxed().toList();
+      sources.add(offered.contains(parameter.name()) || parameter.optional() || fitting.size() != 1
+          ? offered.indexOf(parameter.name())
+          : fitting.getFirst());
+    }
+    return sources;
+  }
+
+  private Optional<String> mismatch(Signature member, Signature own, List<Integer> sources) {
+    if (own.kind() == Signature.Kind.RECORD
+        || (own.kind() == Signature.Kind.SCOPE) != (member.kind() == Signature.Kind.SCOPE)
+        || own.kind().effect().compareTo(member.kind().effect()) > 0) {
+      return Optional.of("expected `" + member.kind().word() + "`, found `" + own.kind().word() + "`");
+    }
+    if (member.parameters().stream()
+        .anyMatch(offered -> Types.holds(offered.type(), type -> type == Type.Simple.UNKNOWN))) {
+      return Optional.empty();
+    }
+    for (int i = 0; i < sources.size(); i++) {
+      var parameter = own.parameters().get(i);
+      var offered = Optional.of(sources.get(i)).filter(at -> at >= 0).map(member.parameters()::get);
+      if (offered.isEmpty() && !parameter.optional()) {
+        return Optional.of("`" + template.name() + "` passes no `" + parameter.name() + "`");
+      }
+      if (offered.isPresent() && !Types.accepts(parameter.type(), offered.get().type())) {
+        return Optional.of("`" + parameter.name() + "` must take " + TypeErrors.a(offered.get().type()));
+      }
+    }
+    return Optional.of(
+        member.result() == Type.Simple.NOTHING ? "must return nothing" : "must return " + TypeErrors.a(member.result()))
+        .filter(any -> !Types.accepts(member.result(), own.result()));
+  }
+
+  private void missing(String member, String kind, String declaration) {
+    var own = host.unit().declarations().stream().map(one -> one.name().text())
+        .filter(one -> !one.equals(target(member))).toList();
+    diagnostics.add(Diagnostic
+        .error(Code.BAD_MEMBER, "`" + template.name() + "` needs " + kind + " `" + target(member) + "`",
+            named(member).orElse(use.name()).span(),
+            Spelling.nearest(target(member), own).map(near -> "is `" + near + "` misspelled?")
+                .orElse("not declared in this file"))
+        .help("Add `" + declaration + "`."));
+  }
+
+  /** The member's signature with the file's names. */
+  private String header(CheckedFunction member) {
+    var parameters = member.parameters().stream()
+        .map(parameter -> parameter.name().text() + ": " + parameter.type().span().text()).toList();
+    var result = member.declaration() instanceof Declaration.Function function
+        ? function.result().map(type -> " -> " + type.span().text()).orElse("")
+        : "";
+    return member.signature().kind().word() + " " + target(member.signature().name())
+        + TYPE_NAME.matcher("(" + String.join(", ", parameters) + ")" + result)
+            .replaceAll(type -> Matcher.quoteReplacement(target(type.group())));
+  }
+
+  private Optional<Name> named(String member) {
+    return use.bindings().orElseThrow().stream().filter(one -> one.member().text().equals(member))
+        .map(SourceUnit.Binding::target).findFirst();
+  }
+
+  private String target(String member) {
+    return named(member).map(Name::text).orElse(member);
+  }
+
+  private Name declared(String member) {
+    return host.unit().declarations().stream().map(Declaration::name).filter(name -> name.text().equals(target(member)))
+        .findFirst().orElse(use.name());
+  }
+}
