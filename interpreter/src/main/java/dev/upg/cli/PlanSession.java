@@ -1,5 +1,7 @@
 package dev.upg.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.upg.cli.RunOptions.Format;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Renderer;
@@ -8,6 +10,8 @@ import dev.upg.machines.clock.Clock;
 import dev.upg.machines.clock.TimeText;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.eval.Program;
+import dev.upg.run.event.JsonEvents;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.json.DiagnosticJson;
 import dev.upg.run.json.JsonOutput;
@@ -78,7 +82,13 @@ final class PlanSession {
         return Exit.REFUSED;
       }
       var line = new ProbeProgress(environment.err(), environment.errIsTerminal(), clock.now());
-      var run = new Planning(new Program(bound, parts.natives()), connector, clock, line::on);
+      var findings = JsonNodeFactory.instance.arrayNode();
+      var run = new Planning(new Program(bound, parts.natives()), connector, clock, event -> {
+        line.on(event);
+        if (event instanceof RunEvent.Finding) {
+          findings.add(JsonEvents.CODEC.write(JsonEvents.EVENT, event).remove(List.of(JsonEvents.EVENT, "at")));
+        }
+      });
       options.givenUp().forEach(run::giveUp);
       Credentials.toMask(environment, options, bound).forEach(run::mask);
       store.secrets().forEach(run::mask);
@@ -92,7 +102,7 @@ final class PlanSession {
             .write(environment.resolve(out.get()));
       }
       if (options.policy().format() == Format.json) {
-        printJson(bound, foreseen);
+        printJson(bound, foreseen, findings);
       } else {
         printText(bound, target, foreseen);
       }
@@ -158,7 +168,7 @@ final class PlanSession {
     }
   }
 
-  private void printJson(Bound bound, Planning.Result foreseen) throws IOException {
+  private void printJson(Bound bound, Planning.Result foreseen, JsonNode findings) throws IOException {
     var json = JsonOutput.generator(environment.out());
     json.writeStartObject();
     json.writeNumberField("version", JsonOutput.VERSION);
@@ -167,6 +177,10 @@ final class PlanSession {
     json.writeStringField("atMost", WorstCase.of(bound, parts.natives()).whole().toString());
     json.writeFieldName("items");
     PlanJson.write(json, foreseen.plan().items());
+    if (!findings.isEmpty()) {
+      json.writeFieldName("findings");
+      JsonOutput.write(json, findings);
+    }
     if (foreseen.failure().isPresent()) {
       json.writeFieldName("failure");
       DiagnosticJson.write(json, foreseen.failure().get());

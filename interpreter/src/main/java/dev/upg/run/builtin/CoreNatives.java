@@ -5,11 +5,14 @@ import dev.upg.language.value.Version;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
+import dev.upg.run.event.RunEvent;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /** Modules {@code core}, {@code number}, {@code time}, {@code map} and {@code report}. */
 final class CoreNatives {
@@ -35,6 +38,7 @@ final class CoreNatives {
     natives.put("map.values", call -> new Value.Items(entries(call).values().stream().toList()));
     natives.put("map.size", call -> new Value.Int(entries(call).size()));
     natives.put("report.version", CoreNatives::reportVersion);
+    natives.put("report._emit", CoreNatives::emit);
     return natives;
   }
 
@@ -79,6 +83,17 @@ final class CoreNatives {
       throw new NativeFailure("Division by zero");
     }
     return new Value.Int(Math.floorMod(call.integer(0), call.integer(1)));
+  }
+
+  private static Value emit(NativeCall call) {
+    for (var finding : call.list(0)) {
+      var fields = ((Value.Fields) finding).values();
+      var node = Optional.of(fields.get("node")).filter(Value.NodeRef.class::isInstance)
+          .map(value -> ((Value.NodeRef) value).name());
+      UnaryOperator<String> text = name -> ((Value.Str) fields.get(name)).value();
+      call.report(now -> new RunEvent.Finding(now, text.apply("code"), node, text.apply("text"), text.apply("advice")));
+    }
+    return Value.NOTHING;
   }
 
   private static Value reportVersion(NativeCall call) {

@@ -7,12 +7,14 @@ import dev.upg.run.effect.CommandEffect;
 import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.effect.RemoteRequest;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.state.Notes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A call of a native function: its arguments, typed as declared, and what it may ask of the run. */
 public final class NativeCall {
@@ -91,6 +93,10 @@ public final class NativeCall {
   /** Reports a node's version, also to whoever resumes the run. */
   public void versionSeen(String node, Optional<String> before, Optional<String> after) {
     frame.context().interpreter().versionSeen(node, before, after, frame);
+  }
+
+  public void report(Function<Instant, RunEvent> event) {
+    frame.reporter().report(event);
   }
 
   public void note(String key, String value) {

@@ -46,6 +46,7 @@ import java.util.Optional;
  * guard-broken     id node? condition why values{}
  * guard-left       id node? condition
  * said             node? text
+ * finding          code node? text advice                        one for each node, before the message that lists it
  * version-seen     node before? after?
  * failed           node? diagnostic                              its form: {@link DiagnosticJson}; with a node the run goes on
  * asked            node? diagnostic person                       what becomes of a failure; false: it was said before

@@ -46,6 +46,9 @@ final class Redaction {
       case RunEvent.GuardLeft e -> e;
       case RunEvent.Sleeping e -> e;
       case RunEvent.Said e -> new RunEvent.Said(e.at(), e.node(), secrets.hide(e.text()));
+      case RunEvent.Finding e ->
+        new RunEvent.Finding(e.at(), secrets.hide(e.code()), e.node(), secrets.hide(e.text()),
+            secrets.hide(e.advice()));
       case RunEvent.VersionSeen e -> new RunEvent.VersionSeen(e.at(), e.node(), e.before().map(secrets::hide),
           e.after().map(secrets::hide));
       case RunEvent.Failed e ->

@@ -231,6 +231,9 @@ public sealed interface RunEvent {
 
   record Said(Instant at, Optional<String> node, String text) implements RunEvent {}
 
+  /** A {@code report.Finding} that the playbook shows. */
+  record Finding(Instant at, String code, Optional<String> node, String text, String advice) implements RunEvent {}
+
   /** A node's version before or after; either may be told alone, the later one wins. */
   record VersionSeen(Instant at, String node, Optional<String> before, Optional<String> after) implements RunEvent {}
 

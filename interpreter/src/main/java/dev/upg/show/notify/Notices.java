@@ -18,6 +18,8 @@ public final class Notices implements EventListener, AutoCloseable {
   private final Caveats caveats = new Caveats();
   private String title = "";
   private int done;
+  /** Whether the next failure lists findings. Of any other, only the title is sent: the rest may be a server's log. */
+  private boolean hasFindings;
 
   /** @param run its name */
   public Notices(List<Target> targets, String run) {
@@ -47,8 +49,14 @@ public final class Notices implements EventListener, AutoCloseable {
       case RunEvent.Asked e when e.person() ->
         send(Notice.Kind.QUESTION, e.at(), e.node(), "waiting for a decision in the terminal: "
             + e.diagnostic().title());
-      case RunEvent.Failed e ->
-        send(Notice.Kind.FAILED, e.at(), e.node(), (e.waiting() ? "waiting: " : "") + e.diagnostic().title());
+      case RunEvent.Finding e -> hasFindings = true;
+      case RunEvent.Said e -> hasFindings = false;
+      case RunEvent.Failed e -> {
+        var listed = e.diagnostic().notes().stream().filter(note -> hasFindings && note.name().equals("more"))
+            .map(note -> "\n" + note.text()).findFirst().orElse("");
+        hasFindings = false;
+        send(Notice.Kind.FAILED, e.at(), e.node(), (e.waiting() ? "waiting: " : "") + e.diagnostic().title() + listed);
+      }
       case RunEvent.RunEnded e -> {
         var text = new StringBuilder(e.word());
         e.waitingFor().ifPresent(confirm -> text.append(" for an answer; resume with `--approve " + confirm + "`"));

@@ -88,6 +88,8 @@ final class LiveRun {
       }
       case RunEvent.CheckFailing e -> {
       }
+      case RunEvent.Finding e -> {
+      }
       case RunEvent.Measured e -> {
       }
     }

@@ -256,6 +256,8 @@ public final class TextView implements EventListener {
         lines.line(e.at(), Optional.empty(), Mark.BEGINS, Style.PLAIN, "continuing", TimeText.of(e.waited()));
       case RunEvent.CheckFailing e -> {
       }
+      case RunEvent.Finding e -> {
+      }
       case RunEvent.Measured e -> {
       }
       case RunEvent.RunEnded e -> {

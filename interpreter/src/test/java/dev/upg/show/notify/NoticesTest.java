@@ -9,16 +9,9 @@ import com.sun.net.httpserver.HttpServer;
 import dev.upg.Golden;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Note;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,6 +23,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a webhook of this machine hears of a run. */
 final class NoticesTest {
@@ -86,6 +86,19 @@ final class NoticesTest {
     }
     assertTrue(heard.getFirst().contains("\"waiting for an answer; resume with `--approve canary`\""),
         heard.getFirst());
+  }
+
+  @Test
+  void aFailureHasItsFindingsButNoLog() {
+    try (var notices = new Notices(List.of(Target.of(address())), "20261128-020311-77b0", LONG)) {
+      notices.on(new RunEvent.Finding(AT, "no-room", Optional.of("kv-1"), "is full", ""));
+      for (var more : List.of("kv-1: is full", "a line of the log")) {
+        notices.on(new RunEvent.Failed(AT, Optional.empty(),
+            Diagnostic.error(Code.NOT_MET, "failed:").with(new Note("more", more))));
+      }
+    }
+    assertTrue(heard.getFirst().contains("failed:\\nkv-1: is full"), heard.getFirst());
+    assertFalse(heard.getLast().contains("the log"), heard.getLast());
   }
 
   @Test

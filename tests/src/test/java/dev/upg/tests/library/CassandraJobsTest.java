@@ -82,12 +82,12 @@ class CassandraJobsTest {
     install("");
     shell(
         "mkdir -p .packages/old-1/lib; touch .packages/old-1/lib/apache-cassandra-4.1.6.jar; echo old-1 > .packages/previous");
-    assertEquals(List.of("", "", "host-1: the earlier version is 4.1.6",
+    assertEquals(List.of("", "", "host-1, the earlier version is 4.1.6",
         "host-1 has 4.1.7, whose data files 4.0.13 may not read", "host-1 has 4.1.7, which is older than 4.1.8"),
         MACHINE.said(home,
             """
                 foreach target in ["4.1.7", "4.1.6", "4.1.5", "4.0.13", "4.1.8"] {
-                  say cassandra.version_findings(node, service.rollback(cassandra.processes(host), target)).join("; ").before(": ")
+                  say cassandra.version_findings(node, service.rollback(cassandra.processes(host), target)).join("; ").replace("1: the", "1, the").before(": ").before(". ")
                 }
                 """));
   }
