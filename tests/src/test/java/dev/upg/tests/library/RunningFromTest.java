@@ -97,6 +97,19 @@ class RunningFromTest {
   }
 
   @Test
+  void foldersMayBeAbsolute() throws IOException {
+    var place = folder.toRealPath().resolve("else where/bin");
+    long meant = start(place, "keeper", "-role", "replica", folder.toString());
+    var server = "what: \"it\", patterns: [\"*keeper*%s *\"], programs: [\"keeper\"], ".formatted(folder);
+    assertFinds(server + "folders: [\"%s\"]".formatted(place), meant);
+    assertFinds(server + "folders: [\"%s\"]".formatted(place.getParent()));
+    for (var above : List.of(place, place.getParent() + "/", "/")) {
+      assertFinds(server + "folders: [], below: [\"%s\"]".formatted(above), meant);
+    }
+    assertFinds(server + "folders: [], below: [\"%s\"]".formatted(home));
+  }
+
+  @Test
   void thoseThroughALinkedFolder() throws IOException {
     long meant = start(folder.toRealPath().resolve("elsewhere"), "keeper", "-role", "replica");
     Files.createSymbolicLink(home.resolve("bin"), folder.resolve("elsewhere"));

@@ -230,6 +230,39 @@ class ServiceTest {
     assertEquals(List.of("host-1: found 2 kv processes"), run(findings));
   }
 
+  /** The playbook doesn't call {@code check_rollback}. Only the second server runs a version other than 1 without having kept one. */
+  @Test
+  void aRollbackWithNothingToRestoreIsRefusedBeforeAnyStop() throws IOException {
+    Files.createDirectories(home.resolve(".packages/old-1"));
+    Files.writeString(home.resolve(".packages/previous"), "old-1\n");
+    sleep(home.resolve("second"), "600");
+    var statements = """
+        let second = service.Service(host[0], "second", "${host[0].home}/second", ["sleep"])
+        let release = service.rollback([server, second], "1")
+        foreach one in [server, second] where one.is_due(release, version(if one == server then "%s" else "%s")) {
+          one.stage(release)
+          say "${one.name} may stop"
+        }
+        """;
+    for (var first : List.of("1", "2")) {
+      var refusal = run(statements.formatted(first, "2")).toString();
+      assertTrue(refusal.contains((first.equals("2") ? "kv" : "second") + " on host-1 was not stopped")
+          && refusal.contains("has no earlier version in " + home.resolve("second")), refusal);
+    }
+    assertEquals(List.of("kv may stop"), run(statements.formatted("2", "1")));
+    assertEquals(List.of(), run(statements.formatted("1", "1")));
+  }
+
+  @Test
+  void filesThatWereRestoredByHandNeedOnlyARestart() throws IOException {
+    sleep(home, "600");
+    assertEquals(List.of("0"), run("""
+        let release = service.rollback([server], "1")
+        say "${server.check_rollback(release, version("2"), directory -> version("1")).size()}"
+        if server.is_due(release, version("2")) { server.stage(release) }
+        """));
+  }
+
   @Test
   void anInstallCommandGetsTheVersion() throws IOException {
     run("server.install(service.Release(version: version(\"8.0.2\"), command: \"echo kv-$VERSION > installed\"))");
@@ -238,8 +271,11 @@ class ServiceTest {
 
   @Test
   void preflightNamesTheProblem() throws IOException {
-    assertEquals(List.of("expected one way to install. Set either `archive` or `install_command`, but not both", "expected one primary, found none",
-        "host-1: runs 3, which is newer than 2. This playbook doesn't downgrade", "host-1: is not responding"), run("""
+    assertEquals(
+        List.of("expected one way to install. Set either `archive` or `install_command`, but not both",
+            "expected one primary, found none",
+            "host-1: runs 3, which is newer than 2. This playbook doesn't downgrade", "host-1: is not responding"),
+        run("""
             let two = version("2")
             let problems = service.release_findings([server], service.Release(version: two))
               + service.leader_findings([], "primary") + service.leader_findings(host)
