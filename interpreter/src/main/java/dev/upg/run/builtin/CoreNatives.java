@@ -5,7 +5,6 @@ import dev.upg.language.value.Version;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
-import dev.upg.run.event.RunEvent;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -91,7 +90,7 @@ final class CoreNatives {
       var node = Optional.of(fields.get("node")).filter(Value.NodeRef.class::isInstance)
           .map(value -> ((Value.NodeRef) value).name());
       UnaryOperator<String> text = name -> ((Value.Str) fields.get(name)).value();
-      call.report(now -> new RunEvent.Finding(now, text.apply("code"), node, text.apply("text"), text.apply("advice")));
+      call.finding(text.apply("code"), node, text.apply("text"), text.apply("advice"));
     }
     return Value.NOTHING;
   }

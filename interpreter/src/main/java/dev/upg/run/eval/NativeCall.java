@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** A call of a native function: its arguments, typed as declared, and what it may ask of the run. */
 public final class NativeCall {
@@ -95,8 +94,8 @@ public final class NativeCall {
     frame.context().interpreter().versionSeen(node, before, after, frame);
   }
 
-  public void report(Function<Instant, RunEvent> event) {
-    frame.reporter().report(event);
+  public void finding(String code, Optional<String> node, String text, String advice) {
+    frame.reporter().report(now -> new RunEvent.Finding(now, code, node, text, advice));
   }
 
   public void note(String key, String value) {
