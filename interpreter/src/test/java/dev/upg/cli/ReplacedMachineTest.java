@@ -94,6 +94,30 @@ final class ReplacedMachineTest extends CommandsInFolder {
   }
 
   @Test
+  void anEarlierRestartIsRepeatedBesideAStoppedServerOnlyAfterAYes() throws Exception {
+    write("hosts.ini", "[kv]\nkv-1\nkv-2\n");
+    write("a.upg",
+        """
+            playbook "Upgrade"
+            inventory { group kv { nodes 1.. } }
+            ## @disrupts
+            action stop(node: node) { remote node "echo stop-${node.name} >> DIR/log" }
+            foreach node in [kv[0]] { stop(node); require (probe node accept [0, 1] "true").code == 0 }
+            foreach node in [kv[1], kv[0]] { stop(node); require (probe node accept [0, 1] "test -e DIR/repaired").code == 0 }
+            """
+            .replace("DIR", folder.toString()));
+    failThenServe("sshj", "old");
+    write("hosts.ini", "[kv]\nkv-1 ansible_host=kv-1b\nkv-2\n");
+    assertEnds(run("resume", "--accept-changes", "--rerun", "--yes"), Exit.STOPPED,
+        "kv-2 may be down, and a command that takes another server down is due to be repeated",
+        "command: kv-1: echo stop-kv-1");
+    assertEnds(new Session(folder).answering("n").run("resume"), Exit.STOPPED, "Continue, although kv-2 may be down?");
+    assertEquals("stop-kv-1 stop-kv-2", changes());
+    assertEnds(new Session(folder).answering("y").run("resume"), Exit.FINE);
+    assertEquals("stop-kv-1 stop-kv-2 stop-kv-1 stop-kv-1", changes());
+  }
+
+  @Test
   void theSameMachineNeedsNone() throws Exception {
     failThenServe("sshj", "old");
     assertEnds(run("resume"), Exit.FINE);

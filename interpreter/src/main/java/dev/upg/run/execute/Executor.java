@@ -31,6 +31,7 @@ import dev.upg.run.eval.Watch;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
@@ -99,6 +100,11 @@ final class Executor implements Interpreter {
   /** @see Undo#leaveHarmful */
   void leaveHarmfulScopes(Frame top, Recording recording, InterruptedChanges interrupted) {
     new Undo(top, questions, repeatPolicy, recording.selector()).leaveHarmful(interrupted);
+  }
+
+  /** @see RepeatPolicy#requireRoom */
+  void requireRoom(List<Place> places) {
+    repeatPolicy.requireRoom(places, program.title());
   }
 
   @Override
@@ -181,6 +187,7 @@ final class Executor implements Interpreter {
     } catch (IOException e) {
       throw decisions.unreadable(e);
     }
+    requireRoom(rerun.places());
     return first;
   }
 

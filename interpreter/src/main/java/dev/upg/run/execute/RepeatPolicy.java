@@ -2,10 +2,12 @@ package dev.upg.run.execute;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.library.Library;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.source.Lines;
+import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
@@ -228,6 +230,29 @@ final class RepeatPolicy {
     // A check that fails may still raise its own doubt.
     doubtful.stream().filter(change -> !again.contains(change)).forEach(ledger.verdicts()::unsettle);
     rerun(again);
+  }
+
+  /**
+   * Call this before the replay returns to these places. A repeat there can't wait for later work, which may depend on it.
+   *
+   * @throws Failure if it would take a server down while that work may have left another down, unless the operator accepts that
+   */
+  void requireRoom(List<Place> places, Span at) {
+    var repeats = ledger.state().repeatsBeforeOutages(places);
+    if (repeats.isEmpty()) {
+      return;
+    }
+    var down = Names.of(repeats.values().stream().flatMap(List::stream).distinct().toList());
+    var text = down + " may be down, and a command that takes another server down is due to be repeated";
+    var first = repeats.keySet().iterator().next();
+    var command = first.node().map(node -> node + ": ").orElse("") + first.title();
+    if (!questions.override(text + ":\n  " + command, "Continue, although " + down + " may be down?",
+        Optional.empty())) {
+      throw Failure.of(Diagnostic.failed(Code.UNANSWERED, text, at, "not confirmed").with(new Note("command", command))
+          .help("Make sure that the cluster can spare another server, for example by starting " + down
+              + ". Then confirm with `upg resume` in a terminal."))
+          .decided();
+    }
   }
 
   /** @return those that are to run again */

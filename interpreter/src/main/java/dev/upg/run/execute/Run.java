@@ -225,9 +225,13 @@ public final class Run implements Stoppable {
       new ReplacedMachines(run, program, questions).check();
     }
     interruptedChanges.orElseThrow().settle(cluster.permission().predecessorMayBeAlive());
-    if (!recording.aborting() && history.isRevised()) {
+    if (recording.aborting()) {
+      return;
+    }
+    if (history.isRevised()) {
       new EditReview(top, questions).run();
     }
+    executor.requireRoom(List.of(Place.ROOT));
   }
 
   /** Whether all nodes are done but the one that a check is for, or that one's work was cut right after the check. */

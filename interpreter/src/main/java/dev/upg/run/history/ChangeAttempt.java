@@ -24,6 +24,7 @@ final class ChangeAttempt {
   boolean isSuperseded;
   /** It was dropped or skipped, or has been sent again. */
   boolean isVoid;
+  int droppedAt = PlaceState.NEVER;
   /** It belongs to a scope that has been restored. */
   boolean isRestored;
   /** The same before the scope's block had completed, so it runs again. */
@@ -62,6 +63,11 @@ final class ChangeAttempt {
 
   Change change() {
     return change;
+  }
+
+  /** The node whose server it would take down. */
+  String server() {
+    return intent.target().or(() -> node.isEmpty() ? intent.node() : Optional.of(node)).orElse("");
   }
 
   /** The one definition of "may have reached its node". */

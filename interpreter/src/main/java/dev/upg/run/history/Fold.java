@@ -271,7 +271,9 @@ final class Fold {
         reopening.checkAgain(place);
         confirmations.lapsed(place);
       }
-      case UNSURE, OVERRIDDEN -> {
+      // The answers that it failed on must not be replayed when the override has ended.
+      case OVERRIDDEN -> reopening.checkAgain(place);
+      case UNSURE -> {
       }
     }
   }

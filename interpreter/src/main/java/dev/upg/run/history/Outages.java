@@ -108,6 +108,11 @@ final class Outages {
     return change.key.itemName().isPresent() ? names(change.key) : Set.of(change.intent.node().orElse(""));
   }
 
+  /** The changes since which a server may be down, for any cause. */
+  Stream<ChangeAttempt> changes() {
+    return outages.stream().map(outage -> outage.change).filter(ChangeAttempt::wasSent);
+  }
+
   private Stream<Outage> with(Cause cause) {
     return outages.stream().filter(outage -> outage.cause == cause && outage.change.wasSent());
   }

@@ -39,6 +39,7 @@ record Reopening(PlaceTree tree) {
       state.isUndone |= state.isOpen() && (why == Reason.UNDONE || why == Reason.ROLLED_BACK);
       for (var attempt : state.attempts) {
         attempt.isVoid = true;
+        attempt.droppedAt = index;
         // A command that was rolled back may still be running.
         if (attempt.outcome == Change.Outcome.UNKNOWN && why != Reason.UNDONE && why != Reason.ROLLED_BACK) {
           attempt.end(Change.Outcome.FAILED, dropped.at(), why.word(), index);

@@ -191,7 +191,26 @@ public final class RunState {
     return fold.outages.down(by, fold.givenUp::containsKey).toList();
   }
 
-  /** Whether there is one of those, or a node whose work was interrupted after an unchecked change. */
+  /**
+   * The changes under these places that are due to take a server down again, each with the other servers that may be down meanwhile: the replay
+   * reaches it before their unfinished work.
+   */
+  public synchronized Map<Entry.Intent, List<String>> repeatsBeforeOutages(List<Place> places) {
+    var repeats = new LinkedHashMap<Entry.Intent, List<String>>();
+    places.stream().flatMap(place -> tree.under(place).stream())
+        .filter(state -> state.isRepeated && !tree.isFinished(state.place)).flatMap(state -> state.change().stream())
+        .filter(repeat -> repeat.intent.meaning().takesDown() && !fold.givenUp.containsKey(repeat.server()))
+        // Outside of loops, only a later change shows that the replay has passed a repeat without sending it.
+        .forEach(repeat -> repeats.put(repeat.intent, fold.outages.changes()
+            .filter(
+                later -> repeat.key.isBefore(later.key) && (repeat.branch.isItem() || later.index < repeat.droppedAt))
+            .map(ChangeAttempt::server).filter(node -> !node.equals(repeat.server()) && !fold.givenUp.containsKey(node))
+            .distinct().toList()));
+    repeats.values().removeIf(List::isEmpty);
+    return repeats;
+  }
+
+  /** Whether there is a server that is {@link #down}, or a node whose work was interrupted after an unchecked change. */
   public boolean isAnyDown() {
     return !down(key -> true).isEmpty()
         || nodes(false).stream().anyMatch(node -> node.status().state() == State.MAY_BE_DOWN);

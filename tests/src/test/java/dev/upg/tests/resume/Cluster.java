@@ -70,6 +70,16 @@ final class Cluster {
     }
   }
 
+  /** A node goes first as long as a setting of its work stays in force. If it must not lead then, only the operator can help. */
+  void moveLeaderOffSetting() {
+    if (nodes().stream().flatMap(node -> node.settings.entrySet().stream())
+        .anyMatch(setting -> setting.getValue().equals(Node.OFF) && setting.getKey().contains("/" + leader))) {
+      nodes().stream().filter(node -> node.isUp() && !node.dead && !node.name.equals(leader))
+          .reduce((first, last) -> last).ifPresent(node -> leader = node.name);
+      log.note(Event.Topic.FIX, leader + " leads");
+    }
+  }
+
   Job.Exited probe(Node node, Words words, Duration timeout) {
     if (words.verb.equals("role") && node.stopped) {
       log.note(Event.Topic.PROBE, node.name + " is stopped and can't tell its role");

@@ -66,6 +66,12 @@ final class Node {
     pid++;
   }
 
+  void startByHand() {
+    stopped = false;
+    crashed = false;
+    upgrade();
+  }
+
   /** Differs between nodes, so that a value on the wrong node shows. */
   static String originalSetting(String node) {
     return "weight-of-" + node;

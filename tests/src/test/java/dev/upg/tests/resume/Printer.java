@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  */
 final class Printer {
   static final int WAIT_SECONDS = 20;
+  static final String LEADER_LAST = "the leader must be last";
   private static final String TIMEOUT = " every 5s timeout " + WAIT_SECONDS + "s";
 
   /** These run their first block at most once, so a {@code return} at its end skips nothing. */
@@ -48,8 +49,8 @@ final class Printer {
       Map.entry("require_turn(", """
           action require_turn(node: node, key: string) {
             require ask(node, ["healthy"]) == "yes"
-            require ask(node, ["turn", key]) == "yes" or not leads(node) else "the leader must be last"
-          }"""),
+            require ask(node, ["turn", key]) == "yes" or not leads(node) else "%s"
+          }""".formatted(LEADER_LAST)),
       Map.entry("await(", "action await(node: node, holds: (node) -> bool) { wait until holds(node)" + TIMEOUT + " }"),
       Map.entry("leader()", """
           probe leader() -> node {

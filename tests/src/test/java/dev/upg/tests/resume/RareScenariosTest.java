@@ -99,6 +99,36 @@ final class RareScenariosTest {
         new Round(true, List.of(new Change(Change.Kind.COMMANDS_REPLACED, 0)), false, List.of()));
   }
 
+  @Test
+  void anEarlierRestartIsNotRepeatedWhileALaterLoopHasAServerStopped() throws IOException {
+    play(
+        statement(6, Kind.STEP, 0, Set.of(),
+            statement(1, Kind.NODES, 0, Set.of(), statement(2, Kind.RESTART, 1, Set.of())),
+            statement(3, Kind.NODES, 0, Set.of(),
+                statement(4, Kind.RESTART, 3, Set.of(), statement(5, Kind.WORK, 3, Set.of())))),
+        new Disaster(Disaster.Kind.FAILED_COMMAND, 5, 0, 0),
+        new Round(true, List.of(new Change(Change.Kind.MACHINE_REPLACED, 2)), false, List.of()));
+  }
+
+  @Test
+  void anOverriddenCheckIsProbedAfreshAfterARollback() throws IOException {
+    play(
+        statement(4, Kind.STEP, 0, Set.of(), statement(1, Kind.CHECK, 0, Set.of(Option.SLOW_PREFLIGHT)),
+            statement(2, Kind.NODES, 0, Set.of(), statement(3, Kind.RESTART, 2, Set.of(Option.WAIT_ROLLS_BACK)))),
+        new Disaster(Disaster.Kind.FAILED_COMMAND, 3, 1, 0),
+        new Round(true, List.of(new Change(Change.Kind.MACHINE_REPLACED, 1)), false,
+            List.of(new Disaster(Disaster.Kind.FAILED_START, Disaster.ANY, 0, 0))));
+  }
+
+  @Test
+  void aLeaderWhoseScopeStaysContinuesOnceItNoLongerLeads() throws IOException {
+    play(
+        statement(1, Kind.NODES, 0, Set.of(Option.LEADER_LAST), statement(2, Kind.SCOPE, 0, Set.of(Option.STAYS),
+            statement(3, Kind.TRY, 0, Set.of(Option.RESCUE_FAILS), statement(4, Kind.WORK, 0, Set.of())))),
+        new Disaster(Disaster.Kind.FAILED_COMMAND, 4, 0, 0),
+        new Round(true, List.of(new Change(Change.Kind.LEADER_MOVED, 1)), false, List.of()));
+  }
+
   private static Statement statement(int id, Kind kind, int target, Set<Option> options, Statement... body) {
     return new Statement(id, kind, target, options, List.of(body), List.of());
   }

@@ -106,6 +106,9 @@ final class Trial {
     var exit = last;
     for (int typed = 0; typed < COMMANDS && !exit.endsRun(); typed++) {
       fix();
+      if (exit.errors().contains(Printer.LEADER_LAST)) {
+        cluster.moveLeaderOffSetting();
+      }
       exit = resumeOrAbort(read(exit, wanted, typed > 0), List.of());
     }
     if (!exit.endsRun()) {
@@ -212,11 +215,7 @@ final class Trial {
         cluster.elect();
       }
       case UPGRADED_BY_HAND -> node.upgrade();
-      case STARTED_BY_HAND -> {
-        node.stopped = false;
-        node.crashed = false;
-        node.upgrade();
-      }
+      case STARTED_BY_HAND -> node.startByHand();
       case MACHINE_REPLACED -> {
         node.machine++;
         node.upgraded = false;

@@ -178,7 +178,7 @@ final class Upg {
     public void close() {}
   }
 
-  /** The operator agrees to run a command again, and answers no other question. */
+  /** The operator agrees to run a command again, starts a server that is in its way, and answers no other question. */
   private static final class Terminal implements FrontEnd, FrontEnd.Observer {
     private final Invocation invocation;
     private final Cluster cluster;
@@ -256,6 +256,10 @@ final class Upg {
           cluster.log.note(Event.Topic.YES, question.replace('\n', ' '));
           return true;
         }
+        if (question.contains("Continue, although")) {
+          startByHand(question.substring(question.indexOf("Continue, although")));
+          return true;
+        }
         if (question.contains("Override the check")) {
           // The operator inspects the node, and agrees only if upg has stopped the server.
           return cluster.nodes().stream().anyMatch(node -> node.stopped && question.contains(node.name + ": kv stop"));
@@ -270,6 +274,18 @@ final class Upg {
         cluster.log.note(Event.Topic.YES, question.replace('\n', ' '));
         return true;
       }, Optional.<FailurePolicy>of(this::decide).filter(any -> invocation.hasTerminal()));
+    }
+
+    /** Starts only the servers that the question names. */
+    private void startByHand(String question) {
+      synchronized (cluster) {
+        for (var node : cluster.nodes()) {
+          if (question.contains(node.name) && !node.isUp() && !node.dead) {
+            cluster.log.note(Event.Topic.CHANGE, Story.Change.Kind.STARTED_BY_HAND + " " + node.name);
+            node.startByHand();
+          }
+        }
+      }
     }
 
     private void prompt(boolean isOfGuard) throws InterruptedException {
