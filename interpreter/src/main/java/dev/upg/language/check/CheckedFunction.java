@@ -46,6 +46,17 @@ public record CheckedFunction(Signature signature, Declaration declaration, Chec
     return signature.module().isEmpty() ? signature.name() : signature.module() + "." + signature.name();
   }
 
+  /** Whether it stands for what a file that implements its module supplies. */
+  public boolean isMember() {
+    return module.unit().members().stream().anyMatch(member -> member.name().text().equals(signature.name()));
+  }
+
+  /** Whether it is an optional scope that nobody has supplied, and whose default does nothing. A run doesn't show it. */
+  public boolean isAbsentScope() {
+    return declaration instanceof Declaration.Scope scope && isMember() && scope.before().isEmpty()
+        && scope.enter().statements().isEmpty() && scope.leave().statements().isEmpty();
+  }
+
   /** Whether only its own file knows it: its name begins with {@code _}. */
   public boolean isPrivate() {
     return signature.name().startsWith("_");

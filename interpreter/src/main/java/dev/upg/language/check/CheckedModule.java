@@ -113,6 +113,14 @@ public final class CheckedModule {
     return exports;
   }
 
+  /** What documentation shows: its declarations, then the functions that it gets from interfaces, without their members. */
+  public Stream<Declaration> offered() {
+    return Stream.concat(unit.declarations().stream(), exports.values().stream()
+        .filter(export -> !(export.declaration instanceof Declaration.Export) && !export.function.isMember())
+        .map(Export::declaration))
+        .filter(declaration -> !declaration.name().text().startsWith("_"));
+  }
+
   /** In the binding of an interface: what the implementing file supplies for each member. */
   Map<CheckedFunction, Members.Bound> bound() {
     return bound;
@@ -165,11 +173,9 @@ public final class CheckedModule {
 
   /** The names to propose to other files. */
   Set<String> visibleNames() {
-    return Stream
-        .concat(functions.values().stream().map(CheckedFunction::declaration),
-            exports.values().stream().map(Export::declaration))
-        .filter(declaration -> Docs.isListed(declaration.doc())).map(declaration -> declaration.name().text())
-        .filter(one -> !one.startsWith("_")).collect(Collectors.toCollection(TreeSet::new));
+    return offered().filter(declaration -> Docs.isListed(declaration.doc()))
+        .map(declaration -> declaration.name().text())
+        .filter(one -> function(one).isPresent()).collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** What a call of this file calls. */

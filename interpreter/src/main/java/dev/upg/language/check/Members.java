@@ -135,7 +135,7 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
   private void warnOfMisspelling(CheckedFunction member) {
     var name = member.signature().name();
     var unused = host.functions().values().stream()
-        .filter(own -> !host.passesOn(own) && own.signature().kind() == member.signature().kind()
+        .filter(own -> !own.isPrivate() && !host.passesOn(own) && own.signature().kind() == member.signature().kind()
             && mismatch(member.signature(), own.signature(), sources(member.signature(), own.signature())).isEmpty())
         .map(own -> own.signature().name()).filter(own -> binding.function(own).isEmpty()).toList();
     Spelling.nearest(name, unused).flatMap(host::function).ifPresent(own -> diagnostics.add(Diagnostic
@@ -147,9 +147,8 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
 
   /** Offers the interface's public functions as the file's own, unless it declares their names. */
   void exportProvided() {
-    var members = template.unit().members().stream().map(member -> member.name().text()).toList();
     binding.functions().forEach((name, function) -> {
-      if (!function.isPrivate() && !members.contains(name) && function.signature().kind() != Signature.Kind.RECORD
+      if (!function.isPrivate() && function.signature().kind() != Signature.Kind.RECORD
           && host.function(name).isEmpty()) {
         host.exports().put(name, new CheckedModule.Export(function, function.declaration()));
       }

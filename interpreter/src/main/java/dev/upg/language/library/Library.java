@@ -147,9 +147,7 @@ public final class Library implements ModuleSource {
   }
 
   public static ModuleSignature describe(CheckedModule module) {
-    var declarations = Stream.concat(module.unit().declarations().stream(), module.exports().values().stream()
-        .map(CheckedModule.Export::declaration).filter(declaration -> !(declaration instanceof Declaration.Export)))
-        .filter(declaration -> !declaration.name().text().startsWith("_")).toList();
+    var declarations = module.offered().toList();
     return new ModuleSignature(module.name(), module.unit().doc(),
         declarations.stream().filter(Library::isType)
             .map(record -> new FunctionSignature(record.name().text(), record.span().text(), record.doc())).toList(),

@@ -93,7 +93,7 @@ public final class Term {
 
   /** The declaration of the user's function or scope that this calls. */
   public Optional<Term> callee() {
-    return called().filter(function -> depth < DEEPEST && !function.module().isLibrary()
+    return called().filter(function -> depth < DEEPEST && !function.module().isLibrary() && !function.isMember()
         && !(function.declaration() instanceof Declaration.RecordDeclaration)).map(function -> {
           var given = module.resolution((Expression.Call) node).arguments();
           var bound = new HashMap<String, Term>();

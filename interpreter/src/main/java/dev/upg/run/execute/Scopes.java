@@ -52,6 +52,9 @@ final class Scopes {
       return frame.then(Step.Part.BODY).run(with.body());
     }
     var call = (Expression.Call) with.scopes().get(index);
+    if (frame.module().called(call).orElseThrow().isAbsentScope()) {
+      return enter(with, index + 1, frame);
+    }
     ActiveScope scope;
     try {
       scope = ActiveScope.called(call, index, frame);

@@ -318,6 +318,9 @@ final class Planner implements Interpreter {
       return frame.then(Step.Part.BODY).run(with.body());
     }
     var call = (Expression.Call) with.scopes().get(index);
+    if (frame.module().called(call).orElseThrow().isAbsentScope()) {
+      return with(with, index + 1, frame);
+    }
     var shown = reporter.hideSecrets(Lines.oneLine(call.span().text()));
     var scope = (Declaration.Scope) frame.module().resolution(call).function().orElseThrow().declaration();
     Frame inside;
