@@ -46,6 +46,9 @@ class DolphindbTableTest {
   /** These cases name a server by its alias, such as {@code agent43} for the agent on the first host, and give the whole script. */
   private static Exchange expanded(Exchange exchange) throws IOException {
     var alias = exchange.node();
+    if (alias.startsWith("host-")) {
+      return exchange;
+    }
     int host = alias.charAt(alias.length() - 1) - '2';
     var site = alias.equals("*")
         ? "<hidden>"

@@ -7,14 +7,9 @@ import dev.upg.Thorough;
 import dev.upg.cases.CaseFile;
 import dev.upg.cases.CaseRun;
 import dev.upg.practice.FreePorts;
+import dev.upg.practice.dolphindb.wire.Node;
+import dev.upg.practice.dolphindb.wire.NodePort;
 import dev.upg.tests.library.OnThisMachine;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,6 +19,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which process is which node, and the order in which they are stopped: real processes of this machine with a node's command line. */
 class ProcessesTest {
@@ -32,6 +34,7 @@ class ProcessesTest {
       use dolphindb
       use dolphindb_server as server
       use dolphindb_upgrade as upgrade
+      param password: secret
       inventory { group host { nodes 1..; home: path } }
 
       fun site(port: int, alias: string) -> dolphindb.Site {
@@ -79,7 +82,7 @@ class ProcessesTest {
   }
 
   private List<String> said(String statements) throws IOException {
-    return new OnThisMachine(PLAYBOOK).said(home, statements);
+    return new OnThisMachine(PLAYBOOK, Map.of("password", "unused")).said(home, statements);
   }
 
   @Test
@@ -119,14 +122,15 @@ class ProcessesTest {
         """);
     Files.writeString(home.resolve("hosts.ini"), "[host]\nhost-1 home=/opt/dolphindb\n");
     var test = Files.writeString(home.resolve("exit.case"), """
-        do dolphindb.require_stopped(host[0])
+        do dolphindb.install_plugins(host[0])
         %s
         on host-1: find the server's process
           times %d
           out 4711 1
         on host-1: find the server's process
           %s
-        """.formatted(expected, seen, then));
+        %s
+        """.formatted(expected, seen, then, expected.isEmpty() ? "on host-1: put the plug-ins in place" : ""));
     assertEquals(List.of(), CaseRun.problems(CaseFile.read(test)));
   }
 
@@ -144,7 +148,26 @@ class ProcessesTest {
     node.environment().putAll(Map.of("LD_LIBRARY_PATH", folder.toString(), "LD_PRELOAD", "libPluginZip.so"));
     nodes.add(node.start());
     assertEquals('u', nodes.getLast().getInputStream().read());
-    assertEquals(List.of("[zip]"), said("say \"${dolphindb.mapped_plugins(host[0])}\""));
+    Files.writeString(home.resolve("dolphindb.cfg"), "localSite=127.0.0.1:" + port + ":local\n");
+    var server = new NodePort(port, new OldServer());
+    try (server) {
+      assertEquals(List.of("[zip 2.00.7]"), said("""
+          say "${dolphindb.single_plugins(host, dolphindb.Access("admin", password, "direct"))}"
+          """));
+    }
+  }
+
+  /** Too old to list its plugins, and preloads none. */
+  private static final class OldServer implements Node {
+    @Override
+    public boolean knows(String user, String password) {
+      return true;
+    }
+
+    @Override
+    public Optional<Object> run(String script, Optional<String> user) {
+      return script.equals("version()") ? Optional.of("2.00.7.4 2022.12.08") : Optional.empty();
+    }
   }
 
   @Test

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /** The DolphinDB page lists every server function that the library and the playbooks call or advise, and the model agrees with it. */
 class ServerFunctionsTest {
   private static final Path ROOT = Path.of(System.getProperty("upg.root"));
+  private static final String LIBRARY = "stdlib/src/main/resources/upg/";
   /** A call, a partial application, or a function passed to {@code pnodeRun} or {@code rpc}. */
   private static final Pattern CALL = Pattern
       .compile("(?<![\\\\\\w])([a-z]\\w*)[({]|(?<=pnodeRun\\(|rpc\\([^,]{1,40}, )([a-z]\\w*)");
@@ -25,9 +26,9 @@ class ServerFunctionsTest {
   @Test
   void thePageListsExactlyTheFunctionsInUse() throws IOException {
     var used = new TreeSet<String>();
-    for (var folder : List.of("stdlib/src/main/resources/upg/dolphindb", "playbooks/dolphindb")) {
+    for (var folder : List.of(LIBRARY + "dolphindb", LIBRARY + "compat", "playbooks/dolphindb")) {
       try (var files = Files.list(ROOT.resolve(folder))) {
-        for (var file : files.filter(one -> one.toString().endsWith(".upg")).toList()) {
+        for (var file : files.filter(one -> ROOT.relativize(one).toString().matches(".*dolphindb.*[.]upg")).toList()) {
           used.addAll(functionsIn(Files.readString(file)));
         }
       }

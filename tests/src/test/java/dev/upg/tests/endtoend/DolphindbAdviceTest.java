@@ -81,7 +81,7 @@ class DolphindbAdviceTest {
     try (var upgrade = new DolphindbUpgrade(2, "old-license")) {
       var message = upgrade.run("offline.upg", Map.of()).failure().title();
       for (var host : List.of("host-1", "host-2")) {
-        Files.writeString(upgrade.home(host).resolve("dolphindb/server").resolve(found(message, "replace (\\S+)")),
+        Files.writeString(upgrade.home(host).resolve("dolphindb/server").resolve(found(message, "Replace (\\S+)")),
             "new");
       }
       for (var node : List.of("controller1", "node1", "node2")) {
@@ -99,12 +99,12 @@ class DolphindbAdviceTest {
       var first = upgrade.run("check.upg", settings).failure().title();
       settings.put(found(first, "set `(\\w+)`"), true);
       var second = upgrade.run("check.upg", settings).failure().title();
-      assertSucceeded(upgrade.run("check.upg", Map.of(found(second, "pass new ones in `(\\w+)`"),
+      assertSucceeded(upgrade.run("check.upg", Map.of(found(second, "Pass new ones in `(\\w+)`"),
           upgrade.plugins().toString())));
       settings.put(found(second, "set `(\\w+)`"), true);
       assertSucceeded(upgrade.run("check.upg", settings));
 
-      var offline = found(first, "use (\\S+\\.upg)");
+      var offline = found(first, "Use (\\S+\\.upg)");
       var refused = upgrade.run(offline, Map.of("outage", "refuse")).failure().title();
       assertSucceeded(upgrade.run(offline, Map.of("outage", "refuse", found(refused, "set `(\\w+)`"), true)));
     }

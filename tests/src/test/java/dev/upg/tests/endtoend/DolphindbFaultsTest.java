@@ -67,7 +67,7 @@ class DolphindbFaultsTest {
 
   @Test
   void aLicenseThatIsTooOldIsSeenBeforeAnythingIsStopped() throws Exception {
-    assertRefused(oldLicense.get(), "the license of HActl43 allows versions up to 2.00.7, not 2.00.8.12");
+    assertRefused(oldLicense.get(), "host-1, host-2, host-3: the license allows versions up to 2.00.7, not 2.00.8.12");
   }
 
   @Test
@@ -82,7 +82,7 @@ class DolphindbFaultsTest {
 
   @Test
   void ofPlugInsThatAreLoadedSomethingHasToBeSaid() throws Exception {
-    assertRefused(noPlugins.get(), "loaded plugins [mysql 2.00.7] don't match 2.00.8.12: pass new ones in"
+    assertRefused(noPlugins.get(), "loaded plugins [mysql 2.00.7] don't match 2.00.8.12. Pass new ones in"
         + " `plugin_archive`");
   }
 

@@ -51,7 +51,7 @@ class DolphindbJobsTest {
       assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);
       assertEquals("new", Files.readString(upgrade.home("host-1").resolve("dolphindb/server/b.pem")));
       upgrade.aliasesOn("host-1").forEach(alias -> assertEquals(2, upgrade.now().node(alias).starts()));
-      assertFails(upgrade.rollBack("2.00.7.3"), "host-1 has no backup");
+      assertFails(upgrade.rollBack("2.00.7.3"), "host-3: has no backup");
     }
   }
 

@@ -24,11 +24,11 @@ class DolphindbOfflineFaultsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "2 | offline | corrupt-package | DolphinDB_Linux64_V2.00.8.12.zip is damaged",
-      "2 | offline | old-license | the license of controller1 allows versions up to 2.00.7, not 2.00.8.12",
+      "2 | offline | old-license | host-1: the license allows versions up to 2.00.7, not 2.00.8.12",
       "2 | offline | old-plugins | plugins.zip has no 3.00.5 version of these loaded plugins: [mysql]",
       "1 | single-node | old-plugins | plugins.zip has no 3.00.5 version of these loaded plugins: [mysql]",
       "1 | single-node | corrupt-package | DolphinDB_Linux64_V2.00.8.12.zip is damaged",
-      "1 | single-node | old-license | the license of local8848 allows versions up to 2.00.7, not 2.00.8.12"})
+      "1 | single-node | old-license | single-1: the license allows versions up to 2.00.7, not 2.00.8.12"})
   void isSeenBeforeAnythingIsStopped(int hosts, String playbook, String fault, String title) throws IOException {
     // Plugins have no version before 2.00.9.
     try (var upgrade = fault.equals("old-plugins")
@@ -58,7 +58,7 @@ class DolphindbOfflineFaultsTest {
     try (var upgrade = new DolphindbUpgrade(2)) {
       var limited = upgrade.run("offline.upg", Map.of(), "host-1");
       assertEquals(Outcome.FAILED, limited.outcome(), limited::toString);
-      assertTrue(limited.toString().contains("run it without `--limit`"), limited::toString);
+      assertTrue(limited.toString().contains("Run it without `--limit`"), limited::toString);
       assertTrue(upgrade.now().nodes().stream().allMatch(node -> node.serves() && node.starts() == 1));
       var run = upgrade.run("offline.upg", Map.of());
       assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);

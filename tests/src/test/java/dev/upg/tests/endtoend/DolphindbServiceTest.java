@@ -34,7 +34,7 @@ class DolphindbServiceTest {
       systemd.set("host-1", "container=dolphindb");
       assertFails(upgrade.run("check.upg", Map.of()), "`container` is set on host-1");
       systemd.set("host-1", "controller_unit=controller agent_unit=agent");
-      assertFails(upgrade.run("gray-scale.upg", Map.of("roll_back", "yes")), "add `KillMode=process`");
+      assertFails(upgrade.run("gray-scale.upg", Map.of("roll_back", "yes")), "Add `KillMode=process`");
       assertEquals(List.of(), systemd.calls());
 
       var run = upgrade.run("upgrade.upg", Map.of(), "host-1");

@@ -88,7 +88,7 @@ class DolphindbWatchTest {
           say "${upgrade.host_findings(cluster, listed, cluster.hosts[0], plan, 1KiB)}"
           """);
       var run = upgrade.run(playbook, Recording.none(), event -> false);
-      assertTrue(run.said().getLast().contains("on host-1, but the leader lists only [HActl43, agent43]"),
+      assertTrue(run.said().getLast().contains("server, but the leader lists only [HActl43, agent43]"),
           run::toString);
     }
   }
@@ -132,7 +132,7 @@ class DolphindbWatchTest {
 
   /** The host is brought up anyway: that ends the outage. Without HActl44, the quorum needs its controller. */
   @ParameterizedTest
-  @CsvSource({"node45, cluster.initialized(site)", "HActl44, save program and metadata"})
+  @CsvSource({"node45, cluster._initialized(site)", "HActl44, save program and metadata"})
   void recoveryIsResumedWhenAnotherNodeDiesWhileTheHostIsDown(String victim, String trigger) throws Exception {
     try (var upgrade = new DolphindbUpgrade("slow-data-node")) {
       var journal = new ListJournal();
@@ -150,8 +150,8 @@ class DolphindbWatchTest {
 
   /** Each probe of the host waits for its timeout, in real time. host-2 has the leader. */
   @ParameterizedTest
-  @CsvSource({"host-2, not cluster.alive(site)", "host-3, _stop_blockers", "host-2, run the vendor's upgrade script",
-      "host-2, gent.sh", "host-3, cluster.initialized(site)"})
+  @CsvSource({"host-2, not cluster._alive(site)", "host-3, _stop_blockers", "host-2, run the vendor's upgrade script",
+      "host-2, gent.sh", "host-3, cluster._initialized(site)"})
   void recoveryIsResumedWithin30SecondsOfAPowerLoss(String host, String trigger) throws Exception {
     // Without a slow start, the scope would end before the last of these probes.
     try (var upgrade = trigger.contains("initialized")

@@ -16,14 +16,17 @@ import java.util.regex.Pattern;
 /** The functions of a database's modules: what each calls and says of itself. */
 public final class LibraryFunctions {
   private static final Pattern DECLARED = Pattern
-      .compile("(?m)^(?:fun|probe|action|scope) ([a-z_]+)(\\([\\s\\S]*?^})");
+      .compile("(?m)^(?:fun|probe|action|scope) ([a-z_]+)( = .*|\\([\\s\\S]*?^})");
   private static final Pattern COMMENTED = Pattern.compile("(?m)((?:^##.*\\n)*)^(fun|probe|action|scope) ([a-z_]+)\\(");
   private static final Pattern CALLED = Pattern.compile("\\b([a-z_]+)\\(");
+  private static final Pattern EXPORTED = Pattern.compile("^ = (\\S+)");
 
   /** @param kind {@code fun}, {@code probe}, {@code action} or {@code scope}; {@code doc} its comment, empty where it has none */
   public record Function(String module, String kind, String name, String doc) {}
 
   private final Map<String, String> texts = new TreeMap<>();
+  /** Those and its files in {@code compat}, through which a case may reach a private function. */
+  private final List<String> sources = new ArrayList<>();
 
   /** @param database its folder in the library */
   public LibraryFunctions(String database) throws IOException {
@@ -31,6 +34,12 @@ public final class LibraryFunctions {
     try (var files = Files.list(folder)) {
       for (var file : files.toList()) {
         texts.put(file.getFileName().toString(), Files.readString(file));
+      }
+    }
+    sources.addAll(texts.values());
+    try (var files = Files.list(folder.resolveSibling("compat"))) {
+      for (var file : files.filter(one -> one.getFileName().toString().startsWith(database)).toList()) {
+        sources.add(Files.readString(file));
       }
     }
   }
@@ -57,8 +66,9 @@ public final class LibraryFunctions {
     var covered = new HashMap<String, Set<G>>();
     cases.forEach((text, held) -> cover(covered, text, held, generations));
     var bodies = new TreeMap<String, String>();
-    texts.values().forEach(text -> DECLARED.matcher(text).results()
-        .forEach(function -> bodies.merge(function.group(1), function.group(2), String::concat)));
+    sources.forEach(text -> DECLARED.matcher(text).results()
+        .forEach(function -> bodies.merge(function.group(1), EXPORTED.matcher(function.group(2)).replaceFirst(" $1()"),
+            String::concat)));
     for (var round = 0; round < bodies.size(); round++) {
       bodies.forEach((name, body) -> cover(covered, body, covered.getOrDefault(name, Set.of()), generations));
     }

@@ -16,7 +16,11 @@ import java.util.Map;
  *
  * @param playbook with {@code %s} where statements stand
  */
-public record OnThisMachine(String playbook) {
+public record OnThisMachine(String playbook, Map<String, Object> parameters) {
+  public OnThisMachine(String playbook) {
+    this(playbook, Map.of());
+  }
+
   /** What statements say, and how they fail. */
   public List<String> said(Path home, String statements) throws IOException {
     return said(home, "", statements);
@@ -29,7 +33,7 @@ public record OnThisMachine(String playbook) {
     var written = new LibraryCase(inventory, playbook);
     var program = written.compile(statements).program().orElseThrow(() -> new AssertionError(statements));
     try (var connector = new PreludeConnector(new MachineConnector(SshOptions.ofUser()), prelude)) {
-      var told = LibraryCase.run(LibraryCase.bind(program, inventory, Map.of()), Natives.all(), connector,
+      var told = LibraryCase.run(LibraryCase.bind(program, inventory, parameters), Natives.all(), connector,
           Clock.system());
       return told.failed().isEmpty() ? told.said() : told.failed();
     }
