@@ -23,7 +23,8 @@ final class BadMark extends Rule {
   private static final Pattern COMMENT = Pattern.compile("(?:^|(?<=\\s))(##?)[ \\t]*(@([a-z-]+))(?=\\s|$)");
   /** Where {@code @internal} counts, besides at a function. */
   private static final Pattern INTERNAL = Pattern.compile("(?m)^\\h*## ?@internal\\h*\\R(?:\\h*##.*\\R)*+"
-      + "(?:\\s*(?:#.*\\s+)*+(?:module|playbook)|\\h*(?:param|type))\\b|^\\h*param\\b.*## ?@internal\\h*$");
+      + "(?:\\s*(?:#.*\\s+)*+(?:module|playbook)|\\h*(?:param|type|(?:fun|probe|action|scope)(?=\\h+\\S+\\h*=)))\\b"
+      + "|^\\h*param\\b.*## ?@internal\\h*$");
 
   BadMark() {
     super(Code.BAD_MARK, Profile.ESSENTIAL, Severity.ERROR);

@@ -9,6 +9,7 @@ import dev.upg.Golden;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.library.Library;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Docs;
 import dev.upg.run.builtin.Natives;
 import dev.upg.tests.check.Programs;
 import org.junit.jupiter.api.DynamicTest;
@@ -95,6 +96,15 @@ final class HygieneTest {
     assertEquals(modules.size(), Library.standard().signatures().size());
     // As the command checks them: what is in their functions, too.
     listed.forEach(file -> assertEquals("", Programs.rendered(Programs.compile(LIBRARY.resolve(file)).diagnostics())));
+  }
+
+  @Test
+  void serviceListsAtMostThirtyFunctions() {
+    var listed = Library.standard().load("service").functions().values().stream()
+        .filter(
+            function -> !function.signature().name().matches("[_A-Z].*") && Docs.isListed(function.declaration().doc()))
+        .map(function -> function.signature().name()).toList();
+    assertTrue(listed.contains("stop") && listed.size() <= 30, listed::toString);
   }
 
   @Test
