@@ -36,7 +36,7 @@ class DamagedPackageTest {
         var run = Upgrade.run(cluster, clock, file, Map.of(), event -> false);
         assertEquals(Outcome.FAILED, run.outcome(), playbook);
         assertTrue(run.failure().title().contains("nothing was changed"), run.failure()::toString);
-        assertTrue(run.failure().title().contains(title), run.failure()::toString);
+        assertTrue(run.message().contains(title), run.failure()::toString);
         assertEquals(List.of(), run.changes(), playbook);
       }
     }

@@ -55,7 +55,7 @@ class OpenmldbAdviceTest {
         OpenmldbRun.shell(client.replace("COMMAND", command));
         run.cluster().sleep(Duration.ofMinutes(1));
       }
-      run.startOver(Map.of(found(run.resume(), "set `(\\w+)` to upg"), "upg"));
+      run.startOver(Map.of(found(run.resume(), "Set `(\\w+)` to upg"), "upg"));
       var upgrade = run.resume(event -> {
         if (isStep(event, "stop")) {
           var leaders = run.cluster().now().leaders();
@@ -114,8 +114,8 @@ class OpenmldbAdviceTest {
   }
 
   private static String found(Upgrade.Result run, String pattern) {
-    var matcher = Pattern.compile(pattern).matcher(run.failure().title());
-    assertTrue(matcher.find(), run.failure()::title);
+    var matcher = Pattern.compile(pattern).matcher(run.message());
+    assertTrue(matcher.find(), run::message);
     return matcher.group(1);
   }
 }

@@ -141,7 +141,7 @@ class OpenmldbFaultsTest {
   @Test
   void copiesThatDoNotFitAreRefusedBeforeAnythingIsChanged() throws Exception {
     assertFailed(tight.get(),
-        "not enough memory to replicate the single-replica partitions on tablet-2 (demo_db.user_single 0)");
+        "tablet-2: not enough memory to replicate its single-replica partitions (demo_db.user_single 0)");
     assertEquals(List.of(), tight.get().run().changes());
   }
 
@@ -172,7 +172,7 @@ class OpenmldbFaultsTest {
 
   private static void assertFailed(End end, String title) {
     assertEquals(Outcome.FAILED, end.run().outcome(), end.run()::toString);
-    assertTrue(end.run().failure().title().contains(title), end.run().failure()::toString);
+    assertTrue(end.run().message().contains(title), end.run().failure()::toString);
     assertEquals("true", end.state().settings().get("auto_failover"));
   }
 

@@ -170,7 +170,7 @@ class OpenmldbFenceTest {
       run.killAt(in(AWAY, "ChangeLeader"));
       assertTrue(run.cluster().run("apiserver.upg", Map.of()).failure().title().contains("tablet-2 refuses writes"));
       var advice = Pattern.compile("tablet-2 refuses writes.*`(curl [^`]+)`")
-          .matcher(run.cluster().run("check.upg", Map.of()).failure().title());
+          .matcher(run.cluster().run("check.upg", Map.of()).message());
       assertTrue(advice.find());
       OpenmldbRun.shell(advice.group(1));
       assertEquals(Outcome.SUCCEEDED, run.cluster().run("check.upg", Map.of()).outcome());

@@ -70,7 +70,8 @@ class OpenmldbJobsTest {
       assertSucceeds(
           cluster.run("upgrade.upg", Map.of("components", List.of("apiserver", "taskmanager"), "spark", "")));
       assertEquals("0.9.2", cluster.component("taskmanager-1").version());
-      assertFails(cluster.run("restart.upg", Map.of()), "nameserver-2 runs 0.8.5, but would start with 0.9.2");
+      assertFails(cluster.run("restart.upg", Map.of()),
+          "nameserver-2: nameserver runs 0.8.5, but would start with 0.9.2");
 
       assertSucceeds(cluster.run("rollback.upg", BACK));
       assertSucceeds(cluster.run("restart.upg", Map.of("components", List.of("nameserver", "taskmanager"))));

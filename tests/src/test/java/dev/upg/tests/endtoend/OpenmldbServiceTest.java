@@ -53,7 +53,8 @@ class OpenmldbServiceTest {
       var systemd = upgrade.systemd();
       addUnit(upgrade, systemd, "apiserver");
       systemd.set("apiserver-1", "unit=apiserver");
-      assertFails(upgrade.run("apiserver.upg", Map.of()), "the unit apiserver on apiserver-1 runs `mon`");
+      assertFails(upgrade.run("apiserver.upg", Map.of()),
+          "apiserver-1: apiserver runs under `mon` in the unit apiserver");
     }
   }
 
@@ -122,6 +123,6 @@ class OpenmldbServiceTest {
 
   static void assertFails(Upgrade.Result run, String text) {
     assertEquals(Outcome.FAILED, run.outcome(), run::toString);
-    assertTrue(run.failure().title().contains(text), run.failure()::toString);
+    assertTrue(run.message().contains(text), run.failure()::toString);
   }
 }

@@ -79,8 +79,8 @@ class OpenmldbUpgradeTest {
   @Test
   void aTableThatIsNotThereIsSeenBeforeAnythingIsChanged() {
     assertEquals(
-        "preflight failed, nothing was changed: SHOW TABLE STATUS doesn't list demo.trans: use the form DB.TABLE in `grows`",
-        unlisted.failure().title());
+        "preflight failed, nothing was changed:\nSHOW TABLE STATUS doesn't list demo.trans. Use the form DB.TABLE in `grows` [unknown-table]",
+        unlisted.message());
     assertEquals(List.of(), unlisted.changes());
   }
 

@@ -165,7 +165,7 @@ class ReleaseTest {
   void openmldbComponentsThatShareAPackageRestartInTurn() throws Exception {
     try (var upgrade = new OpenmldbUpgrade("shared-home")) {
       var machines = packaged(upgrade);
-      assertFails(upgrade.run(ROLLING, PACKAGES), "taskmanager-1 shares its host");
+      assertFails(upgrade.run(ROLLING, PACKAGES), "taskmanager-1: shares its host");
       assertFails(upgrade.run(ROLLING, with(PACKAGES, "roll_back", "yes")), "`roll_back` can only undo an `archive`");
       assertFails(upgrade.run(ROLLING, Map.of("update_os", true)), "nameserver-1 and tablet-1 are on one machine");
       upgrade.omit("taskmanager-1");

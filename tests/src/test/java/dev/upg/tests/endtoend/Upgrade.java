@@ -100,6 +100,11 @@ final class Upgrade implements AutoCloseable {
           .orElseThrow(() -> new AssertionError("nothing failed: " + this));
     }
 
+    /** The failure's message, with all its lines. */
+    String message() {
+      return (failure().title() + "\n" + note("more")).strip();
+    }
+
     /** The failure's note of that name, `done` say; empty when it has none. */
     String note(String name) {
       return failure().notes().stream().filter(note -> note.name().equals(name)).map(Note::text).findFirst()

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.tests.library.OnThisMachine;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -48,12 +50,16 @@ class ComponentProcessesTest {
     assertEquals("start tablet\n", Files.readString(home.resolve("called")));
   }
 
+  private void program(String name, String script) throws IOException {
+    var file = home.resolve(name);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, "#!/bin/sh\n" + script + "\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+  }
+
   /** Returns the process ID of the component, which uses a megabyte more memory than its shell. */
   private long start(String program, String command) throws IOException {
-    var file = home.resolve(program);
-    Files.createDirectories(file.getParent());
-    Files.writeString(file, "#!/bin/sh\ndata=$(printf %01000000d 0)\necho up\nread -r line\n");
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+    program(program, "data=$(printf %01000000d 0)\necho up\nread -r line");
     shell = new ProcessBuilder("sh", "-c", command + " ; :").directory(home.toFile()).start();
     assertEquals('u', shell.getInputStream().read());
     return shell.children().findFirst().orElseThrow().pid();
@@ -73,12 +79,28 @@ class ComponentProcessesTest {
 
   /** A standby reports no version, so this is all that shows one that was started before the installation. */
   @Test
-  void aTaskmanagerWhoseFilesWereMovedAwayRunsReplacedFiles() throws IOException {
+  void aTaskmanagerWhoseFilesWereMovedAwayRunsTheEarlierVersion() throws IOException {
     start("taskmanager/bin/taskmanager.sh", "cd taskmanager/bin && sh ./taskmanager.sh");
-    assertEquals(List.of("false"), MACHINE.said(home, "openmldb.runs_replaced_files(host[0])"));
-    Files.move(home.resolve("taskmanager/bin"),
-        Files.createDirectories(home.resolve("taskmanager/.packages/old")).resolve("bin"));
-    assertEquals(List.of("true"), MACHINE.said(home, "openmldb.runs_replaced_files(host[0])"));
+    program("bin/openmldb", "echo openmldb version 0.9.2");
+    program("bin/.packages/old-1/openmldb", "echo openmldb version 0.8.5");
+    for (var folder : List.of("bin", "taskmanager")) {
+      Files.createDirectories(home.resolve(folder + "/.packages/old-1"));
+      Files.writeString(home.resolve(folder + "/.packages/previous"), "old-1\n");
+    }
+    // Like a standby's port, it refuses connections.
+    try (var closed = new Socket()) {
+      closed.bind(new InetSocketAddress("127.0.0.1", 0));
+      var standby = new OnThisMachine("""
+          playbook "Standby"
+          use openmldb
+          inventory { group host { nodes 1..; home: path; endpoint: string = "127.0.0.1:PORT" } }
+          let cluster = openmldb.Cluster([], [], [], host, "", "", 10s, "direct")
+          say "${%s ?? version("0")}"
+          """.replace("PORT", Integer.toString(closed.getLocalPort())));
+      assertEquals(List.of("0.9.2"), standby.said(home, "cluster.running_version(host[0])"));
+      Files.move(home.resolve("taskmanager/bin"), home.resolve("taskmanager/.packages/old-1/bin"));
+      assertEquals(List.of("0.8.5"), standby.said(home, "cluster.running_version(host[0])"));
+    }
   }
 
   @Test

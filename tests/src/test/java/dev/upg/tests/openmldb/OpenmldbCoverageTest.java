@@ -14,14 +14,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 
-/** Every function of module {@code openmldb} and of its server has a case; those of the SQL client in the words of each generation. */
+/** Every function of module {@code openmldb} has a case; those of the SQL client in the words of each generation. */
 class OpenmldbCoverageTest {
 
   /** Several steps at once: the runs end to end are their tests. */
-  private static final Set<String> RUN_END_TO_END = Set.of("leaders_away", "leaders_away_by_tool", "state_file",
-      "lead_elsewhere", "add_copy", "recover_data", "recover_failed", "last_words", "send",
-      "replace", "is_in_place", "kept", "put_back", "change", "due", "preflight", "versions", "recover", "unrecovered",
-      "conclude");
+  private static final Set<String> RUN_END_TO_END = Set.of("leaders_away", "leaders_away_by_tool", "change", "due",
+      "preflight", "versions", "prepare", "recover", "unrecovered", "verify", "conclude");
 
   private enum Any { CASE }
 
@@ -33,7 +31,7 @@ class OpenmldbCoverageTest {
     }
     var functions = new LibraryFunctions("openmldb");
     var covered = functions.covered(cases, Any.class).keySet();
-    var names = functions.declared("openmldb", "openmldb_server").stream().map(Function::name).distinct().toList();
+    var names = functions.declared().stream().map(Function::name).distinct().toList();
     assertTrue(names.size() > 70, names::toString);
     assertEquals(List.of(), names.stream().filter(name -> !covered.contains(name) && !RUN_END_TO_END.contains(name))
         .toList());
