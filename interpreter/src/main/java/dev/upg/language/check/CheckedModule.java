@@ -137,8 +137,12 @@ public final class CheckedModule {
         .anyMatch(binding -> binding.bound.values().stream().anyMatch(member -> member.function().equals(function)));
   }
 
+  /** A user's function also has the marks of the members that it stands for. The library marks its own. */
   Marks marks(CheckedFunction function) {
-    return marks.computeIfAbsent(function, Marks::parse);
+    return marks.computeIfAbsent(function, any -> implemented().stream().filter(binding -> !isLibrary)
+        .flatMap(binding -> binding.bound.entrySet().stream()).filter(member -> member.getValue().function().equals(function))
+        .map(member -> member.getKey().marks()).reduce(Marks.parse(function),
+            (own, more) -> new Marks(Stream.concat(own.all().stream(), more.all().stream()).distinct().toList(), own.mistakes())));
   }
 
   /** Its functions, and those of the modules that it uses, directly or not. */

@@ -263,6 +263,11 @@ public record Frame(Context context, CheckedModule module, Environment environme
     return module == program().bound().program().module();
   }
 
+  /** Whether a loop here is a detail of a library function. One in an interface does the work of the file that implements it. */
+  public boolean isInLibraryDetail() {
+    return isInLibrary() && module.unit().members().isEmpty();
+  }
+
   public boolean isInLibrary() {
     return module.unit().span().file().name().startsWith(Library.PREFIX);
   }

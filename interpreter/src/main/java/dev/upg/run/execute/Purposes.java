@@ -131,8 +131,8 @@ final class Purposes {
   /** Whether a loop here only serves other work: that on another node, or the playbook's own loops. */
   static boolean isHelper(Foreach loop, Frame frame) {
     var playbook = frame.context().program().bound().program();
-    return frame.node().isPresent() || frame.isInLibrary()
-        || (!frame.isInPlaybook() && playbook.unit().statements().stream().anyMatch(statement -> Children.any(statement,
+    return frame.node().isPresent() || frame.isInLibraryDetail()
+ || (!frame.isInPlaybook() && frame.module().unit().members().isEmpty() && playbook.unit().statements().stream().anyMatch(statement -> Children.any(statement,
             node -> node instanceof Foreach own && maySend(own.body(), playbook.module()))));
   }
 

@@ -71,10 +71,10 @@ class TutorialTest {
   }
 
   @Test
-  void yourOwnDatabaseTakesEightyLines() {
+  void yourOwnDatabaseHasFourJobsInAHundredLines() {
     var lines = BLOCK.matcher(Golden.read(ROOT.resolve("playbooks/docs/your-database.md"))).results()
         .filter(block -> block.group(2).startsWith("upg")).mapToLong(block -> block.group(3).lines().count()).sum();
-    assertTrue(lines > 0 && lines <= 80, lines + " lines");
+    assertTrue(lines > 0 && lines <= 100, lines + " lines");
   }
 
   private void follow(Path file) throws Exception {

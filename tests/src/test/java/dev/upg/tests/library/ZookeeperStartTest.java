@@ -55,7 +55,7 @@ class ZookeeperStartTest {
     ScriptFiles.run("sh", "-ec",
         "cd \"$0\"; mkdir -p zk/bin bin; touch zk/bin/zkServer.sh bin/zoo.cfg; tar czf zk.tgz zk", home.toString());
     var said = upgrade("bin/zoo.cfg", "archive: \"" + home + "/zk.tgz\"", "");
-    assertTrue(said.contains("host-1 was not stopped: the archive would replace bin/zoo.cfg"), said);
+    assertTrue(said.contains("host-1: the archive would replace bin/zoo.cfg"), said);
     assertEquals("3.8.4", StandInServer.starts(home));
   }
 

@@ -1,0 +1,153 @@
+package dev.upg.tests.library;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.cli.Session;
+import dev.upg.Gate;
+import dev.upg.practice.script.ScriptFiles;
+import dev.upg.tests.check.Programs;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a user's module gets from {@code rolling}, on three real processes of which {@code a} leads. */
+@Gate
+class RollingTest {
+  private static final List<String> NODES = List.of("a", "b", "c");
+  private static final int FAILED = 3;
+  private static final String INSTALL = "echo $VERSION > installed";
+
+  @TempDir
+  private Path folder;
+
+  /** A server exits when its file {@code running} is gone, also with the folder. */
+  @BeforeEach
+  void start() throws IOException {
+    ScriptFiles.run("sh", "-ec", """
+        cd "$0"; cp "$1"/*.upg .; echo a > leader; echo '[db]' > hosts.ini
+        for node in a b c; do
+          echo "$node ansible_connection=local home=$PWD/$node shard=$(echo $node | tr b a)" >> hosts.ini
+          mkdir $node; cd $node; cp /bin/sh toyd; echo 1.0 > installed; echo on > fsync
+          echo "rm -f running; echo stop-$node >> ../events" > stop
+          cat > start <<END
+        cp installed running; echo start-$node >> ../events
+        setsid ./toyd -c 'while [ -e running ]; do sleep 0.2; done' > /dev/null 2>&1 < /dev/null &
+        until grep -qx toyd /proc/\\$!/comm; do sleep 0.05; done
+        echo \\$! > pid
+        END
+          sh start; cd ..
+        done
+        : > events
+        """, folder.toString(), Programs.ROOT.resolve("tests/src/test/resources/rolling").toString());
+  }
+
+  @Test
+  void theLeaderHandsOverAndGoesLastThenTheUpgradeIsFinalized() throws IOException {
+    assertEnds(upgrade(INSTALL, "--approve", "finalize"), 0, "done    1.0 → 2.0");
+    assertEquals("( stop-b start-b ) ( stop-c start-c ) hand-over ( stop-a start-a ) finalize", events());
+    assertEnds(upgrade(INSTALL), 0, "no server of this run was due");
+    assertTrue(events().endsWith("finalize"));
+  }
+
+  @Test
+  void aMemberThatIsDownGoesFirst() throws IOException {
+    kill("c");
+    assertEnds(upgrade(INSTALL, "--approve", "finalize"), 0, "already down, and so first: c");
+    assertTrue(events().startsWith("( start-c ) ( stop-b"), events());
+  }
+
+  @Test
+  void aRepairedServerMustStillBeUpAtTheEnd() throws IOException {
+    kill("c");
+    Files.writeString(folder.resolve("upgrade.upg"), Files.readString(folder.resolve("upgrade.upg")).replace(
+        "toy.roll(db, rollout)", """
+            toy.roll_member(db, db[2], rollout, [])
+            remote db[2] in db[2].home timeout 1m "sh stop"
+            toy.conclude(db, rollout, [])"""));
+    assertEnds(upgrade(INSTALL), FAILED, "c is down again");
+  }
+
+  @Test
+  void noServerStopsWhileAnotherIsDown() throws IOException {
+    var result = upgrade(INSTALL + "; rm -f ../c/running", "--set", "heal_timeout=3s");
+    assertEnds(result, FAILED, "health check FAILS: toy.problems(…): c is silent");
+    assertEquals("( stop-b start-b )", events());
+  }
+
+  @Test
+  void aChangedSettingStopsTheRunAtTheFirstServer() throws IOException {
+    assertEnds(upgrade(INSTALL + "; echo off > fsync"), FAILED, "fsync was on, is off", "health check passes: toy.problems(…)");
+    assertEquals("( stop-b start-b )", events());
+  }
+
+  @Test
+  void aServerThatComesBackOnItsOldVersionFails() throws IOException {
+    assertEnds(upgrade("true"), FAILED, "toyd on b is running, but not version 2.0");
+    assertTrue(!events().contains("stop-c"), events());
+  }
+
+  @Test
+  void membersOfOneShardAreNeverDownTogether() throws IOException {
+    Files.writeString(folder.resolve("leader"), "nobody");
+    var alone = "case $PWD in */a) test -e ../b/running;; */b) test -e ../a/running;; esac; ";
+    assertEnds(upgrade(alone + INSTALL, "--set", "at_once=3", "--approve", "finalize"), 0, "Succeeded");
+    for (var node : NODES) {
+      assertEquals("2.0\n", Files.readString(folder.resolve(node).resolve("running")));
+    }
+  }
+
+  @Test
+  void thePreflightRefusesBeforeAnyStop() throws IOException {
+    assertEnds(run("rollback.upg", "--set", "version=0.9"), FAILED, "[nothing-to-restore]");
+    assertEnds(run("upgrade.upg", "--set", "version=0.9", "--set", "install_command=true"), FAILED,
+        "a, b, c: runs 1.0, which is newer than 0.9");
+    assertEnds(run("upgrade.upg", "--set", "version=9.0", "--set", "install_command=true"), FAILED,
+        "a, b, c: can't run 9.0 [too-new]");
+    assertEquals("", events());
+  }
+
+  @Test
+  void theMaintenanceWindowHoldsForTheLoop() throws IOException {
+    assertEnds(upgrade(INSTALL, "--window", "00:00-23:59 UTC", "--node-time", "24h"), FAILED, "window");
+    assertEquals("", events());
+  }
+
+  @Test
+  void aGivenUpMemberHoldsBackThoseOfItsShard() throws IOException {
+    kill("b");
+    assertEnds(upgrade(INSTALL, "--give-up", "b", "--reason", "disk failed"), FAILED, "disk failed");
+    assertEquals("( stop-c start-c )", events());
+  }
+
+  private void kill(String node) throws IOException {
+    ScriptFiles.run("sh", "-ec", "cd \"$0\"; rm running; while [ -e /proc/$(cat pid)/exe ]; do sleep 0.05; done",
+        folder.resolve(node).toString());
+  }
+
+  private Session.Result upgrade(String command, String... options) {
+    return run("upgrade.upg", Stream.concat(Stream.of("--set", "version=2.0", "--set", "install_command=" + command),
+        Stream.of(options)).toArray(String[]::new));
+  }
+
+  private Session.Result run(String playbook, String... options) {
+    return new Session(folder).run(Stream
+        .concat(Stream.of("run", playbook, "-i", "hosts.ini"), Stream.of(options)).toArray(String[]::new));
+  }
+
+  private String events() throws IOException {
+    return String.join(" ", Files.readAllLines(folder.resolve("events")));
+  }
+
+  private static void assertEnds(Session.Result result, int status, String... texts) {
+    assertEquals(status, result.code(), result.seen());
+    Stream.of(texts).forEach(text -> assertTrue(result.seen().contains(text), result.seen()));
+  }
+}
