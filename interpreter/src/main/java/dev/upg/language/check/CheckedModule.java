@@ -140,9 +140,11 @@ public final class CheckedModule {
   /** A user's function also has the marks of the members that it stands for. The library marks its own. */
   Marks marks(CheckedFunction function) {
     return marks.computeIfAbsent(function, any -> implemented().stream().filter(binding -> !isLibrary)
-        .flatMap(binding -> binding.bound.entrySet().stream()).filter(member -> member.getValue().function().equals(function))
+        .flatMap(binding -> binding.bound.entrySet().stream())
+        .filter(member -> member.getValue().function().equals(function))
         .map(member -> member.getKey().marks()).reduce(Marks.parse(function),
-            (own, more) -> new Marks(Stream.concat(own.all().stream(), more.all().stream()).distinct().toList(), own.mistakes())));
+            (own, more) -> new Marks(Stream.concat(own.all().stream(), more.all().stream()).distinct().toList(),
+                own.mistakes())));
   }
 
   /** Its functions, and those of the modules that it uses, directly or not. */

@@ -132,8 +132,9 @@ final class Purposes {
   static boolean isHelper(Foreach loop, Frame frame) {
     var playbook = frame.context().program().bound().program();
     return frame.node().isPresent() || frame.isInLibraryDetail()
- || (!frame.isInPlaybook() && frame.module().unit().members().isEmpty() && playbook.unit().statements().stream().anyMatch(statement -> Children.any(statement,
-            node -> node instanceof Foreach own && maySend(own.body(), playbook.module()))));
+        || (!frame.isInPlaybook() && frame.module().unit().members().isEmpty()
+            && playbook.unit().statements().stream().anyMatch(statement -> Children.any(statement,
+                node -> node instanceof Foreach own && maySend(own.body(), playbook.module()))));
   }
 
   static boolean mayReturn(Node part) {

@@ -134,7 +134,8 @@ final class WindowCheck {
 
   private boolean applies(Work work) {
     var frame = work.frame();
-    return schedule.window().isPresent() && frame.position().recorded() && !frame.shielded() && !frame.isInLibraryDetail()
+    return schedule.window().isPresent() && frame.position().recorded() && !frame.shielded()
+        && !frame.isInLibraryDetail()
         && !frame.place().isOfScope() && frame.place().items().stream().noneMatch(nodes::contains)
         && Purposes.maySend(work.loop().body(), frame.module());
   }

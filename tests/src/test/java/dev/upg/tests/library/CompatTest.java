@@ -81,7 +81,8 @@ class CompatTest {
       }
     });
     return found.stream().filter(span -> !isCompat(span))
-        .map(span -> span.file().name() + ":" + span.line() + " " + span.text().lines().findFirst().orElse("")).toList();
+        .map(span -> span.file().name() + ":" + span.line() + " " + span.text().lines().findFirst().orElse(""))
+        .toList();
   }
 
   /** A re-export in {@code compat/} resolves to a current function. */
@@ -89,7 +90,8 @@ class CompatTest {
     var name = call.callee() instanceof Expression.Member member ? member.name().text() : call.callee().span().text();
     return Stream.concat(Stream.of(caller, target), caller.uses().values().stream())
         .flatMap(module -> Stream.ofNullable(module.exports().get(name)))
-        .anyMatch(export -> isCompat(export.declaration().span()) && caller.called(call).equals(Optional.of(export.function()))
+        .anyMatch(export -> isCompat(export.declaration().span())
+            && caller.called(call).equals(Optional.of(export.function()))
             && !export.function().signature().name().equals(name));
   }
 
@@ -98,7 +100,8 @@ class CompatTest {
   }
 
   private static boolean isDeclaredInCompat(CheckedModule module, Name name) {
-    return module.unit().declarations().stream().anyMatch(one -> one.name().text().equals(name.text()) && isCompat(one.span()));
+    return module.unit().declarations().stream()
+        .anyMatch(one -> one.name().text().equals(name.text()) && isCompat(one.span()));
   }
 
   private static boolean isCompat(Span span) {

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.Golden;
 import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.Expression;
@@ -13,18 +15,25 @@ import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
 import dev.upg.tests.check.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What "The four jobs" in {@code playbooks/README.md} promises. */
+/** What "The four jobs" in {@code playbooks/README.md} promises, for the nine databases and for the one in "Your own database". */
 @ParameterizedClass
 @ValueSource(strings = {"pegasus", "dolphindb", "openmldb", "kafka", "redis", "patroni", "etcd", "zookeeper",
-    "cassandra"})
+    "cassandra", "mongodb"})
 class JobsContractTest {
   private static final List<String> WAYS = List.of("version: string", "archive: path", "install_command: string",
       "packages: list<string>", "image: string");
@@ -32,8 +41,41 @@ class JobsContractTest {
       "pause_between: duration", "room: size");
   private static final List<String> CHANGING = List.of("upgrade", "restart", "rollback");
 
+  private static final Pattern FILE = Pattern.compile("(?s)`([\\w.]+)`:\\n```upg\\n(.*?)```");
+
+  @TempDir
+  static Path manual;
+
   @Parameter
   String database = "";
+
+  @BeforeAll
+  static void writeTheManualsFiles() throws IOException {
+    for (var file : FILE.matcher(Golden.read(Programs.ROOT.resolve("playbooks/docs/your-database.md"))).results()
+        .toList()) {
+      Files.writeString(manual.resolve(file.group(1)), file.group(2));
+    }
+  }
+
+  @Test
+  void everyJobFollowsTheProtocol() {
+    for (var job : CHANGING) {
+      var program = job(job);
+      assertEquals(List.of(), Stream.of("prepare", "verify", "conclude")
+          .filter(step -> !Term.of(program.unit(), program.module())
+              .reaches(function -> function.signature().name().equals(step)
+                  && function.module().name().equals("rolling for " + database)))
+          .toList(), job);
+    }
+  }
+
+  @Test
+  void anUpgradeBeginsWithAtMostTenLinesOfParameters() {
+    var lines = job("upgrade").unit().span().text().lines().toList();
+    var parameters = IntStream.range(0, lines.size()).filter(at -> lines.get(at).startsWith("param "))
+        .summaryStatistics();
+    assertTrue(parameters.getMax() - parameters.getMin() < 10, parameters::toString);
+  }
 
   @Test
   void theJobsHaveTheSameParameters() {
@@ -51,8 +93,8 @@ class JobsContractTest {
   }
 
   @Test
-  void theStepsAndWaitsStandInThePlaybook() {
-    for (var job : CHANGING) {
+  void theStepsAndWaitsStandInAReadyMadePlaybook() {
+    for (var job : isOfManual() ? List.<String>of() : CHANGING) {
       assertTrue(Children.any(job(job).unit(), node -> node instanceof Foreach loop
           && Children.any(loop, Statement.Step.class::isInstance) && Children.any(loop, WaitUntil.class::isInstance)),
           job);
@@ -70,14 +112,14 @@ class JobsContractTest {
 
   @Test
   void theModuleIsSmallAndHasTheCommonNames() {
-    var documented = Objects.requireNonNull(job("upgrade").module().uses().get(database)).functions().values().stream()
-        .filter(
-            function -> !function.signature().name().matches("[_A-Z].*") && Docs.isListed(function.declaration().doc()))
-        .map(function -> function.signature().name()).toList();
+    var documented = Objects.requireNonNull(job("upgrade").module().uses().get(database)).offered()
+        .filter(one -> Docs.isListed(one.doc())).map(one -> one.name().text()).filter(name -> !name.matches("[A-Z].*"))
+        .toList();
     assertTrue(documented.size() <= 40, documented::toString);
     var control = isPatroni() ? Stream.of("restart") : Stream.of("stop", "start");
     assertEquals(List.of(), Stream.concat(control, Stream.of("problems", "preflight", "due", "leads", "running_version",
-        "prepare", "install", "verify", "discover")).filter(name -> !documented.contains(name)).toList());
+        "prepare", "install", "verify", isOfManual() ? "roll" : "discover")).filter(name -> !documented.contains(name))
+        .toList());
   }
 
   private void assertHas(String job, Stream<List<String>> wanted) {
@@ -91,8 +133,14 @@ class JobsContractTest {
     return database.equals("patroni");
   }
 
+  private boolean isOfManual() {
+    return database.equals("mongodb");
+  }
+
   private CheckedProgram job(String name) {
-    return Programs.compile(Programs.ROOT.resolve("playbooks").resolve(database).resolve(name + ".upg")).program()
+    return Programs
+        .compile((isOfManual() ? manual : Programs.ROOT.resolve("playbooks").resolve(database)).resolve(name + ".upg"))
+        .program()
         .orElseThrow();
   }
 }

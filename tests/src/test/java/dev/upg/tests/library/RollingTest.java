@@ -84,7 +84,8 @@ class RollingTest {
 
   @Test
   void aChangedSettingStopsTheRunAtTheFirstServer() throws IOException {
-    assertEnds(upgrade(INSTALL + "; echo off > fsync"), FAILED, "fsync was on, is off", "health check passes: toy.problems(…)");
+    assertEnds(upgrade(INSTALL + "; echo off > fsync"), FAILED, "fsync was on, is off",
+        "health check passes: toy.problems(…)");
     assertEquals("( stop-b start-b )", events());
   }
 
