@@ -27,6 +27,7 @@ final class ChangedPartsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
+      LIBRARY + "compat/etcd.upg | long:etcd,lint,mutation rehearsals:etcd servers:etcd machines:etcd",
       LIBRARY + "etcd/health.upg | long:etcd,lint,mutation rehearsals:etcd servers:etcd machines:etcd",
       LIBRARY + "haproxy/haproxy.upg | long:library,lint", LIBRARY + "core/list.upg | " + EVERYTHING,
       "playbooks/kafka/practice/start | long:kafka,lint,mutation rehearsals:kafka servers:kafka",
@@ -46,6 +47,7 @@ final class ChangedPartsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
+      "rolling/steps.upg | cassandra,dolphindb,etcd,kafka,openmldb,patroni,pegasus,redis,zookeeper",
       "service/systemd.upg | cassandra,dolphindb,etcd,kafka,openmldb,patroni,pegasus,redis,zookeeper",
       "proc/proc.upg | cassandra,dolphindb,etcd,kafka,openmldb,patroni,pegasus,redis,zookeeper",
       "http/http.upg | openmldb,patroni"})

@@ -3,17 +3,18 @@ package dev.upg.tests.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.cli.Session;
 import dev.upg.Gate;
+import dev.upg.cli.Session;
 import dev.upg.practice.script.ScriptFiles;
 import dev.upg.tests.check.Programs;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
-
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,7 +118,9 @@ class RollingTest {
 
   @Test
   void theMaintenanceWindowHoldsForTheLoop() throws IOException {
-    assertEnds(upgrade(INSTALL, "--window", "00:00-23:59 UTC", "--node-time", "24h"), FAILED, "window");
+    var now = LocalTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
+    var window = now.minusHours(3) + "-" + now.plusHours(1) + " UTC";
+    assertEnds(upgrade(INSTALL, "--window", window, "--node-time", "2h"), FAILED, "window");
     assertEquals("", events());
   }
 
