@@ -145,8 +145,12 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
         .help("Rename it: to `" + name + "` if it is that member, or else to something different.")));
   }
 
-  /** Offers the interface's public functions as the file's own, unless it declares their names. */
+  /** Offers the interface's public functions as the file's own, unless it declares their names or binds a private record. */
   void exportProvided() {
+    if (template.unit().members().stream().map(member -> binding.aliases().get(member.name().text()))
+        .anyMatch(type -> type instanceof Type.RecordOf record && record.name().startsWith("_"))) {
+      return;
+    }
     binding.functions().forEach((name, function) -> {
       if (!function.isPrivate() && function.signature().kind() != Signature.Kind.RECORD
           && host.function(name).isEmpty()) {

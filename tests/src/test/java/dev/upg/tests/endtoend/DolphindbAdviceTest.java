@@ -32,7 +32,7 @@ class DolphindbAdviceTest {
     try (var upgrade = new DolphindbUpgrade(2, fault)) {
       var journal = new ListJournal();
       Map<String, Object> settings = Map.of("stall_timeout", "1m");
-      var message = upgrade.run("offline.upg", settings, journal, event -> false).failure().title();
+      var message = upgrade.run("offline.upg", settings, journal, event -> false).message();
       for (var node : List.of("node1", "node2")) {
         upgrade.script("controller1", found(message, "`(" + function + "\\(.*?)`").replace("NODE", node));
         if (function.equals("stopDataNode")) {
@@ -50,7 +50,7 @@ class DolphindbAdviceTest {
   void aControllerThatIsBehindItsReplicasIsCorrected() throws Exception {
     try (var upgrade = new DolphindbUpgrade(2, "controller-behind")) {
       var journal = new ListJournal();
-      var message = upgrade.run("offline.upg", Map.of(), journal, event -> false).failure().title();
+      var message = upgrade.run("offline.upg", Map.of(), journal, event -> false).message();
       assertFalse(upgrade.now().healthy());
       upgrade.script("controller1", found(message, "`(forceCorrectVersionByReplica.*?)`"));
       assertSucceeded(upgrade.run("offline.upg", Map.of(), journal, event -> false));
@@ -68,7 +68,7 @@ class DolphindbAdviceTest {
         }
         return false;
       });
-      found(refused.failure().title(), "isn't initialized. (Wait for it, then run `upg resume`)");
+      found(refused.message(), "isn't initialized. (Wait for it, then run `upg resume`)");
       assertTrue(refused.changes().stream().noneMatch(change -> change.contains("kill")), refused::toString);
       upgrade.clock().sleep(Duration.ofMinutes(6));
       assertSucceeded(upgrade.run("single-node.upg", Map.of(), journal, event -> false));
@@ -79,7 +79,7 @@ class DolphindbAdviceTest {
   @Test
   void aNewLicenseIsLoaded() throws Exception {
     try (var upgrade = new DolphindbUpgrade(2, "old-license")) {
-      var message = upgrade.run("offline.upg", Map.of()).failure().title();
+      var message = upgrade.run("offline.upg", Map.of()).message();
       for (var host : List.of("host-1", "host-2")) {
         Files.writeString(upgrade.home(host).resolve("dolphindb/server").resolve(found(message, "Replace (\\S+)")),
             "new");
@@ -96,16 +96,16 @@ class DolphindbAdviceTest {
     try (var upgrade = new DolphindbUpgrade()) {
       var settings = new HashMap<String, Object>(
           Map.of("compatibility", "documented", "allow_incompatible", false, "plugin_archive", ""));
-      var first = upgrade.run("check.upg", settings).failure().title();
+      var first = upgrade.run("check.upg", settings).message();
       settings.put(found(first, "set `(\\w+)`"), true);
-      var second = upgrade.run("check.upg", settings).failure().title();
+      var second = upgrade.run("check.upg", settings).message();
       assertSucceeded(upgrade.run("check.upg", Map.of(found(second, "Pass new ones in `(\\w+)`"),
           upgrade.plugins().toString())));
       settings.put(found(second, "set `(\\w+)`"), true);
       assertSucceeded(upgrade.run("check.upg", settings));
 
       var offline = found(first, "Use (\\S+\\.upg)");
-      var refused = upgrade.run(offline, Map.of("outage", "refuse")).failure().title();
+      var refused = upgrade.run(offline, Map.of("outage", "refuse")).message();
       assertSucceeded(upgrade.run(offline, Map.of("outage", "refuse", found(refused, "set `(\\w+)`"), true)));
     }
   }

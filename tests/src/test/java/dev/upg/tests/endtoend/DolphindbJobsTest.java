@@ -57,6 +57,6 @@ class DolphindbJobsTest {
 
   private static void assertFails(Upgrade.Result run, String text) {
     assertEquals(Outcome.FAILED, run.outcome(), run::toString);
-    assertTrue(run.failure().title().contains(text), run.failure()::toString);
+    assertTrue(run.message().contains(text), run.failure()::toString);
   }
 }

@@ -30,7 +30,7 @@ class DolphindbPartsTest {
 
       var refused = upgrade.run("offline.upg", Map.of("outage", "refuse"));
       assertEquals(Outcome.FAILED, refused.outcome());
-      assertTrue(refused.failure().title().startsWith("this playbook takes the whole cluster down"), refused::toString);
+      assertTrue(refused.message().startsWith("this playbook takes the whole cluster down"), refused::toString);
       assertTrue(upgrade.now().nodes().stream().allMatch(node -> node.starts() == 1));
 
       assertRenewsAllAtOnce(upgrade);

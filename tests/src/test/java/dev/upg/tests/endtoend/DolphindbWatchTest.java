@@ -76,7 +76,7 @@ class DolphindbWatchTest {
 
   private static boolean begins(RunEvent event, String text) {
     return (event instanceof RunEvent.CommandStarted command && command.text().contains(text))
-        || (event instanceof RunEvent.WaitStarted wait && wait.condition().contains(text));
+        || (event instanceof RunEvent.WaitStarted wait && (wait.condition() + wait.text()).contains(text));
   }
 
   @Test
@@ -104,7 +104,7 @@ class DolphindbWatchTest {
                   upgrade.stop_host(cluster, upgrade.Part(host: all, workers: workers, folders: [], needed: [], before: none, tasks: []), 1m)
                   """),
           Recording.none(), event -> false);
-      assertTrue(run.failure().title().contains("the leader lists no data node on another host"), run::toString);
+      assertTrue(run.message().contains("the leader lists no data node on another host"), run::toString);
       assertTrue(upgrade.now().healthy());
     }
   }
@@ -150,7 +150,7 @@ class DolphindbWatchTest {
 
   /** Each probe of the host waits for its timeout, in real time. host-2 has the leader. */
   @ParameterizedTest
-  @CsvSource({"host-2, not cluster._alive(site)", "host-3, _stop_blockers", "host-2, run the vendor's upgrade script",
+  @CsvSource({"host-2, not cluster._alive(site)", "host-3, checking health", "host-2, run the vendor's upgrade script",
       "host-2, gent.sh", "host-3, cluster._initialized(site)"})
   void recoveryIsResumedWithin30SecondsOfAPowerLoss(String host, String trigger) throws Exception {
     // Without a slow start, the scope would end before the last of these probes.
@@ -173,7 +173,7 @@ class DolphindbWatchTest {
     try (var upgrade = new DolphindbUpgrade()) {
       var suspended = new AtomicReference<List<String>>();
       upgrade.run("upgrade.upg", Map.of(),
-          event -> begins(event, "_stop_blockers") && suspended.compareAndSet(null, upgrade.now().suspended()),
+          event -> begins(event, "checking health") && suspended.compareAndSet(null, upgrade.now().suspended()),
           "host-1");
       assertEquals(List.of("HActl43", "HActl44", "HActl45"), suspended.get());
       assertEquals(List.of(), upgrade.now().suspended());
@@ -185,7 +185,8 @@ class DolphindbWatchTest {
     try (var upgrade = new DolphindbUpgrade()) {
       var journal = new ListJournal();
       var first = upgrade.run("upgrade.upg", Map.of(), journal,
-          event -> event instanceof RunEvent.WaitEnded wait && wait.condition().contains("_stop_blockers"), "host-1");
+          event -> event instanceof RunEvent.WaitEnded wait && wait.condition().equals("problems().is_empty()"),
+          "host-1");
       assertEquals(Outcome.STOPPED, first.outcome(), first::toString);
       for (var victim : List.of("node45", "HActl45")) {
         upgrade.control().crash(victim);
@@ -235,7 +236,7 @@ class DolphindbWatchTest {
         return false;
       });
       assertFalse(run.changes().stream().anyMatch(change -> change.contains(command)), run.changes()::toString);
-      var advice = Pattern.compile("`kill -TERM (\\d+)`").matcher(run.failure().title());
+      var advice = Pattern.compile("`kill -TERM (\\d+)`").matcher(run.message());
       assertTrue(advice.find(), run::toString);
       assertTrue(ProcessHandle.of(Long.parseLong(advice.group(1))).orElseThrow().destroy());
       var resumed = upgrade.run("offline.upg", Map.of(), journal, event -> false);
@@ -265,7 +266,7 @@ class DolphindbWatchTest {
 
   private static void assertFailed(Upgrade.Result run, String text) {
     assertEquals(Outcome.FAILED, run.outcome(), run::toString);
-    assertTrue(run.failure().title().contains(text), run.failure()::toString);
+    assertTrue(run.message().contains(text), run.failure()::toString);
   }
 
   private static void assertResumes(DolphindbUpgrade upgrade, ListJournal journal, Map<String, Object> settings)
