@@ -6,7 +6,7 @@ echo 'ca: ca.pem' > values.yml
 old=$(installed m1 postgresql-15)
 
 JOB=check upg 0 run
-says "$(leader) 15\.[0-9]+ \(primary\)"
+says "$(leader) 15\.[0-9]+ \(leader\)"
 echo 'password: api-secret' >> values.yml
 upg 0 plan --set version=newest
 says 'found on m1, m2, m3: home=/usr/lib/postgresql/15 .*package=postgresql-15'

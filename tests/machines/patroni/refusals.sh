@@ -8,4 +8,4 @@ refuses 'check .user. and .password.' "${update[@]}" --set ca=ca.pem --set api_p
 on m3 apt-mark hold postgresql-15
 on m2 systemctl -q disable patroni
 refuses 'm3: postgresql-15 is held at' "${update[@]}" --set ca=ca.pem --set update_os=true
-says "Patroni on m2 wouldn't start after a reboot"
+says "m2: Patroni wouldn't start after a reboot"

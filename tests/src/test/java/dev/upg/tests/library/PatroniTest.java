@@ -63,11 +63,10 @@ class PatroniTest {
       pg-1    | streaming    | catchup   | pg-2 is not streaming
       pg-2    | "replica"    | "primary" | expected one primary, found pg-1 and pg-2
       pg-3    | running      | starting  | pg-3: starting
-      pg-3    | 150017       | 140017    | pg-3 runs 14.17, and 15.18 is another major version: use pg_upgrade or logical replication
+      pg-3    | 150017       | 140017    | pg-3: runs 14.17, and 15.18 is another major version. Use pg_upgrade or logical replication
       pg-3    | (?<=replayed_location": )67 | 65 | pg-3 lags by 2000000 bytes, and `max_lag` is 1MiB
-      cluster | sync_standby | replica   | no replica can be promoted: check the `nofailover` tags and the synchronous standbys
-      cluster | "lag": 0     | "tags": {"nofailover": true} | no replica can be promoted: check the `nofailover` tags and the synchronous standbys
-      cluster | ]            | , {"name": "pg-4"}] | the member pg-4 is not in the inventory: add it
+      cluster | sync_standby | replica   | no replica can be promoted. Check the `nofailover` tags and the synchronous standbys
+      cluster | "lag": 0     | "tags": {"nofailover": true} | no replica can be promoted. Check the `nofailover` tags and the synchronous standbys
       """)
   void preflightReportsWhatBlocksTheUpgrade(String file, String pattern, String replacement, String expected)
       throws IOException {
@@ -91,40 +90,40 @@ class PatroniTest {
   @Thorough
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      sql-pg-1~\\[]~[{"slot_name": "cdc", "slot_type": "logical"}] | would lose the logical slot cdc: add it to `slots`
+      sql-pg-1~\\[]~[{"slot_name": "cdc", "slot_type": "logical"}] | would lose the logical slot cdc. Add it to `slots`
       sql-pg-1~\\[]~[{"slot_name": "barman", "slot_type": "physical"}] | would lose the physical slot barman
       sql-pg-1~\\[]~[{"slot_name": "pg_2", "slot_type": "physical"}, {"slot_name": "spare", "slot_type": "logical"}] |
       sql-pg-1~\\[]~[{"slot_name": "wal", "slot_type": "physical"}] & config~}~, "slots": {"wal": null}} |
-      sql-pg-1~\\[]~[{"slot_name": "cdc", "slot_type": "logical"}] & config~}~, "slots": {"cdc": {}}} | wait until Patroni has copied it to pg-2
+      sql-pg-1~\\[]~[{"slot_name": "cdc", "slot_type": "logical"}] & config~}~, "slots": {"cdc": {}}} | Wait until Patroni has copied it to pg-2
       sql-pg-[12]~\\[]~[{"slot_name": "cdc", "slot_type": "logical", "failover": true}] |
-      sql-pg-1~\\[]~[{"slot_name": "cdc", "slot_type": "logical", "failover": true}] | turn on `sync_replication_slots` on pg-2
-      sql-.*~.*~ & pg-1~}]~}, {"application_name": "debezium", "state": "streaming"}] | (reader:debezium), and `psql` can't connect on pg-1
+      sql-pg-1~\\[]~[{"slot_name": "cdc", "slot_type": "logical", "failover": true}] | Turn on `sync_replication_slots` on pg-2
+      sql-.*~.*~ & pg-1~}]~}, {"application_name": "debezium", "state": "streaming"}] | (reader:debezium), and `psql` can't connect to list them
       sql-.*~.*~ & pg-1~}]~}, {"application_name": "debezium", "state": "streaming"}] & config~}~, "slots": {"cdc": {}}} |
       sql-.*~.*~ & config~}~, "ignore_slots": [{"name": "cdc"}]} | (slot:cdc)
       sql-.*~.*~ & config~}~, "postgresql": {"use_slots": false, "parameters": {"wal_level": "logical"}}} | (slot:unnamed)
       config~}~, "synchronous_mode_strict": true} |
-      config~}~, "synchronous_mode_strict": true} & cluster~"role": "replica"~$0, "tags": {"nosync": true} | while pg-2 restarts, every commit would wait
-      config~true}~"quorum", "synchronous_mode_strict": "on"} & cluster~"role": "replica"~$0, "tags": {"sync_priority": 0} | while pg-2 restarts, every commit
-      config~}~, "synchronous_mode_strict": true} & cluster~"role": "replica"~$0, "tags": {"replicatefrom": "pg-2"} | while pg-2 restarts, every commit
+      config~}~, "synchronous_mode_strict": true} & cluster~"role": "replica"~$0, "tags": {"nosync": true} | pg-2: during its restart, every commit would wait
+      config~true}~"quorum", "synchronous_mode_strict": "on"} & cluster~"role": "replica"~$0, "tags": {"sync_priority": 0} | pg-2: during its restart, every commit
+      config~}~, "synchronous_mode_strict": true} & cluster~"role": "replica"~$0, "tags": {"replicatefrom": "pg-2"} | pg-2: during its restart, every commit
       config~}~, "synchronous_mode_strict": true, "synchronous_node_count": 2} | only 1 of the 2 standbys
       cluster~"role": "replica"~$0, "tags": {"nosync": true} |
       config~true~false & sql-.*~""~"ANY 1 (*)" |
       config~true~false & sql-.*~""~"FIRST 2 (pg-1, pg-2, pg-3)" | `synchronous_standby_names` requires 2 and 1 would remain
-      config~true~false & sql-.*~.*~ | while pg-2 restarts, every commit would wait
+      config~true~false & sql-.*~.*~ | pg-2: during its restart, every commit would wait
       cluster~"lag": 0~"tags": {"nofailover": false, "failover_priority": 0} |
       cluster~"lag": 0~"tags": {"failover_priority": "0"} | no replica can be promoted
       cluster~"lag": 0~"tags": {"nostream": true} | no replica can be promoted
       pg-1~"pg-3"(?<x>[^}]*)streaming~"other"${x}startup & pg-3~(?<=replayed_location": )67(?<x>[^}]*})~1${x}, "tags": {"nostream": true} |
       pg-1~"location": \\d+~"location": null | pg-1 doesn't report its WAL position
-      pg-1~}]~}, {"application_name": "pg_basebackup", "state": "backup"}] | a base backup is running on pg-1
+      pg-1~}]~}, {"application_name": "pg_basebackup", "state": "backup"}] | pg-1: a base backup is running
       pg-3~"timeline"~"pending_restart": true, "pending_restart_reason": {"wal_level": {}}, $0 | add wal_level to `expected_changes`
       pg-3~"timeline"~"pending_restart": true, "pending_restart_reason": {"shared_buffers": {}}, $0 |
       pg-3~.*~{"state": "start failed", "role": "replica"} |
-      pg-3~.*~{"state": "start failed", "role": "replica"} & cluster~]~], "pause": true | pg-3 is down while the cluster is paused
+      pg-3~.*~{"state": "start failed", "role": "replica"} & cluster~]~], "pause": true | pg-3: is down while the cluster is paused
       pg-3~.*~{"state": "stopped", "role": "demoted"} | pg-3: stopped
       pg-3~.*~{"state": "creating replica", "role": "replica"} | pg-3: creating replica
-      post~.*~401 not authenticated | the API of pg-1 would refuse a pause or a switchover (401 not authenticated): check `user` and `password`
-      post~.*~403 client certificate required | set `certificate` and `key`
+      post~.*~401 not authenticated | pg-1: its API would refuse a pause or a switchover (401 not authenticated). Check `user` and `password`
+      post~.*~403 client certificate required | Set `certificate` and `key`
       post~.*~403 Access is denied | `restapi.allowlist`
       pg-3~.*~{} | pg-3: not responding
       pg-3~150017~150018 & pg-1~"pg-3"(?<x>[^}]*)streaming~"pg-3"${x}startup | pg-3 is not streaming
@@ -134,6 +133,32 @@ class PatroniTest {
     result.assertEnds(Optional.empty());
     var findings = result.said().getLast();
     assertTrue(expected == null ? findings.isEmpty() : findings.contains(expected), findings);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      cluster.preflight(rollout)           | upg can't replace Patroni's container
+      cluster.stop(pg[1], rollout)         | Patroni's API can't stop or start PostgreSQL
+      cluster.roll(rollout)                | Patroni's API can't stop or start PostgreSQL
+      """)
+  void whatPatroniCannotDoIsRefused(String statement, String expected) throws IOException {
+    run((name, body) -> body,
+        "let rollout = service.Rollout(service.Release(version(\"15.18\"), image: \"postgres:15.18\"))\n" + statement)
+        .assertEnds(Optional.of(expected));
+  }
+
+  @Test
+  void aMemberThatTheInventoryLacksIsAProblem() throws IOException {
+    run("cluster", "]", ", {\"name\": \"pg-4\", \"host\": \"db4\"}]", "fail cluster.problems().join(\"; \").replace(\"\\n\", \" \")")
+        .assertEnds(Optional.of("Add to the inventory: pg-4 ansible_host=db4"));
+  }
+
+  /** upg may not see a member's process, so one that is down doesn't count as stopped. */
+  @Test
+  void aReplicaThatIsDownIsNotRestartedWithoutAHealthyCluster() throws IOException {
+    run(edits("pg-3~.*~{\"state\": \"stopped\", \"role\": \"replica\"} & pg-2~.*~{}"),
+        "cluster.await_restartable(pg[2], service.Rollout(service.Release(version(\"15.18\")), [pg[2]], 2s))")
+        .assertEnds(Optional.of("pg-3 was not stopped: pg-2: not responding"));
   }
 
   @Test
@@ -150,7 +175,7 @@ class PatroniTest {
   void aHealthyReplicaIsNotTouchedWhileAnotherIsDown() throws IOException {
     run(edits("pg-3~.*~{\"state\": \"stopped\", \"role\": \"replica\"}"),
         "cluster.upgrade(pg[1], service.Release(version: version(\"15.18\"), command: \"false\"))")
-        .assertEnds(Optional.of("pg-2 was not touched: pg-3: stopped; repair pg-3, or upgrade it first"));
+        .assertEnds(Optional.of("pg-2 was not stopped: pg-3: stopped; pg-3 is down: start it"));
     assertEquals(List.of(), patches);
   }
 
