@@ -118,6 +118,24 @@ final class ReplacedMachineTest extends CommandsInFolder {
   }
 
   @Test
+  void aServerThatIsStillStoppedIsStoppedAgainUnasked() throws Exception {
+    write("hosts.ini", "[kv]\nkv-1\nkv-2\n");
+    write("a.upg", """
+        playbook "Upgrade"
+        inventory { group kv { nodes 1.. } }
+        ## @disrupts
+        action stop(node: node) { remote node "echo stop-${node.name} >> DIR/log" }
+        foreach node in [kv[0]] { stop(node) }
+        foreach node in [kv[1]] { stop(node) }
+        foreach node in kv { remote node "test -e DIR/repaired" }
+        """.replace("DIR", folder.toString()));
+    failThenServe("sshj", "old");
+    write("hosts.ini", "[kv]\nkv-1 ansible_host=kv-1b\nkv-2\n");
+    assertEnds(run("resume", "--accept-changes", "--rerun"), Exit.FINE);
+    assertEquals("stop-kv-1 stop-kv-2 stop-kv-1", changes());
+  }
+
+  @Test
   void theSameMachineNeedsNone() throws Exception {
     failThenServe("sshj", "old");
     assertEnds(run("resume"), Exit.FINE);

@@ -134,7 +134,7 @@ final class Nodes {
           .ifPresent(node -> node.isChanged |= node.current.removeIf(other -> other.key.equals(change.key)));
     }
     if (change.branch.equals(Place.ROOT)) {
-      outages.completedOutsideLoops(change.key);
+      outages.completedOutsideLoops(change);
     }
   }
 

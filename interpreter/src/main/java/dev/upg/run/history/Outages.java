@@ -50,6 +50,8 @@ final class Outages {
   }
 
   private final List<Outage> outages = new ArrayList<>();
+  /** The stops and starts that have completed outside of loops. */
+  private final List<ChangeAttempt> outsideLoops = new ArrayList<>();
   /** By item, its last change if nothing says that it leaves the server up. */
   private final Map<Place, ChangeAttempt> suspects = new HashMap<>();
 
@@ -96,8 +98,11 @@ final class Outages {
   }
 
   /** A change outside of loops has no work that could end. */
-  void completedOutsideLoops(Place key) {
-    outages.removeIf(outage -> outage.cause == Cause.POSSIBLE && outage.change.key.equals(key));
+  void completedOutsideLoops(ChangeAttempt change) {
+    outages.removeIf(outage -> outage.cause == Cause.POSSIBLE && outage.change.key.equals(change.key));
+    if (change.intent.meaning().takesDown() || change.intent.meaning().kind() == ChangeMeaning.Kind.STARTS) {
+      outsideLoops.add(change);
+    }
   }
 
   private static Set<String> names(Place place) {
@@ -108,9 +113,10 @@ final class Outages {
     return change.key.itemName().isPresent() ? names(change.key) : Set.of(change.intent.node().orElse(""));
   }
 
-  /** The changes since which a server may be down, for any cause. */
+  /** The changes since which a server may be down: for any cause, or because a check has failed on them. */
   Stream<ChangeAttempt> changes() {
-    return outages.stream().map(outage -> outage.change).filter(ChangeAttempt::wasSent);
+    return Stream.concat(outages.stream().map(outage -> outage.change).filter(ChangeAttempt::wasSent),
+        outsideLoops.stream().filter(change -> change.isDoubted && change.isUnchecked));
   }
 
   private Stream<Outage> with(Cause cause) {

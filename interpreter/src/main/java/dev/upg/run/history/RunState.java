@@ -196,16 +196,18 @@ public final class RunState {
    * reaches it before their unfinished work.
    */
   public synchronized Map<Entry.Intent, List<String>> repeatsBeforeOutages(List<Place> places) {
+    var since = fold.outages.changes().filter(change -> !fold.givenUp.containsKey(change.server())).toList();
     var repeats = new LinkedHashMap<Entry.Intent, List<String>>();
     places.stream().flatMap(place -> tree.under(place).stream())
         .filter(state -> state.isRepeated && !tree.isFinished(state.place)).flatMap(state -> state.change().stream())
-        .filter(repeat -> repeat.intent.meaning().takesDown() && !fold.givenUp.containsKey(repeat.server()))
+        // A server that isn't back from the first attempt takes no more room than it has.
+        .filter(repeat -> repeat.intent.meaning().takesDown() && !since.contains(repeat)
+            && !fold.givenUp.containsKey(repeat.server()))
         // Outside of loops, only a later change shows that the replay has passed a repeat without sending it.
-        .forEach(repeat -> repeats.put(repeat.intent, fold.outages.changes()
+        .forEach(repeat -> repeats.put(repeat.intent, since.stream()
             .filter(
                 later -> repeat.key.isBefore(later.key) && (repeat.branch.isItem() || later.index < repeat.droppedAt))
-            .map(ChangeAttempt::server).filter(node -> !node.equals(repeat.server()) && !fold.givenUp.containsKey(node))
-            .distinct().toList()));
+            .map(ChangeAttempt::server).filter(node -> !node.equals(repeat.server())).distinct().toList()));
     repeats.values().removeIf(List::isEmpty);
     return repeats;
   }

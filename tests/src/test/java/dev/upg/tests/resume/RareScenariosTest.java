@@ -111,6 +111,27 @@ final class RareScenariosTest {
   }
 
   @Test
+  void anEarlierRestartIsNotRepeatedWhileAServerOutsideLoopsHasFailedItsCheck() throws IOException {
+    play(
+        statement(6, Kind.STEP, 0, Set.of(), statement(2, Kind.RESTART, 0, Set.of()),
+            statement(3, Kind.RESTART, -1, Set.of())),
+        new Disaster(Disaster.Kind.FAILED_START, 3, 0, 0),
+        new Round(false, List.of(new Change(Change.Kind.MACHINE_REPLACED, 1)), false, List.of()));
+  }
+
+  @Test
+  void anEditedRestartIsNotRepeatedWhileALaterLoopHasAServerStopped() throws IOException {
+    play(
+        statement(6, Kind.STEP, 0, Set.of(),
+            statement(7, Kind.NODES, 0, Set.of(), statement(8, Kind.WORK, 7, Set.of())),
+            statement(1, Kind.NODES, 0, Set.of(),
+                statement(2, Kind.RESTART, 1, Set.of(), statement(5, Kind.WORK, 1, Set.of()))),
+            statement(3, Kind.NODES, 0, Set.of(), statement(4, Kind.RESTART, 3, Set.of()))),
+        new Disaster(Disaster.Kind.FAILED_COMMAND, 4, 3, 0),
+        new Round(true, List.of(new Change(Change.Kind.COMMANDS_REPLACED, 0)), false, List.of()));
+  }
+
+  @Test
   void anOverriddenCheckIsProbedAfreshAfterARollback() throws IOException {
     play(
         statement(4, Kind.STEP, 0, Set.of(), statement(1, Kind.CHECK, 0, Set.of(Option.SLOW_PREFLIGHT)),
