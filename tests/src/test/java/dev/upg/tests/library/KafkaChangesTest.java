@@ -89,10 +89,10 @@ class KafkaChangesTest {
   @Thorough
   @ParameterizedTest(name = "{0} against {1}")
   @CsvSource(delimiter = '|', textBlock = """
-      min.insync.replicas = 3 | DYNAMIC_DEFAULT_BROKER_CONFIG:min.insync.replicas=2, DEFAULT_CONFIG:min.insync.replicas=3 | n4: min.insync.replicas.
-      log.retention.hours=1   | DYNAMIC_BROKER_CONFIG:log.retention.ms=5                                                  | n4: log.retention.ms.
-      max.connections=9       | DYNAMIC_BROKER_CONFIG:listener.name.client.max.connections=5                              | n4: listener.name.client.max
-      num.io.threads=3        | DYNAMIC_BROKER_CONFIG:num.io.threads=2, DYNAMIC_DEFAULT_BROKER_CONFIG:num.io.threads=3    | n4: num.io.threads.
+      min.insync.replicas = 3 | DYNAMIC_DEFAULT_BROKER_CONFIG:min.insync.replicas=2, DEFAULT_CONFIG:min.insync.replicas=3 | file: min.insync.replicas.
+      log.retention.hours=1   | DYNAMIC_BROKER_CONFIG:log.retention.ms=5                                                  | file: log.retention.ms.
+      max.connections=9       | DYNAMIC_BROKER_CONFIG:listener.name.client.max.connections=5                              | file: listener.name.client.max
+      num.io.threads=3        | DYNAMIC_BROKER_CONFIG:num.io.threads=2, DYNAMIC_DEFAULT_BROKER_CONFIG:num.io.threads=3    | file: num.io.threads.
       log.cleanup.policy=a,b  | DYNAMIC_BROKER_CONFIG:log.cleanup.policy=a,b, DEFAULT_CONFIG:log.cleanup.policy=delete    | n4 was not stopped
       num.io.threads=3        | DYNAMIC_BROKER_CONFIG:min.insync.replicas=2                                               | n4 was not stopped
       """)
@@ -127,8 +127,8 @@ class KafkaChangesTest {
     kafka.profile("export JAVA_HOME=" + (login == null ? "" : home + "/" + login) + " PATH=" + home + "/path:$PATH");
     kafka.inventory("port=0\n" + variable.replace("@", home.toString()));
     var found = kafka.findings("kafka.java_findings(n4, version(\"4.1.0\"), kafka.cluster([n4]).members[0].java_home)");
-    assertEquals(refused == null ? "" : "Kafka 4.1.0 requires Java 17, found " + refused,
-        found.replaceAll(" on n4.*", ""));
+    assertEquals(refused == null ? "" : "n4: Kafka 4.1.0 requires Java 17, found " + refused,
+        found.replaceAll("( in /|\\. Install).*", ""));
   }
 
   @Thorough
@@ -137,8 +137,9 @@ class KafkaChangesTest {
     kafka.script("11/bin/java", "echo 'openjdk version \"11.0.2\"' >&2");
     try (var port = start("JAVA_HOME=" + home + "/11", "")) {
       kafka.inventory("port=" + port.getLocalPort() + "\nstart_command=supervisorctl start kafka");
-      assertContains("requires Java 17, found 11 on n4",
-          kafka.findings("kafka.cluster([n4]).upgrade_findings(" + release("4.1.0") + ", 1B)"));
+      assertContains("n4: Kafka 4.1.0 requires Java 17, found 11 in",
+          kafka.findings("kafka.Cluster(members.map(one -> one.with(java_home: kafka.cluster([n4]).members[0].java_home)), true)"
+ + ".upgrade_findings(" + release("4.1.0") + ", 1B)"));
     }
   }
 
@@ -161,8 +162,8 @@ class KafkaChangesTest {
     }
     var carry = "[\"libs/kept-1.0.jar\", \"bin/kafka-configs.sh\", \"bin/kafka-log-dirs.sh\", \"bin/kafka-metadata-quorum.sh\"]";
     assertContains(
-        "n4 was not stopped: the archive would remove bin/start.sh, config/server.properties, libs/agent/jmx.yml, "
-            + "libs/kafka-oauth-0.15.0.jar from n4",
+        "n4: the archive would remove bin/start.sh, config/server.properties, libs/agent/jmx.yml, "
+            + "libs/kafka-oauth-0.15.0.jar. Add",
         kafka.run("cluster.upgrade(n4, " + release("4.1.0") + ", " + carry + ")"));
   }
 
@@ -186,7 +187,7 @@ class KafkaChangesTest {
   void theDefaultStartDoesNotLoseOptions(String environment, String options, String refusal) throws IOException {
     try (var port = start(environment, options)) {
       var found = kafka.findings("cluster.findings()").replaceAll(", which.*", "");
-      assertEquals(refusal == null ? "" : "Kafka on n1 was started " + refusal, found, port::toString);
+      assertEquals(refusal == null ? "" : "n1: Kafka was started " + refusal, found, port::toString);
     }
   }
 
@@ -230,7 +231,7 @@ class KafkaChangesTest {
       kafka.file("start", read("start").replace(" libs/kafka_2.13-4.1.0.jar", ""));
       kafka.inventory("port=" + port.getLocalPort() + "\nstart_command=sh start");
       assertContains(outcome, kafka.run("""
-          let node = n4; let heal_timeout = 1h; let elect_leaders = true; let before = cluster.settings()
+          let node = n4; let pace = service.Pace(1h); let options = kafka.Options(); let before = cluster.settings()
           let release = service.Release(version("4.1.1"), command: "echo $VERSION > installed")
           let rollout = service.Rollout(release)
           """ + String.join("", steps) + "\nsay \"done\""));
@@ -255,7 +256,7 @@ class KafkaChangesTest {
     try (var port = start("", "")) {
       assertEquals("", kafka.findings("cluster.upgrade_findings(" + release("3.9.1") + ", 1B)"), port::toString);
       var rollback = "cluster.preflight(service.Rollout(service.rollback(cluster.processes(), \"3.9.1\"))); say \"passed\"";
-      assertContains("n1: has no earlier version in", kafka.run(rollback));
+      assertContains("n6: has no earlier version in", kafka.run(rollback));
       kafka.file(".packages/previous", "old-1\n");
       kafka.file(".packages/old-1/libs/kafka_2.13-3.9.1.jar", "");
       assertEquals("passed", kafka.run(rollback));
@@ -321,7 +322,7 @@ class KafkaChangesTest {
   void aMigrationMustEndBeforeKafka4() throws IOException {
     kafka.file("config/server.properties", "zookeeper.metadata.migration.enable = true\n");
     try (var port = start("", "")) {
-      assertContains("finalize the migration from ZooKeeper before upgrading to 4.1.0",
+      assertContains("Finalize the migration from ZooKeeper before upgrading to 4.1.0",
           kafka.findings("cluster.upgrade_findings(" + release("4.1.0") + ", 1B)") + port);
     }
   }

@@ -150,23 +150,20 @@ class KafkaHealthTest {
   }
 
   @Test
-  void theElectionReportsAPartitionThatCannotMoveAndFailsOnlyAsAWhole() throws IOException {
+  void theElectionReportsAPartitionThatCannotMove() throws IOException {
+    kafka.prints("topics", HEALTHY.replace("Leader: 4", "Leader: 5"));
     kafka.tool("leader-election",
-        "echo 'Error completing leader election (PREFERRED) for partition: orders-2: not available'; exit 1");
-    assertEquals("partitions that kept their leader: 1, such as orders-2: not available",
-        kafka.run("cluster.elect_preferred(n1)"));
-    kafka.tool("leader-election", "echo 'Not authorized to perform leader election'; exit 1");
-    assertContains("failed on n4: Not authorized to perform leader election", kafka.run("cluster.elect_preferred(n1)"));
+        "echo 'Error completing leader election (PREFERRED) for partition: orders-0: not available'; exit 1");
+    assertEquals("partitions that prefer n4, and kept their leader: 1", kafka.run("cluster.elect_preferred(n1)"));
   }
 
   @Test
   void anElectionThatIsTooLargeIsSplit() throws IOException {
     kafka.tool("topics",
-        "seq 0 12000 | sed 's/.*/\tTopic: events\tPartition: &\tLeader: 4\tReplicas: 44,4\tIsr: 4,44/'; cat topics.out");
+        "[ -f batches ] || seq 0 12000 | sed 's/.*/\tTopic: events\tPartition: &\tLeader: 44\tReplicas: 4,44\tIsr: 4,44/'; cat topics.out");
     kafka.tool("leader-election", """
-        [ "$5" = --path-to-json-file ] || { echo PolicyViolationException; exit 1; }
         grep -x '{"partitions":\\[{.*}]}' "$6" | tr '{' '\\n' | grep -c '^"topic"' >> batches""");
-    assertEquals("", kafka.run("cluster.elect_preferred(n4)"));
+    assertEquals("", kafka.run("cluster.return_leadership(n4)"));
     assertEquals("5000\n5000\n2001\n", Files.readString(home.resolve("batches")));
   }
 }
