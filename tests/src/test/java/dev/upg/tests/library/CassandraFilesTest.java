@@ -71,13 +71,13 @@ class CassandraFilesTest {
   @CsvSource(delimiter = '|', textBlock = """
       touch conf/logback.xml conf/jvm8-server.options lib/guava-27.jar lib/json-simple-1.1.jar | []
       printf 'dc=dc1\\nrack=rack1\\n' > conf/cassandra-rackdc.properties                       | []
-      printf 'dc=dc1\\nrack=b\\n' > conf/cassandra-rackdc.properties                           | would lose conf/cassandra-rackdc.properties on
-      touch conf/.keystore conf/kept conf-5.0.2/kept                                           | would lose conf/.keystore on
+      printf 'dc=dc1\\nrack=b\\n' > conf/cassandra-rackdc.properties                           | would lose conf/cassandra-rackdc.properties. Copy
+      touch conf/.keystore conf/kept conf-5.0.2/kept                                           | would lose conf/.keystore. Copy
       touch lib/cassandra-ldap-4.1.jar                                                         | would remove lib/cassandra-ldap-4.1.jar. Add
       echo "# export JAVA_HOME=$PWD/jdk1.8" >> start                                           | []
       echo "export JAVA_HOME='$PWD/jdk1.8'" >> start                                           | jdk1.8/bin/java`, which is Java 8
       echo "JAVA_HOME=$PWD/removed true" >> start                                              | removed/bin/java`, which doesn't run
-      echo '[ -z cassandra.in.sh ]; exit 0' >> nodetool; echo "JAVA_HOME=$PWD/jdk17" >> start  | nodetool on host-1 uses
+      echo '[ -z cassandra.in.sh ]; exit 0' >> nodetool; echo "JAVA_HOME=$PWD/jdk17" >> start  | but nodetool uses
       """)
   void thePreflightFindsWhatAnUpgradeWouldBreak(String change, String expected) throws IOException {
     shell(change);

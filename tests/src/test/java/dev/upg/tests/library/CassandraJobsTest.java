@@ -73,8 +73,8 @@ class CassandraJobsTest {
     install("");
     shell("sed -i '1i echo $3 >> calls' nodetool");
     MACHINE.said(home, "cassandra.restart(servers, node, 10s)");
-    assertEquals(List.of("info", "describecluster", "drain", "statusbinary", "describecluster", "info"),
-        Files.readAllLines(home.resolve("calls")));
+    assertEquals(List.of("info", "describecluster", "drain", "statusbinary", "describecluster", "describecluster", "info"),
+        Files.readAllLines(home.resolve("calls")).stream().filter(call -> !call.equals("version")).toList());
   }
 
   @Test
@@ -82,12 +82,12 @@ class CassandraJobsTest {
     install("");
     shell(
         "mkdir -p .packages/old-1/lib; touch .packages/old-1/lib/apache-cassandra-4.1.6.jar; echo old-1 > .packages/previous");
-    assertEquals(List.of("", "", "host-1, the earlier version is 4.1.6",
-        "host-1 has 4.1.7, whose data files 4.0.13 may not read", "host-1 has 4.1.7, which is older than 4.1.8"),
+    assertEquals(List.of("", "", "host-1: the earlier version is 4.1.6",
+        "host-1: has 4.1.7, whose data files 4.0.13 may not read", "host-1: runs 4.1.7, which is older than 4.1.8"),
         MACHINE.said(home,
             """
                 foreach target in ["4.1.7", "4.1.6", "4.1.5", "4.0.13", "4.1.8"] {
-                  say cassandra.version_findings(node, service.rollback(cassandra.processes(host), target)).join("; ").replace("1: the", "1, the").before(": ").before(". ")
+                  say cassandra.version_findings(node, service.rollback(cassandra.processes(host), target)).join("; ").before(". ")
                 }
                 """));
   }
@@ -119,7 +119,7 @@ class CassandraJobsTest {
     var playbook = Golden.read(Programs.ROOT.resolve("playbooks/cassandra/upgrade.upg"));
     var steps = playbook.substring(playbook.indexOf("  step \"prepare\""), playbook.lastIndexOf("\n}\n") + 1);
     return MACHINE.said(home, """
-        let heal_timeout = 10s
+        let pace = service.Pace(10s)
         let release = service.Release(version("5.0.2"), command: "echo $VERSION > installed")
         let rollout = service.Rollout(release)
         let before = cassandra.settings(host)

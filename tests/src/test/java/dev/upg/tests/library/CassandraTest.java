@@ -85,11 +85,11 @@ class CassandraTest {
   void aNewSeriesRequiresItsConfigurationAndNoMajorVersionIsSkipped() throws IOException {
     Files.writeString(home.resolve("nodetool"), "echo ReleaseVersion: 4.1.7");
     Files.createFile(Files.createDirectory(home.resolve("conf-5.0.2")).resolve("cassandra.yaml"));
-    assertEquals(List.of("", "", "host-1 lacks " + home + "/conf-5.0.3/cassandra.yaml", "host-1 runs 4.1.7"),
+    assertEquals(List.of("", "", "host-1: lacks " + home + "/conf-5.0.3/cassandra.yaml", "host-1: runs 4.1.7"),
         MACHINE.said(home,
             """
                 foreach target in ["4.1.8", "5.0.2", "5.0.3", "6.0"] {
-                  say cassandra.version_findings(host[0], service.Release(version: target.version(), archive: "a.tgz")).join("; ").before(": ")
+                  say cassandra.version_findings(host[0], service.Release(version: target.version(), archive: "a.tgz")).join("; ").before(". ")
                 }
                 """));
   }
