@@ -53,7 +53,16 @@ final class AllowedCauses {
   /** Whether this is a call of a function that allows the rule at every cause of the hazard. */
   boolean allows(Code rule, Hazard hazard, Expression change, CheckedModule caller) {
     return change instanceof Expression.Call call && caller.resolution(call).function()
-        .filter(called -> mentions(called.module(), rule) && allows(rule, hazard, called)).isPresent();
+        .filter(called -> mayAllow(called.module(), caller, rule) && allows(rule, hazard, called)).isPresent();
+  }
+
+  /** An interface calls the file that implements it without using it. That file is the caller, or one that the caller uses. */
+  private boolean mayAllow(CheckedModule called, CheckedModule caller, Code rule) {
+    return mentions(called, rule) || (isInterface(called) && (isInterface(caller) || mentions(caller, rule)));
+  }
+
+  private static boolean isInterface(CheckedModule module) {
+    return !module.unit().members().isEmpty();
   }
 
   private boolean allows(Code rule, Hazard hazard, CheckedFunction function) {
