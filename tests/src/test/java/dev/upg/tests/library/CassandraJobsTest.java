@@ -73,7 +73,8 @@ class CassandraJobsTest {
     install("");
     shell("sed -i '1i echo $3 >> calls' nodetool");
     MACHINE.said(home, "cassandra.restart(servers, node, 10s)");
-    assertEquals(List.of("info", "describecluster", "drain", "statusbinary", "describecluster", "describecluster", "info"),
+    assertEquals(
+        List.of("info", "describecluster", "drain", "statusbinary", "describecluster", "describecluster", "info"),
         Files.readAllLines(home.resolve("calls")).stream().filter(call -> !call.equals("version")).toList());
   }
 

@@ -138,8 +138,9 @@ class KafkaChangesTest {
     try (var port = start("JAVA_HOME=" + home + "/11", "")) {
       kafka.inventory("port=" + port.getLocalPort() + "\nstart_command=supervisorctl start kafka");
       assertContains("n4: Kafka 4.1.0 requires Java 17, found 11 in",
-          kafka.findings("kafka.Cluster(members.map(one -> one.with(java_home: kafka.cluster([n4]).members[0].java_home)), true)"
- + ".upgrade_findings(" + release("4.1.0") + ", 1B)"));
+          kafka.findings(
+              "kafka.Cluster(members.map(one -> one.with(java_home: kafka.cluster([n4]).members[0].java_home)), true)"
+                  + ".upgrade_findings(" + release("4.1.0") + ", 1B)"));
     }
   }
 
