@@ -37,7 +37,7 @@ class AgainTest {
 
       var refused = upgrade.run(Map.of(), "replica-2");
       assertEquals("UPG9004", refused.failure().code().id(), refused::toString);
-      assertTrue(refused.failure().title().startsWith("preflight failed, nothing was changed: replica-2 is stopped: "),
+      assertTrue(refused.failure().title().startsWith("preflight failed, nothing was changed: replica-2: is stopped. "),
           refused.failure()::toString);
       assertFalse(refused.failure().title().contains("UNALIVE"), refused.failure()::toString);
       assertEquals(List.of(), refused.changes());
@@ -66,8 +66,8 @@ class AgainTest {
       var refused = upgrade.run(Map.of());
       assertEquals("preflight failed, nothing was changed: `meta.lb.add_secondary_max_count_for_one_node 0 (as "
           + "pegasus_rolling_update.sh sets it)`, `meta.lb.assign_delay_ms 7200000`, `meta.lb.assign_secondary_black_list 127.0.0.1:34802` is not in the meta leader's "
-          + "`config.ini` and was probably left by an interrupted run or script: `upg abort` that "
-          + "run, or reset the settings with `settings.upg`; if `config.ini` changed since the leader started, run "
+          + "`config.ini` and was probably left by an interrupted run or script. Use `upg abort` on that "
+          + "run, or reset the settings with `settings.upg`. If `config.ini` changed since the leader started, run "
           + "`restart-meta-servers.upg`", refused.failure().title());
 
       var back = upgrade.run(PLAYBOOKS.resolve("settings.upg"), Map.of());
@@ -131,10 +131,9 @@ class AgainTest {
       assertEquals(Outcome.SUCCEEDED,
           upgrade.run(upgrade.leave("server.stop(replica[1], \"replica\")"), Map.of()).outcome());
       Map<String, Object> settings = Map.of("config", config.toString());
-      assertTrue(
-          upgrade.run(settings, "replica-2").failure().title()
-              .startsWith("preflight failed, nothing was changed: replica-2 "
-                  + "is stopped: set `stopped` to `finish`"));
+      var refused = upgrade.run(settings, "replica-2");
+      assertTrue(refused.message().contains("replica-2: is stopped"), refused::toString);
+      assertEquals(List.of("to update and start a stopped server first, set `stopped` to `finish`"), refused.said());
 
       var run = upgrade.run(Map.of("config", config.toString(), "stopped", "finish"), "replica-2");
       assertEquals(Outcome.SUCCEEDED, run.outcome(), run::toString);

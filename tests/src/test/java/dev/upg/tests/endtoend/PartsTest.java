@@ -126,7 +126,7 @@ class PartsTest {
           + "restart, the leader still counts 6 servers and freezes with fewer than 3 alive"), first::toString);
 
       var unnamed = upgrade.run(Map.of("names", "replica-4"));
-      assertTrue(unnamed.failure().title().contains("127.0.0.1:34806 is UNALIVE"), unnamed::toString);
+      assertTrue(unnamed.message().contains("replica-6: is UNALIVE"), unnamed::toString);
       assertEquals(List.of(), unnamed.changes());
 
       var gone = List.of("127.0.0.1:34806");
@@ -134,10 +134,10 @@ class PartsTest {
           upgrade.run(upgrade.leave("cluster.set_live_percentage(60)"), Map.of()).outcome());
       var small = upgrade.run(Map.of("names", "replica-4,replica-5", "gone", gone));
       assertEquals(
-          "preflight failed, nothing was changed: with 3 of 6 replica servers alive the cluster freezes, because "
-              + "meta.live_percentage is 60: set `live_percentage` to `lower`, which keeps it at 30 until the meta servers "
-              + "restart",
-          small.failure().title());
+          "preflight failed, nothing was changed:\nwith 3 of 6 replica servers alive the cluster freezes, because "
+              + "meta.live_percentage is 60. Set `live_percentage` to `lower`, which keeps it at 30 until the meta servers "
+              + "restart [live-percentage]",
+          small.message());
       var second = upgrade.run(Map.of("names", "replica-4,replica-5", "gone", gone, "live_percentage", "lower"));
       assertEquals(Outcome.SUCCEEDED, second.outcome(), second::toString);
       assertEquals("30", upgrade.now().leader().orElseThrow().settings().get("live_percentage"));

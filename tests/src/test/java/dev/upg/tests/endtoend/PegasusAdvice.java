@@ -53,7 +53,7 @@ abstract class PegasusAdvice {
 
   static String fails(Session.Result result, String pattern) {
     assertNotEquals(0, result.code(), result::seen);
-    assertTrue(Pattern.compile("failed\\[UPG\\d+]: .*" + pattern).matcher(result.seen()).find(), result::seen);
+    assertTrue(Pattern.compile("failed\\[UPG\\d+]: (?s:.*)" + pattern).matcher(result.seen()).find(), result::seen);
     return result.seen();
   }
 

@@ -39,7 +39,7 @@ final class PegasusJobsTest extends PegasusAdvice {
     cluster.crash("replica-1");
     cluster.crash("collector-1");
     fails(cluster.session(folder).run(command),
-        "not healthy: .*34801 is (not responding|UNALIVE).*collector-1 is not running");
+        "replica-1: is (not responding|UNALIVE)(?s:.*)collector-1 is not running");
   }
 
   @Gate
@@ -62,10 +62,11 @@ final class PegasusJobsTest extends PegasusAdvice {
 
     var edited = Files.readString(config(NODE)) + "# edited\n";
     Files.writeString(config(NODE), edited);
-    var back = quoted(fails(run("upgrade.upg", "--set", "version=2.4.0", "--set", "archive=", "--set",
-        "install_command=true"), "newer than 2.4.0"), "2.4.0: use");
-    fails(run(back, "--set", "version=2.3.0", "--set", "archive="), "replica-2: the earlier version is 2.4.0");
-    succeeds(run(back, "--set", "version=2.4.0", "--set", "archive="));
+    fails(run("upgrade.upg", "--set", "version=2.4.0", "--set", "archive=", "--set",
+        "install_command=true"), "newer than 2.4.0");
+    fails(run("rollback.upg", "--set", "version=2.3.0", "--set", "archive="),
+        "replica-2, .*: the earlier version is 2.4.0");
+    succeeds(run("rollback.upg", "--set", "version=2.4.0", "--set", "archive="));
     assertTrue(cluster.now().nodes().stream().allMatch(node -> node.version().equals("2.4.0") && node.running()));
     assertEquals(edited, Files.readString(config(NODE)));
     assertNoOutage();
@@ -86,7 +87,7 @@ final class PegasusJobsTest extends PegasusAdvice {
   void aRollbackToAnOlderDataFormatIsRefused() throws IOException {
     cluster = new Upgrade();
     fails(run("rollback.upg", "--set", "version=2.0.0", "--set", "archive=", "--set", "install_command=true"),
-        "nothing was changed: can't downgrade from 2.4.0 to 2.0.0");
+        "can't downgrade from 2.4.0 to 2.0.0");
   }
 
   @Test
@@ -115,8 +116,8 @@ final class PegasusJobsTest extends PegasusAdvice {
     var text = Files.readString(binary).replace("version=2.4.0", "version=2.5.0");
     Files.delete(binary);
     assertTrue(Files.writeString(binary, text).toFile().setExecutable(true));
-    var failed = fails(run("restart.upg"), "replica-2 runs 2.4.0, but would start as 2.5.0");
-    succeeds(run(quoted(failed, "finish with"), "--limit", NODE));
+    var failed = fails(run("restart.upg"), "replica-2: runs 2.4.0, but would start as 2.5.0");
+    succeeds(run(quoted(failed, "Finish with"), "--limit", NODE));
     assertUpgraded(NODE);
   }
 
@@ -127,7 +128,7 @@ final class PegasusJobsTest extends PegasusAdvice {
     var failed = fails(run("upgrade.upg", "--set", "flushed=false"), "preflight failed");
     succeeds(run("upgrade.upg", "--limit", "replica-1", "--set", quoted(failed, "count, or set") + "=true", "--set",
         quoted(failed, "`, or set") + "=true", "--set",
-        quoted(failed, "then set") + "=" + quoted(failed, "`flushed` to")));
+        quoted(failed, "confirm that with") + "=true"));
     assertEquals("2.4.0", cluster.now().node("replica-1").version());
   }
 

@@ -32,7 +32,7 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
     succeeds(run("high-availability.upg", "--limit", NODE, "--set", "stopped=finish"));
 
     cluster.crash(NODE);
-    sh(folder, quoted(failed, "start it as its user:"));
+    sh(folder, quoted(failed, "Start it as its user:"));
     succeeds(statements(
         "wait until server.running(replica[1], \"replica\") and cluster.whole() 4 times every 10s timeout 5m"));
     succeeds(run("high-availability.upg", "--limit", NODE));
@@ -42,9 +42,9 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
   @CsvSource(delimiter = '|', textBlock = """
       set_leader_setting("meta.lb.assign_delay_ms", "10") | reset the settings with
       set_leader_setting("meta.lb.assign_delay_ms", "10") | since the leader started, run
-      set_live_percentage(10)                             | after a scale-in: run
+      set_live_percentage(10)                             | after a scale-in. Run
       set_live_percentage(10)                             | or reset it with
-      set_meta_level("freezed")                           | migration: reset it with
+      set_meta_level("freezed")                           | migration. Reset it with
       """)
   void aLeftoverSettingIsResetByTheAdvisedPlaybook(String change, String advice) throws Exception {
     cluster = new Upgrade();
@@ -87,9 +87,9 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
     cluster = new Upgrade(Upgrade.HIGH_AVAILABILITY,
         new PracticeShape(Optional.of("2.0"), Optional.of("2.4"), Optional.empty(), Optional.empty()));
     var failed = fails(run("high-availability.upg", "--limit", "collector-1", "--set", "flushed=no"), "flushed");
-    succeeds(run(quoted(failed, "compact every table with")));
+    succeeds(run(quoted(failed, "Compact every table with")));
     succeeds(run("high-availability.upg", "--limit", "collector-1", "--set",
-        quoted(failed, "then set") + "=" + quoted(failed, "`flushed` to")));
+        quoted(failed, "confirm that with") + "=yes"));
   }
 
   @Test
@@ -100,9 +100,9 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
     Files.writeString(config("meta-2"), original);
     Files.writeString(config("meta-3"), original);
     Files.writeString(config("meta-1"), original.replace("unfreeze = 3", "unfreeze = 5"));
-    var failed = fails(run("scale-in.upg", "--set", "names=" + NODE), "lower it to 4");
+    var failed = fails(run("scale-in.upg", "--set", "names=" + NODE), "Lower it to 4");
     succeeds(run(quoted(failed, "all meta servers with"), "--set", "config=" + lowered, "--limit", "meta-1", "--set",
-        "frozen=accept"));
+        "allow_freeze=true"));
     succeeds(run("scale-in.upg", "--set", "names=" + NODE));
   }
 
@@ -139,7 +139,7 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
     Waiting.until(() -> cluster.now().node(node).running());
     succeeds(statements("wait until cluster.whole() 4 times every 10s timeout 5m"));
 
-    var failed = fails(run("high-availability.upg", "--limit", node), node + " is managed by .?supervisord");
+    var failed = fails(run("high-availability.upg", "--limit", node), node + ": is managed by .?supervisord");
     if (role.equals("replica")) {
       var refused = fails(statements("with cluster.meta_level(\"lively\") { server.stop(replica[1], \"replica\") }"),
           node + " is managed by .?supervisord");
@@ -147,8 +147,8 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
     }
     var path = "=PATH=" + bin + ":$PATH; ";
     succeeds(run("high-availability.upg", "--limit", node, "--set",
-        quoted(failed, "immediately: set") + path + quoted(failed, "stop command, such as"), "--set",
-        quoted(failed, "`, and") + path + quoted(failed, "start command, such as")));
+        quoted(failed, "takes the commands as") + path + quoted(failed, "`stop_command`, such as"), "--set",
+        quoted(failed, "`stop_with` and") + path + quoted(failed, "`start_command`, such as")));
     assertUpgraded(node);
   }
 
@@ -157,9 +157,9 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
     cluster = new Upgrade(Upgrade.HIGH_AVAILABILITY,
         new PracticeShape(Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(3)));
     var failed = fails(run("high-availability.upg", "--limit", NODE), "the cluster freezes: .* below 3");
-    succeeds(run("high-availability.upg", "--limit", NODE, "--set", quoted(failed, "or set") + "=accept"));
+    succeeds(run("high-availability.upg", "--limit", NODE, "--set", quoted(failed, "In this playbook, that is")));
 
-    configure(quoted(failed, "is back; lower"), 2);
+    configure(quoted(failed, "is back. Lower"), 2);
     succeeds(run(quoted(failed, "config.ini and run")));
     assertOneServerCanBeDown();
   }
@@ -170,7 +170,7 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
     configure("node_live_percentage_threshold_for_update", 90);
     succeeds(statements("cluster.set_live_percentage(90)"));
     var failed = fails(run("high-availability.upg", "--limit", NODE), "the cluster freezes: .*currently 90%");
-    configure(quoted(failed, "is back; lower"), 50);
+    configure(quoted(failed, "is back. Lower"), 50);
     succeeds(run(quoted(failed, "config.ini and run")));
     assertOneServerCanBeDown();
   }
@@ -181,10 +181,10 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
     configure("node_live_percentage_threshold_for_update", 90);
     succeeds(statements("cluster.set_live_percentage(90)"));
     var early = fails(run("restart-meta-servers.upg", "--set", "gone=replica-5"), "is named in `gone`, but is alive");
-    var scaleIn = quoted(early, "remove it with");
+    var scaleIn = quoted(early, "Remove it with");
     var failed = fails(run(scaleIn, "--set", "names=replica-5"), "4 of 5 replica servers alive the cluster freezes");
     var done = succeeds(run(scaleIn, "--set", "names=replica-5", "--set",
-        quoted(failed, "is 90: set") + "=" + quoted(failed, "`live_percentage` to")));
+        quoted(failed, "is 90. Set") + "=" + quoted(failed, "`live_percentage` to")));
 
     var restart = quoted(fails(run("compact.upg"), "is UNALIVE"), "decommissioned, run");
     assertEquals(restart, quoted(done, ". Run"));
@@ -198,7 +198,7 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
     cluster = new Upgrade("thin-table=2");
     var failed = fails(run("high-availability.upg", "--limit", NODE, "--set", "room=9999TiB"), "fewer than 3 replicas");
     succeeds(
-        run("high-availability.upg", "--limit", NODE, "--set", quoted(failed, "count, or set") + "=accept", "--set",
+        run("high-availability.upg", "--limit", NODE, "--set", quoted(failed, "In this playbook, that is"), "--set",
             quoted(failed, "or lower") + "=1MiB"));
     assertUpgraded(NODE);
   }
@@ -215,7 +215,7 @@ final class PegasusPreflightAdviceTest extends PegasusAdvice {
         """), "interrupted");
     var name = left.replaceAll("(?s).*runs/([^/]+)/run.log.*", "$1");
     var failed = fails(run("compact.upg", "--take-over", name), "left by an interrupted run");
-    succeeds(cluster.session(folder).run(quoted(failed, "run or script:").substring("upg ".length()), name));
+    succeeds(cluster.session(folder).run(quoted(failed, "run or script. Use").substring("upg ".length()), name));
     succeeds(run("compact.upg"));
   }
 

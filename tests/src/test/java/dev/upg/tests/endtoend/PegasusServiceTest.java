@@ -54,7 +54,8 @@ final class PegasusServiceTest extends PegasusAdvice {
     }
     assertEquals(List.of(), wrong.changes());
     var commands = cluster.run(Map.of("stop_with", "true"));
-    assertTrue(commands.failure().toString().contains("meta-2 has a `unit` or `container`, so `stop_with`"),
+    assertTrue(
+        commands.failure().toString().contains("meta-2: has a `unit` or `container`, so stop and start commands"),
         commands::toString);
     assertEquals(List.of(), commands.changes());
   }

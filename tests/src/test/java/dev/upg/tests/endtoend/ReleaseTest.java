@@ -83,7 +83,7 @@ class ReleaseTest {
       assertEquals(List.of(), run.changes());
       upgrade.crash("replica-2");
       var finish = upgrade.run(with(with(PACKAGES, "update_os", true), "stopped", "finish"));
-      assertFails(finish, "replica-2 stays stopped: meta-2 and replica-2 are on one machine");
+      assertFails(finish, "replica-2 stays stopped:\nmeta-2 and replica-2 are on one machine");
       assertEquals(List.of(), finish.changes());
     }
   }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** The functions of a database's modules: what each calls and says of itself. */
 public final class LibraryFunctions {
   private static final Pattern DECLARED = Pattern
-      .compile("(?m)^(?:fun|probe|action|scope) ([a-z_]+)( = .*|\\([\\s\\S]*?^})");
+      .compile("(?m)^(?:fun|probe|action|scope) ([a-z_]+)( = .*|\\(.*}$|\\([\\s\\S]*?^})");
   private static final Pattern COMMENTED = Pattern.compile("(?m)((?:^##.*\\n)*)^(fun|probe|action|scope) ([a-z_]+)\\(");
   private static final Pattern CALLED = Pattern.compile("\\b([a-z_]+)\\(");
   private static final Pattern EXPORTED = Pattern.compile("^ = (\\S+)");

@@ -19,17 +19,17 @@ final class AdviceCoverageTest {
   private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
   private static final Set<String> TRIED = Set.of("upg resume", "upg resume --accept-changes", "upg resume --rerun",
       "upg abort", "compact.upg", "configuration.upg", "restart-meta-servers.upg", "scale-in.upg", "settings.upg",
-      "stopped", "finish", "flushed", "yes", "frozen", "thin", "room", "live_percentage", "lower", "gone",
-      "gone=${(cluster.gone + leaving).join(\",\")}", "stop_with", "start_with", "unit",
+      "stopped", "finish", "flushed", "room", "live_percentage", "lower", "gone",
+      "gone=${(cluster.gone + leaving).join(\",\")}", "stop_command", "start_command", "unit",
       "sudo systemctl stop pegasus-{role}",
       "sudo systemctl start pegasus-{role}", "min_live_node_count_for_unfreeze",
       "node_live_percentage_threshold_for_update", "ls -d", "ddd_diagnose", "use TABLE",
       "set_app_envs rocksdb.usage_scenario normal", "${pegasus_server.start_command(pegasus_server.bin(node), role)}",
-      "upgrade.upg", "rollback.upg", "allow_low_replication", "allow_freeze", "true",
+      "upgrade.upg", "rollback.upg", "allow_low_replication", "allow_freeze",
       "mkdir -p build/latest/output && ln -s ../../../bin ../../../lib build/latest/output");
   /** Names of input that is wrong, and quoted facts. */
   private static final Set<String> NO_COMMANDS = Set.of("address", "address:port", "container", "home", "port", "tools",
-      "shell_on", "prepare", "meta_level", "restart_window",
+      "shell_on", "prepare", "roll", "meta_level", "restart_window",
       "server_list", "config.ini", "pegasus_server -v", "${settings.join(\"", "\")}");
 
   @Test

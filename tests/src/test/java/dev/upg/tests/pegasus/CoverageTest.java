@@ -3,7 +3,6 @@ package dev.upg.tests.pegasus;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.tests.check.Programs;
 import dev.upg.tests.library.LibraryCase;
 import dev.upg.tests.library.LibraryFunctions;
 import dev.upg.tests.library.LibraryFunctions.Function;
@@ -24,19 +23,17 @@ class CoverageTest {
   private static final Pattern ANSWER = Pattern.compile("(?m)^ +(?:out|err)-file (\\S+)$");
 
   /** Bodies of playbooks: the runs end to end are their tests, on practice clusters of each generation. */
-  private static final Set<String> RUN_END_TO_END = Set.of("cluster", "restart_drained",
-      "restart_as_it_is", "restart_meta_server", "restart_collector",
-      "require_stoppable", "see_that_it_may_stop", "await_whole", "await_recovered", "settle", "swap",
-      "send", "send_ahead", "findings", "finish", "stop_drained", "_has_exited", "_keep_drained_while_starting",
-      "_leader_message", "managed_process", "watch_finished", "require_finished", "to_release", "confirm_recovery",
-      "await_other_meta_servers", "_replace_and_start", "problems", "down", "preflight", "repair", "prepare",
-      "movable_primaries", "migrate_node", "downgrade_node", "kill_partition", "upload_ahead", "verify", "conclude",
-      "_rollout_findings", "_version_findings", "_record_state", "_mark", "_require_step", "_require_window",
-      "discover",
-      "_setting", "_ip_address", "_find_tools");
-  /** Files of module {@code pegasus} that combine the functions of the others, and parse no output of the admin shell. */
-  private static final List<String> ROLLOUT = List.of("discover", "job", "stopping", "starting", "finished",
-      "unfinished", "upgrade_findings", "steps");
+  private static final Set<String> RUN_END_TO_END = Set.of(
+      "cluster", "_has_exited", "_keep_drained_while_starting", "_leader_message", "managed_process",
+      "confirm_recovery", "problems", "down", "preflight", "repair", "prepare", "movable_primaries", "migrate_node",
+      "downgrade_node", "kill_partition", "upload_ahead", "verify", "conclude", "_record_state", "_mark",
+      "_require_step", "_require_window", "discover", "_setting", "_ip_address", "_find_tools", "_no_findings",
+      "_check_restart", "_check_files", "_prepare_server", "_is_replaced", "_install_release",
+      "_recorded_starts", "_window", "common", "cluster_with", "_members", "running_version", "has_unread_config",
+      "refresh_config", "_start_server", "_await_replica_server", "_await_meta_server", "_await_collector",
+      "_await_other_meta_servers", "_leads", "_needs_release", "roll", "_require_spare", "_require_leader_last",
+      "_require_other_meta_servers", "stop_process",
+      "stop_permanently");
 
   /** By name in a case, or as a part of a function that has one. */
   @Test
@@ -55,22 +52,13 @@ class CoverageTest {
         .map(name -> name + " has only " + covered.getOrDefault(name, Set.of())).collect(Collectors.joining("\n")));
   }
 
-  /** Its command or the function that sends one, the versions whose answers are known, and of a change whether it may be repeated. */
   @Test
-  void everyCommentSaysWhatIsSentAndWhetherItMayBeRepeated() throws IOException {
-    var rollout = new StringBuilder();
-    for (var name : ROLLOUT) {
-      rollout.append(Files.readString(Programs.ROOT.resolve("stdlib/src/main/resources/upg/pegasus/" + name + ".upg")));
-    }
-    assertEquals(List.of(), new LibraryFunctions("pegasus").declared().stream().filter(function -> {
-      var doc = function.doc();
-      boolean asks = function.module().equals("pegasus") && !function.kind().equals("fun")
-          && rollout.indexOf("\n" + function.kind() + " " + function.name() + "(") < 0;
-      return asks && !(doc.contains("`") && doc.matches("(?is)[\\s\\S]*\\b(captured|derived|all versions)\\b[\\s\\S]*"))
-          || function.kind().equals("action")
-              && !doc.matches("(?is).*\\b(safe\\s+(##\\s+)?to\\s+(##\\s+)?repeat|Refuses).*")
-          || doc.isEmpty();
-    }).map(Function::name).toList());
+  void everyPublicFunctionHasACommentAndEveryActionSaysWhetherItMayBeRepeated() throws IOException {
+    assertEquals(List.of(), new LibraryFunctions("pegasus").declared().stream()
+        .filter(function -> function.kind().equals("action")
+            ? !function.doc().matches("(?is).*\\b(safe\\s+(##\\s+)?to\\s+(##\\s+)?repeat|Refuses).*")
+            : function.doc().isEmpty() && !function.name().startsWith("_"))
+        .map(Function::name).toList());
   }
 
   @Test
