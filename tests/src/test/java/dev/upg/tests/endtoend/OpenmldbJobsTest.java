@@ -109,7 +109,7 @@ class OpenmldbJobsTest {
   void aStepThatIsLeftOutIsRefused() throws Exception {
     try (var cluster = new OpenmldbUpgrade("running-job")) {
       assertFails(upgrade(cluster, "with cluster.leaders_away.*", "if true {", "tablet-2"),
-          "tablet-2 was not stopped: it is still the leader");
+          "tablet-2 was not stopped: it leads partition");
       assertFails(upgrade(cluster, " order by cluster.leads\\(node\\)", "", "nameserver-1"), "the leader goes last");
       assertFails(upgrade(cluster, "(?s)step \"wait for jobs\".*?\n  }", "", "taskmanager-1"),
           "its local jobs would die");

@@ -17,9 +17,10 @@ import java.util.Set;
 /** Every function of module {@code openmldb} has a case; those of the SQL client in the words of each generation. */
 class OpenmldbCoverageTest {
 
-  /** Several steps at once: the runs end to end are their tests. */
+  /** Several steps at once, and what only {@code rolling} calls: the runs end to end are their tests. */
   private static final Set<String> RUN_END_TO_END = Set.of("leaders_away", "leaders_away_by_tool", "change", "due",
-      "preflight", "versions", "prepare", "recover", "unrecovered", "verify", "conclude");
+      "preflight", "versions", "prepare", "recover", "unrecovered", "verify", "conclude", "for_upgrade", "for_rollback", "for_restart",
+      "_never", "_job_processes", "_stage", "_stop_problems", "_stop", "_install", "_start");
 
   private enum Any { CASE }
 
