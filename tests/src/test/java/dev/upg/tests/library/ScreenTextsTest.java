@@ -58,7 +58,8 @@ final class ScreenTextsTest {
   private static boolean isUnnamed(Node node) {
     return switch (node) {
       case WaitUntil wait -> wait.text().isEmpty();
-      case Declaration.Scope scope -> scope.enterText().isEmpty() || scope.leaveText().isEmpty();
+      case Declaration.Scope scope -> !scope.enter().statements().isEmpty()
+          && (scope.enterText().isEmpty() || scope.leaveText().isEmpty());
       case Statement.Confirm confirm -> confirm.name().isEmpty();
       case Expression.RemoteCommand remote -> remote.changes() && isUntitledScript(remote.command().span().text());
       default -> false;

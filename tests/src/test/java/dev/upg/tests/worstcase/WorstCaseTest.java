@@ -145,7 +145,8 @@ final class WorstCaseTest {
     var library = Library.standard();
     for (var module : library.signatures()) {
       for (var function : library.load(module.name()).functions().values()) {
-        boolean isNative = function.declaration() instanceof Declaration.Function declared && declared.isNative();
+        boolean isNative = !function.isMember()
+            && function.declaration() instanceof Declaration.Function declared && declared.isNative();
         var parameters = function.signature().parameters();
         if (isNative && function.signature().kind() != Signature.Kind.FUN
             && parameters.stream().noneMatch(parameter -> parameter.name().equals("timeout"))) {
