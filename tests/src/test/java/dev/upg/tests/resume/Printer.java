@@ -28,6 +28,17 @@ final class Printer {
   static final String MODULE = """
       module ops
 
+      implements "./steps.upg" as steps { halt = stop; launch = start }
+
+      record Login { password: secret }
+
+      action renamed_stop = stop
+      action renamed_start = start
+      scope renamed_setting = setting
+
+      probe read(node: node, key: string) -> string { return (probe node "kv get ${key}").stdout.trim() }
+      action write(node: node, words: list<string>) { remote node "kv ${words}" }
+
       ## @disrupts
       action stop(node: node, key: string) { remote node "kv stop ${key}" }
 
@@ -44,8 +55,33 @@ final class Printer {
         return []
       }
       """.formatted(TIMEOUT);
+  /** The interface that the module implements. */
+  static final String INTERFACE = """
+      module steps
+
+      required action halt(key: string, node: node)
+      required action launch(key: string, node: node)
+      required probe read(node: node, key: string) -> string
+      required action write(node: node, words: list<string>)
+
+      action bound_stop(node: node, key: string) { halt(key, node) }
+      action bound_start(node: node, key: string) { launch(key, node) }
+
+      scope bound_setting(node: node, key: string) {
+        let before = read(node, key)
+        enter { write(node, ["set", key]) }
+        leave { write(node, ["restore", key, before]) }
+      }
+      """;
+  /** A function of the module is called directly, through the interface, or through a re-export. */
+  private static final List<String> ROUTES = List.of("ops.", "ops.bound_", "ops.renamed_");
   /** Declared if the playbook calls them. */
   private static final List<Map.Entry<String, String>> HELPERS = List.of(
+      Map.entry("identified(", """
+          probe identified(node: node) -> Server {
+            let plain = Server(node: node)
+            return plain.with(pid: ask(node, ["pid"]))
+          }"""),
       Map.entry("require_turn(", """
           action require_turn(node: node, key: string) {
             require ask(node, ["healthy"]) == "yes"
@@ -82,9 +118,13 @@ final class Printer {
     for (var helper : HELPERS) {
       text = text.contains(helper.getKey()) ? helper.getValue() + "\n" + text : text;
     }
+    boolean hasSet = playbook.has(Option.SECRET) && playbook.statements().size() % 2 == 0;
+    if (hasSet) {
+      text = "param login from ops.Login\n" + text.replace("PASSWORD: password", "PASSWORD: login.password");
+    }
     return "playbook \"Generated\"\n" + (text.contains("ops.") ? "use \"./ops.upg\" as ops\n" : "")
         + (playbook.has(Statement.Kind.UPLOAD) ? "use package\nparam archive: path\n" : "")
-        + (playbook.has(Option.SECRET) ? "param password: secret\n" : "")
+        + (playbook.has(Option.SECRET) && !hasSet ? "param password: secret\n" : "")
         + "inventory { group kv { nodes 3..; zone: string } }\n" + text;
   }
 
@@ -195,8 +235,13 @@ final class Printer {
 
   private static String control(Statement it, String verb, String node, String key) {
     return it.has(Option.IN_MODULE)
-        ? "ops." + verb + "(" + node + ", \"" + key + "\")"
+        ? inModule(it, verb) + "(" + node + ", \"" + key + "\")"
         : remote(node + onResume(it), verb, key);
+  }
+
+  /** The statement's id decides and no random number, so a seed gives the same scenario however it is printed. */
+  private static String inModule(Statement it, String function) {
+    return ROUTES.get(it.id() % ROUTES.size()) + function;
   }
 
   private static List<String> save(Statement it, String node, String key, List<String> body) {
@@ -218,7 +263,7 @@ final class Printer {
     var node = it.isOverRecords() ? name + ".node" : name;
     var inside = with(scope, new Variable(it.id(), name, it.isOverRecords() ? "Server" : "node", node, true));
     var header = new StringBuilder("foreach " + name + " in kv");
-    it.options().forEach(option -> header.append(clause(option, node)));
+    it.options().forEach(option -> header.append(clause(option, node, it.id())));
     var body = block(it.body(), inside);
     if (it.has(Option.LEADER_LAST)) {
       // The check may follow a change, but not one that takes the server down.
@@ -232,11 +277,12 @@ final class Printer {
   }
 
   /** The options are declared in the order of their clauses. */
-  private static String clause(Option option, String node) {
+  private static String clause(Option option, String node, int id) {
     return switch (option) {
       case FILTERED -> ".where(one -> outdated(one))";
       case RECORDS -> ".map(one -> Server(node: one))";
-      case RECORDS_WITH_PID -> ".map(one -> Server(node: one, pid: ask(one, [\"pid\"])))";
+      case RECORDS_WITH_PID ->
+        id % 2 == 0 ? ".map(one -> identified(one))" : ".map(one -> Server(node: one, pid: ask(one, [\"pid\"])))";
       case DUPLICATES -> " + kv";
       case WHERE -> " where outdated(" + node + ")";
       case BY_NAME -> " order by " + node + ".name";
@@ -255,7 +301,7 @@ final class Printer {
 
   private List<String> scope(Statement it, String node, String key, List<String> body) {
     var name = "setting" + it.id();
-    var called = it.has(Option.IN_MODULE) ? "ops.setting" : name;
+    var called = it.has(Option.IN_MODULE) ? inModule(it, "setting") : name;
     var value = "ask(node, [\"get\", key])";
     var reentry = it.has(Option.ENTER_RERUN)
         ? " on resume rerun"

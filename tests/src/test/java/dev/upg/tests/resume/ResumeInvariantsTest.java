@@ -47,7 +47,7 @@ final class ResumeInvariantsTest {
       }
     } finally {
       for (var file : List.of(directory.resolve("hosts.ini"), directory.resolve("archive"),
-          directory.resolve("ops.upg"), directory)) {
+          directory.resolve("ops.upg"), directory.resolve("steps.upg"), directory)) {
         Files.deleteIfExists(file);
       }
     }

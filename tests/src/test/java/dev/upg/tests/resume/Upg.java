@@ -67,6 +67,7 @@ final class Upg {
   Upg(Path directory) throws IOException {
     this.directory = directory;
     Files.writeString(directory.resolve("ops.upg"), Printer.MODULE);
+    Files.writeString(directory.resolve("steps.upg"), Printer.INTERFACE);
   }
 
   Path archive() {
