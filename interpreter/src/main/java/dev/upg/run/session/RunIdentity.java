@@ -56,8 +56,12 @@ public final class RunIdentity {
 
   /** By name, the text of everything that is run: the user's files, and those of the library that they use. */
   public static Map<String, String> files(Bound bound) {
+    return files(bound.program().module());
+  }
+
+  static Map<String, String> files(CheckedModule playbook) {
     var files = new TreeMap<String, String>();
-    collect(bound.program().module(), files, new LinkedHashSet<>());
+    collect(playbook, files, new LinkedHashSet<>());
     return files;
   }
 
@@ -98,7 +102,9 @@ public final class RunIdentity {
       return;
     }
     add(module.unit().span().file(), files);
-    module.functions().values().forEach(function -> add(function.declaration().span().file(), files));
+    // A part of a library module may have only imports, types or re-exports.
+    module.unit().uses().forEach(use -> add(use.span().file(), files));
+    module.unit().declarations().forEach(declaration -> add(declaration.span().file(), files));
     module.uses().values().forEach(used -> collect(used, files, seen));
   }
 

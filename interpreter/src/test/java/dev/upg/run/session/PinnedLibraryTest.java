@@ -11,6 +11,7 @@ import dev.upg.language.type.Signature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,14 @@ class PinnedLibraryTest {
     var missing = natives(Library.of(texts));
     missing.removeAll(natives(Library.standard()));
     assertEquals(Set.of(), missing);
+  }
+
+  @Test
+  void aRunStoresEveryPartOfTheModulesThatItUses() {
+    var library = Library.standard();
+    var stored = new HashSet<>(Set.of("stdlib/modules.txt"));
+    library.libraryModules().forEach(name -> stored.addAll(RunIdentity.files(library.load(name)).keySet()));
+    assertEquals(List.of(), library.files().keySet().stream().filter(name -> !stored.contains(name)).toList());
   }
 
   @Test
