@@ -40,7 +40,11 @@ final class Exports {
     Name name = export.target();
     boolean isOwn = export.module().isEmpty();
     var found = isOwn ? Optional.ofNullable(source.functions().get(name.text())) : source.function(name.text());
-    if (found.isEmpty()) {
+    if (found.isEmpty() && isOwn && source.unit().declarations().stream()
+        .anyMatch(other -> other instanceof Declaration.Export && other.name().text().equals(name.text()))) {
+      diagnostics.add(Diagnostic.error(Code.UNKNOWN_FUNCTION, "`" + name.text() + "` is a re-export itself",
+          name.span(), "name the function that has a body"));
+    } else if (found.isEmpty()) {
       diagnostics.add(Diagnostic.error(Code.UNKNOWN_FUNCTION,
           "Function `" + name.text() + "` is not defined in `" + source.name() + "`",
           name.span(), Spelling.label(name.text(), isOwn ? source.functions().keySet() : source.visibleNames(),

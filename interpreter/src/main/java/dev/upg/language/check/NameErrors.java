@@ -8,7 +8,6 @@ import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -109,6 +108,14 @@ final class NameErrors {
       context.module().missing(use.name());
       return Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "this library module is not imported")
           .help("Add `use " + use.name() + "` at the top of the file.");
+    }
+    var set = context.module().unit().declarations().stream().filter(Declaration.ParamSet.class::isInstance)
+        .map(declaration -> declaration.name().text()).filter(name -> context.variables().find(name)
+            .filter(variable -> MemberChecker.fields(variable.type()).containsKey(use.name())).isPresent())
+        .findFirst();
+    if (set.isPresent()) {
+      return Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "this parameter belongs to a set")
+          .help("Write `" + set.get() + "." + use.name() + "`.");
     }
     var known = new TreeSet<>(context.variables().names());
     known.addAll(context.module().uses().keySet());
