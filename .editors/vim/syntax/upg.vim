@@ -25,6 +25,7 @@ syntax match upgKeyword /\v<%(<i[nf] )@3<!%(enter|leave|repeating|env)\ze%(\s*\{
 syntax match upgKeyword /\v<nodes\ze\s+\d|<%(\d )@2<=times>/
 syntax match upgKeyword /\v<%(%(\k|[])%"]) )@5<=%(<%(in|return|say|else) )@7<!failures\ze\s*%([{#]|$|%(where|order|batch|parallel|group|apart|spread)>)/
 syntax match upgKeyword /\v<type\ze\s+\k+\s*\=\=@!|<group\ze\s+\k+\s*%([{:]|from>)|<discover\ze\s+\k+\s*-\>|<native\ze\s+%(fun|probe|action)>/
+syntax match upgKeyword /\v^\s*\zs%(implements\ze\s+%(\k|")|%(required|optional)\ze\s+%(fun|probe|action|scope|type)>)|%(^\s*required )@12<=type>/
 
 " After a dot and before a colon, every word is a name.
 syntax match upgName /\v\.@1<=\l\k*|<\l\k*\ze\s*:/

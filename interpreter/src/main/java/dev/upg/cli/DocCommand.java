@@ -157,10 +157,12 @@ final class DocCommand implements Callable<Integer> {
         out().println("This is internal: don't use it in new playbooks.");
       }
     }
+    boolean isInterface = module.members().anyMatch(member -> member.text().matches("(?s)(required|optional) .*"));
     var use = typed.equals(module.name()) ? typed : "\"" + typed + "\" as " + module.name();
     out().println("In module " + module.name() + (BuiltInModules.ALL.contains(typed)
         ? ", which is available without `use`."
-        : ": add `use " + use + "` at the top of the playbook."));
+        : ": add `" + (isInterface ? "implements " : "use ") + use + "` at the top of the "
+            + (isInterface ? "file." : "playbook.")));
     return Exit.FINE;
   }
 

@@ -15,6 +15,7 @@ final class Reference {
       Map.entry("## File structure", "playbook module use param inventory group"),
       Map.entry("## Declarations", "fun action scope enter leave record"),
       Map.entry("## Commands", "remote probe as stdin timeout accept"),
+      Map.entry("### Interfaces", "implements required optional"),
       Map.entry("### let", "let"),
       Map.entry("### env", "env"),
       Map.entry("### Type aliases", "type"),

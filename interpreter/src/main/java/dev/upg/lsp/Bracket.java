@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class Bracket {
   /** {@code FIELDS} holds {@code name: type} pairs. */
   enum Kind {
-    FILE, BLOCK, SCOPE, INVENTORY, GROUP, FIELDS, CALL, MAP, STRING, EXPRESSION
+    FILE, BLOCK, SCOPE, INVENTORY, GROUP, BINDINGS, FIELDS, CALL, MAP, STRING, EXPRESSION
   }
 
   static final List<String> COMMAND_CLAUSES = List.of("as", "in", "env", "stdin", "timeout", "accept");
@@ -60,6 +60,9 @@ final class Bracket {
       finishItem();
     }
     atLineStart = false;
+    if (isAfterModifier() && (DECLARES_FUNCTION.contains(text) || text.equals("probe") || text.equals("type"))) {
+      finishItem();
+    }
     boolean inMapType = text.equals(",") && isType() && has("<") && !has(">");
     if (kind != Kind.STRING && (text.equals(";") || text.equals(",") && !holdsStatements() && !inMapType)) {
       finishItem();
@@ -128,6 +131,7 @@ final class Bracket {
     return !holdsStatements() ? Kind.MAP : switch (head()) {
       case "inventory" -> Kind.INVENTORY;
       case "record" -> Kind.FIELDS;
+      case "implements" -> Kind.BINDINGS;
       case "scope" -> Kind.SCOPE;
       default ->
         isBlock || needsBlock && Set.of("where", "in", "if", "and", "or").contains(last()) ? Kind.BLOCK : Kind.MAP;
@@ -136,7 +140,7 @@ final class Bracket {
 
   /** Text that finishes the current item after a value, and closes the bracket. */
   String ending() {
-    var text = new StringBuilder(String.join("", missing));
+    var text = new StringBuilder(kind == Kind.BINDINGS && !has("=") ? " = x" : String.join("", missing));
     if (needsBlock || declaresFunction() && last().equals("(")) {
       text.append(" {}");
     } else if (head().equals("try") && !has("always")) {
@@ -223,10 +227,24 @@ final class Bracket {
     return needsBlock;
   }
 
+  /** After {@code required} or {@code optional}, the rest reads like any declaration. */
+  boolean isAfterModifier() {
+    return kind == Kind.FILE && item.size() == 1 && (head().equals("required") || head().equals("optional"));
+  }
+
+  /** After the {@code =} of a re-export. */
+  boolean isExport() {
+    return kind == Kind.FILE && (DECLARES_FUNCTION.contains(head()) || head().equals("probe")) && item.size() > 2
+        && item.get(2).text().equals("=");
+  }
+
   boolean isType() {
+    if (kind == Kind.FILE && head().equals("param") && item.size() > 2 && item.get(2).text().equals("from")) {
+      return true;
+    }
     return kind == Kind.FIELDS || kind == Kind.GROUP || kind == Kind.FILE && head().equals("param")
         ? has(":") && !has("=") && !has("from")
-        : kind == Kind.FILE && head().equals("type") && has("=") || declaresFunction() && has("->");
+        : kind == Kind.FILE && head().equals("type") && (has("=") || has(":")) || declaresFunction() && has("->");
   }
 
   private boolean declaresFunction() {

@@ -7,7 +7,6 @@ import dev.upg.language.library.Library;
 import dev.upg.language.parse.Lexeme;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
-import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.SourceUnit;
@@ -18,13 +17,6 @@ import dev.upg.language.type.Types;
 import dev.upg.lint.rule.Rules;
 import dev.upg.machines.inventory.Inventory;
 import dev.upg.machines.inventory.InventoryNode;
-
-import org.eclipse.lsp4j.CompletionItem;
-import org.eclipse.lsp4j.CompletionItemKind;
-import org.eclipse.lsp4j.CompletionList;
-import org.eclipse.lsp4j.TextEdit;
-import org.eclipse.lsp4j.jsonrpc.messages.Either;
-
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +26,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.eclipse.lsp4j.CompletionItem;
+import org.eclipse.lsp4j.CompletionItemKind;
+import org.eclipse.lsp4j.CompletionList;
+import org.eclipse.lsp4j.TextEdit;
+import org.eclipse.lsp4j.jsonrpc.messages.Either;
 
 /** What can be typed at the cursor, the most specific first. The editor filters by the prefix. */
 final class Completions {
@@ -42,6 +39,7 @@ final class Completions {
   private static final Set<String> BEFORE_NEW_NAME = Set.of("let", "foreach", "rescue", "param", "record", "fun",
       "action",
       "scope", "module", "playbook");
+  private static final Set<String> IMPORTS = Set.of("use", "implements");
 
   private final Document document;
   private final Library library;
@@ -75,14 +73,19 @@ final class Completions {
       string();
     } else if (bracket.isType() && !bracket.isAfterValue()) {
       types();
+    } else if (bracket.kind() == Bracket.Kind.BINDINGS) {
+      bindings();
+    } else if (bracket.isExport()) {
+      exported();
     } else if (bracket.isAfterDot()) {
       members();
     } else if (bracket.item().isEmpty()) {
       start();
-    } else if (bracket.last().equals("use")) {
-      library.listed().stream().sorted().filter(name -> !BuiltInModules.ALL.contains(name)).forEach(
-          name -> add(new Symbol(Symbol.Kind.MODULE, name, Optional.empty(), "module " + name,
-              library.load(name).unit().doc())));
+    } else if (IMPORTS.contains(bracket.last()) && bracket.item().size() == 1) {
+      library.listed().stream().sorted().filter(name -> !BuiltInModules.ALL.contains(name)
+          && library.load(name).unit().members().isEmpty() == bracket.last().equals("use")).forEach(
+              name -> add(new Symbol(Symbol.Kind.MODULE, name, Optional.empty(), "module " + name,
+                  library.load(name).unit().doc())));
     } else if (bracket.kind() == Bracket.Kind.INVENTORY && bracket.item().size() == 1) {
       inventoryGroups().keySet().stream().filter(Renaming::isName)
           .forEach(name -> add(name, CompletionItemKind.Variable));
@@ -90,7 +93,7 @@ final class Completions {
       keywords(Keywords.phrase(bracket));
     } else if (bracket.isAfterValue()) {
       keywords(Keywords.afterValue(bracket));
-    } else if (!BEFORE_NEW_NAME.contains(bracket.last()) && !bracket.head().equals("use")
+    } else if (!BEFORE_NEW_NAME.contains(bracket.last()) && !IMPORTS.contains(bracket.head())
         && !bracket.last().equals("..")) {
       values();
     }
@@ -158,12 +161,45 @@ final class Completions {
     var own = index.inspection().module();
     var owner = bracket.isAfterDot() ? index.inspection().module(bracket.fromEnd(2)) : Optional.of(own);
     owner.ifPresent(module -> module.unit().declarations().stream()
-        .filter(one -> Symbol.kind(one) == Symbol.Kind.TYPE && (module == own || isOffered(one)))
-        .forEach(one -> add(Symbol.of(one, module))));
+        .filter(one -> Symbol.kind(one) == Symbol.Kind.TYPE).map(one -> Symbol.of(one, module))
+        .filter(one -> module == own || isOffered(one)).forEach(this::add));
     if (!bracket.isAfterDot()) {
       Inspection.builtInTypes().forEach(name -> add(name, CompletionItemKind.Struct));
       own.uses().keySet().forEach(name -> index.module(name).ifPresent(this::add));
     }
+  }
+
+  /** In the block of {@code implements}: the members that it doesn't bind yet, or the file's declarations that are of the member's sort. */
+  private void bindings() {
+    var inspection = cursor.repair(Cursor.PLACEHOLDER).index().inspection();
+    var own = inspection.module();
+    var implemented = own.unit().uses().stream().filter(use -> Positions.touches(use.span(), replaced.start()))
+        .findFirst().flatMap(use -> inspection.module(use.shownName().text()));
+    if (bracket.item().isEmpty()) {
+      implemented.ifPresent(module -> module.unit().members().stream().map(member -> member.name().text())
+          .filter(name -> bracket.earlier().stream().noneMatch(binding -> binding.getFirst().text().equals(name)))
+          .forEach(name -> Symbol.declared(module, name).filter(one -> Docs.isListed(one.doc())).ifPresent(this::add)));
+    } else if (bracket.last().equals("=")) {
+      implemented.flatMap(module -> Symbol.declared(module, bracket.head()))
+          .ifPresent(member -> own.unit().declarations().stream().filter(one -> Symbol.kind(one) == member.kind())
+              .forEach(one -> add(Symbol.of(one, own))));
+    }
+  }
+
+  private void exported() {
+    var index = document.index();
+    var own = index.inspection().module();
+    if (bracket.isAfterDot()) {
+      index.inspection().module(bracket.fromEnd(2))
+          .ifPresent(module -> offered(module, own).filter(this::isOfExportsKind).forEach(this::add));
+    } else if (bracket.last().equals("=")) {
+      own.functions().values().stream().map(Symbol::of).filter(this::isOfExportsKind).forEach(this::add);
+      own.uses().keySet().forEach(name -> index.module(name).ifPresent(this::add));
+    }
+  }
+
+  private boolean isOfExportsKind(Symbol symbol) {
+    return symbol.function().orElseThrow().signature().kind().word().equals(bracket.head());
   }
 
   private void members() {
@@ -174,6 +210,9 @@ final class Completions {
     var inspection = repaired.index().inspection();
     var receiver = inspection.receiver(member);
     Inspection.fields(receiver).keySet().forEach(name -> repaired.index().field(receiver, name).ifPresent(this::add));
+    if (receiver instanceof Type.RecordOf && !needsScope()) {
+      add("with", CompletionItemKind.Method).setDetail("a copy with other values for some fields");
+    }
     inspection.module(member.target()).ifPresent(module -> functions(module, repaired, any -> true));
     inspection.owner(receiver)
         .ifPresent(module -> functions(module, repaired, function -> isMethod(function, receiver)));
@@ -217,18 +256,22 @@ final class Completions {
   private void functions(CheckedModule module, Cursor.Repaired repaired, Predicate<Signature> fits) {
     var inspection = repaired.index().inspection();
     var allowed = repaired.expressions().stream().findFirst().map(inspection::allowed).orElse(Effect.ACTION);
-    for (var function : module.functions().values()) {
-      var kind = function.signature().kind();
-      if ((module == inspection.module() || isOffered(function.declaration()))
-          && (kind == Signature.Kind.SCOPE) == needsScope()
-          && !kind.effect().exceeds(allowed) && fits.test(function.signature())) {
-        add(Symbol.of(function));
-      }
-    }
+    offered(module, inspection.module()).filter(symbol -> {
+      var signature = symbol.function().orElseThrow().signature();
+      return (signature.kind() == Signature.Kind.SCOPE) == needsScope() && !signature.kind().effect().exceeds(allowed)
+          && fits.test(signature);
+    }).forEach(this::add);
   }
 
-  private static boolean isOffered(Declaration ofAnotherFile) {
-    return !ofAnotherFile.name().text().startsWith("_") && Docs.isListed(ofAnotherFile.doc());
+  /** A module's functions, its re-exports, and what it gets from interfaces. */
+  private static Stream<Symbol> offered(CheckedModule module, CheckedModule to) {
+    return Stream.concat(module.functions().keySet().stream(), module.exports().keySet().stream())
+        .flatMap(name -> Symbol.function(module, name).stream())
+        .filter(symbol -> module == to && module.functions().containsKey(symbol.name()) || isOffered(symbol));
+  }
+
+  private static boolean isOffered(Symbol ofAnotherFile) {
+    return !ofAnotherFile.name().startsWith("_") && Docs.isListed(ofAnotherFile.doc());
   }
 
   private boolean needsScope() {

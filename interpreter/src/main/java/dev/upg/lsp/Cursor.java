@@ -104,7 +104,8 @@ final class Cursor {
     var unit = parse(text);
     // If the header of an enclosing block is broken too, the parser drops the block. Then each header is replaced in turn.
     for (var outer : brackets().subList(1, brackets.size())) {
-      if (outer.holdsStatements() && outer.last().equals("{") && expressions(unit).isEmpty()) {
+      if (outer.holdsStatements() && outer.last().equals("{") && !outer.head().equals("implements")
+          && expressions(unit).isEmpty()) {
         int start = outer.item().getFirst().span().start();
         int end = outer.item().getLast().span().start();
         if (end - start >= PLAIN_HEADER.length()) {

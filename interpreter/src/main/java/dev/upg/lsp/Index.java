@@ -55,7 +55,7 @@ final class Index {
     if (occurrences == null) {
       occurrences = new TreeMap<>();
       declared.forEach(this::add);
-      unit.uses().forEach(use -> addModule(use.shownName().span()));
+      unit.uses().forEach(this::imported);
       Children.walk(unit, this::resolve);
       unit.declarations().forEach(declaration -> module.function(declaration.name().text()).ifPresent(this::marks));
     }
@@ -137,20 +137,43 @@ final class Index {
       module.called(call).ifPresent(function -> call(call, function));
     } else if (node instanceof Expression.NameUse use) {
       inspection.declaration(use).ifPresentOrElse(name -> add(use.span(), variable(name)), () -> addModule(use.span()));
-      module.function(use.name()).ifPresent(function -> add(use.span(), Symbol.of(function)));
+      Symbol.function(module, use.name()).ifPresent(symbol -> add(use.span(), symbol));
     } else if (node instanceof Expression.Member member) {
       var name = member.name();
-      var receiver = inspection.receiver(member);
-      field(receiver, name.text()).or(() -> inspection.module(member.target()).or(() -> inspection.owner(receiver))
-          .flatMap(owner -> owner.function(name.text())).map(Symbol::of)).ifPresent(symbol -> add(name.span(), symbol));
+      field(inspection.receiver(member), name.text()).or(() -> function(member))
+          .ifPresent(symbol -> add(name.span(), symbol));
+    } else if (node instanceof Declaration.Export export) {
+      export.module().ifPresent(prefix -> addModule(prefix.span()));
+      export.module().map(prefix -> inspection.module(prefix.text())).orElse(Optional.of(module))
+          .flatMap(owner -> Symbol.function(owner, export.target().text()))
+          .ifPresent(symbol -> add(export.target().span(), symbol));
     } else if (node instanceof TypeName.Named type) {
       type(type);
     }
   }
 
+  private void imported(SourceUnit.Use use) {
+    addModule(use.shownName().span());
+    for (var binding : use.bindings().orElse(List.of())) {
+      inspection.module(use.shownName().text()).flatMap(found -> Symbol.declared(found, binding.member().text()))
+          .ifPresent(symbol -> add(binding.member().span(), symbol));
+      Symbol.declared(module, binding.target().text()).ifPresent(symbol -> add(binding.target().span(), symbol));
+    }
+  }
+
+  private Optional<Symbol> function(Expression.Member member) {
+    return inspection.module(member.target()).or(() -> inspection.owner(inspection.receiver(member)))
+        .flatMap(owner -> Symbol.function(owner, member.name().text()));
+  }
+
+  /** The name in a call may be a re-export, the member of an interface or {@code with}, and not that of the function that runs. */
   private void call(Expression.Call call, CheckedFunction function) {
-    add(call.callee() instanceof Expression.Member member ? member.name().span() : call.callee().span(),
-        Symbol.of(function));
+    var written = call.callee() instanceof Expression.Member member ? member.name().span() : call.callee().span();
+    var named = call.callee() instanceof Expression.Member member
+        ? function(member)
+        : Symbol.function(module, written.text());
+    named.or(() -> Optional.of(Symbol.of(function))).filter(symbol -> symbol.name().equals(written.text()))
+        .ifPresent(symbol -> add(written, symbol));
     for (var argument : call.arguments()) {
       argument.name().ifPresent(name -> parameter(function, name.text()).ifPresent(symbol -> add(name.span(), symbol)));
     }
@@ -178,7 +201,7 @@ final class Index {
         MARK_NAME.matcher(file.text()).region(names, start + mark.end()).results().forEach(name -> {
           var symbol = mark.group(3) != null
               ? parameter(function, name.group())
-              : module.function(name.group()).map(Symbol::of);
+              : Symbol.function(module, name.group());
           symbol.ifPresent(found -> add(new Span(file, name.start(), name.end()), found));
         });
       }

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 /** The keywords that may come next. */
 final class Keywords {
   static final List<String> VALUES = List.of("true", "false", "none", "not", "if", "probe", "remote");
-  private static final List<String> DECLARATIONS = List.of("use", "record", "type", "fun", "probe", "action", "scope",
+  private static final List<String> DECLARATIONS = List.of("use", "implements", "record", "type", "fun", "probe",
+      "action", "scope",
       "env");
   private static final List<String> STATEMENTS = List.of("let", "env", "foreach", "wait until", "require", "ensure",
       "guard", "with", "step", "try", "if", "fail", "confirm", "pause", "say", "remote");
@@ -25,7 +26,7 @@ final class Keywords {
       case FILE -> bracket.earlier().isEmpty()
           ? List.of("playbook", "module")
           : unit instanceof SourceUnit.Module
-              ? DECLARATIONS
+              ? plus(DECLARATIONS, List.of("required", "optional"))
               : plus(plus(DECLARATIONS, List.of("param", "inventory")), STATEMENTS);
       case BLOCK -> inFunction ? plus(STATEMENTS, List.of("return")) : STATEMENTS;
       case SCOPE -> plus(List.of("let", "require", "env"), bracket.missingScopeBlocks());
@@ -40,6 +41,12 @@ final class Keywords {
     var head = bracket.head();
     if (head.equals("foreach") && bracket.item().size() == 2) {
       return List.of("in");
+    }
+    if (bracket.isAfterModifier()) {
+      return List.of("fun", "probe", "action", head.equals("required") ? "type" : "scope");
+    }
+    if (head.equals("param") && bracket.item().size() == 2) {
+      return List.of("from");
     }
     return switch (bracket.last()) {
       case "wait" -> List.of("until");
@@ -61,7 +68,7 @@ final class Keywords {
     if (bracket.kind() == Bracket.Kind.INVENTORY || bracket.kind() == Bracket.Kind.GROUP) {
       return unused(List.of("from"), bracket);
     }
-    if (bracket.head().equals("use")) {
+    if (bracket.head().equals("use") || bracket.head().equals("implements")) {
       return unused(List.of("as"), bracket);
     }
     var clauses = bracket.conditionalKeyword().map(List::of).orElseGet(() -> clauses(bracket));

@@ -24,6 +24,7 @@ final class Navigation {
   Optional<Location> definition(Document document, int offset) {
     var symbol = document.occurrenceAt(offset).map(Index.Occurrence::symbol);
     var module = document.unit().uses().stream().filter(use -> Positions.touches(use.span(), offset)).findFirst()
+        .filter(use -> symbol.stream().allMatch(one -> one.kind() == Symbol.Kind.MODULE))
         .map(use -> use.shownName().text())
         .or(() -> symbol.filter(one -> one.kind() == Symbol.Kind.MODULE).map(Symbol::name));
     return module.flatMap(document.index().inspection()::module)
@@ -60,7 +61,7 @@ final class Navigation {
   }
 
   /** Each file has its own copy of the modules that it imports, so symbols are compared by position. */
-  private boolean isSame(Symbol one, Symbol other) {
+  boolean isSame(Symbol one, Symbol other) {
     return one.kind() == other.kind() && one.name().equals(other.name())
         && (one.kind() == Symbol.Kind.NODE_VARIABLE || position(one).equals(position(other)));
   }

@@ -36,6 +36,11 @@ record OpenCall(CheckedFunction function, List<Parameter> parameters, Bracket ar
       return Optional.empty();
     }
     var inspection = repaired.index().inspection();
+    if (call.callee() instanceof Expression.Member member && member.name().text().equals("with")
+        && inspection.receiver(member) instanceof Type.RecordOf record) {
+      return inspection.owner(record).flatMap(owner -> owner.function(record.name()))
+          .map(constructor -> new OpenCall(constructor, constructor.parameters(), bracket));
+    }
     boolean isMethod = call.callee() instanceof Expression.Member member
         && inspection.module(member.target()).isEmpty();
     return inspection.module().called(call)

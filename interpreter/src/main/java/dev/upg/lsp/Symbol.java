@@ -31,12 +31,25 @@ record Symbol(Kind kind, String name, Optional<Span> declared, String detail, St
 
   static Symbol of(Declaration declaration, CheckedModule module) {
     var name = declaration.name();
-    return new Symbol(kind(declaration), name.text(), Optional.of(name.span()), Library.header(declaration),
+    return new Symbol(kind(declaration), name.text(), Optional.of(name.span()), Library.header(declaration, module),
         declaration.doc(), module.function(name.text()));
   }
 
   static Symbol of(CheckedFunction function) {
     return of(function.declaration(), function.module());
+  }
+
+  /** The function that a module has under this name. A re-export is a symbol of its own. */
+  static Optional<Symbol> function(CheckedModule module, String name) {
+    return Optional.ofNullable(module.exports().get(name)).map(CheckedModule.Export::declaration)
+        .filter(Declaration.Export.class::isInstance).map(export -> of(export, module))
+        .or(() -> module.function(name).map(Symbol::of));
+  }
+
+  /** What a module itself declares under this name. */
+  static Optional<Symbol> declared(CheckedModule module, String name) {
+    return module.unit().declarations().stream().filter(one -> one.name().text().equals(name)).findFirst()
+        .map(one -> of(one, module));
   }
 
   /** @param owner the function, record, group or node type that declares it */
@@ -47,7 +60,11 @@ record Symbol(Kind kind, String name, Optional<Span> declared, String detail, St
       case TypeName.NodeWith ignored -> Kind.NODE_VARIABLE;
       default -> Kind.PARAMETER;
     };
-    return new Symbol(kind, parameter.name().text(), Optional.of(parameter.name().span()), parameter.span().text(), "");
+    var doc = owner instanceof Declaration.RecordDeclaration record
+        ? record.fieldDocs().get(record.fields().indexOf(parameter))
+        : "";
+    return new Symbol(kind, parameter.name().text(), Optional.of(parameter.name().span()), parameter.span().text(),
+        doc);
   }
 
   static Kind kind(Declaration declaration) {

@@ -79,12 +79,27 @@ class DocCommandTest {
         fun _base() -> int { return 7000 }
         """);
     Files.writeString(folder.resolve("wrong.upg"), "module wrong\nfun one() -> int { return two }\n");
+    Files.writeString(folder.resolve("cycle.upg"), """
+        module cycle
+        required type Member: node
+        optional fun verb() -> string { return "restart" }
+        ## Restarts a member.
+        action restart(node: Member) { remote node "${verb()}" }
+        """);
+    Files.writeString(folder.resolve("shop.upg"), """
+        module shop
+        implements "./cycle.upg" as cycle
+        type Member = node
+        ## The old name.
+        action bounce = cycle.restart
+        """);
     Files.writeString(folder.resolve("roll.upg"), "playbook \"Roll\"\n");
     Golden.compare(Path.of("src/test/resources/cli/doc-file.txt"),
         Stream.of("doc store.upg", "doc ./store.upg port", "doc store.upg.Server", "doc store.upg pord",
             "doc store.upg _base", "doc ./store", "doc store", "doc stor.upg", "doc roll.upg", "doc wrong.upg",
             "doc @ops/lb.upg",
-            "doc text trim").map(command -> new Session(folder).run(command.split(" ")).shown(command))
+            "doc text trim", "doc cycle.upg", "doc cycle.upg verb", "doc shop.upg")
+            .map(command -> new Session(folder).run(command.split(" ")).shown(command))
             .collect(Collectors.joining("\n")));
   }
 

@@ -1,6 +1,7 @@
 package dev.upg.language.library;
 
 import dev.upg.language.check.BuiltInModules;
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Checker;
 import dev.upg.language.check.FunctionSignature;
@@ -15,7 +16,6 @@ import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.SourceUnit.Use;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -157,9 +157,9 @@ public final class Library implements ModuleSource {
   }
 
   /** A re-export shows its target's signature. */
-  private static String header(Declaration declaration, CheckedModule module) {
+  public static String header(Declaration declaration, CheckedModule module) {
     var target = declaration instanceof Declaration.Export
-        ? module.function(declaration.name().text()).orElseThrow().declaration()
+        ? module.function(declaration.name().text()).map(CheckedFunction::declaration).orElse(declaration)
         : declaration;
     return header(target).replaceFirst("(?<= )" + Pattern.quote(target.name().text()) + "(?=[(<])",
         declaration.name().text());
