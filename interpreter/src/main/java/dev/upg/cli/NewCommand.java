@@ -2,38 +2,56 @@ package dev.upg.cli;
 
 import dev.upg.language.source.FileErrors;
 import dev.upg.machines.host.ShellQuote;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code upg new}. */
-@Command(name = "new", customSynopsis = "upg new NAME [--from PLAYBOOK]", description = {
-    "Create a playbook and inventory: a starter, or a ready-made one.",
-    ""}, parameterListHeading = "Arguments:%n", optionListHeading = "Options:%n", footer = {"", "Examples:",
-        "  upg new restart               restart.upg and restart.ini",
-        "  upg new upgrades/kv.upg       creates the directory if needed",
-        "  upg new kafka/upgrade         a copy, with its example inventory",
-        "  upg new ours --from kafka/upgrade", "",
-        "Existing files are never overwritten.", "",
-        "Exit status: 0 created, 2 not created."})
+@Command(name = "new", customSynopsis = {"upg new NAME [--from PLAYBOOK]",
+    "       upg new database NAME"}, description = {
+        "Create a playbook, or the module and playbooks for a database.",
+        ""}, parameterListHeading = "Arguments:%n", optionListHeading = "Options:%n", footer = {"", "Examples:",
+            "  upg new restart               restart.upg and restart.ini",
+            "  upg new upgrades/kv.upg       creates the directory if needed",
+            "  upg new kafka/upgrade         a copy, with its example inventory",
+            "  upg new ours --from kafka/upgrade",
+            "  upg new database mysql        a directory with a module, four playbooks,",
+            "                                tests, and a practice cluster of toy servers", "",
+            "Existing files are never overwritten.", "",
+            "Exit status: 0 created, 2 not created."})
 final class NewCommand implements Callable<Integer> {
   private static final String SUFFIX = ".upg";
+  private static final String DATABASE = "database";
+
+  /** What a shell offers for the first word, for picocli. */
+  static final class Kinds implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of(DATABASE).iterator();
+    }
+  }
 
   private final Environment environment;
 
-  @Parameters(arity = "1", paramLabel = "NAME", description = "Base name of the two files.")
+  @Parameters(index = "0", paramLabel = "NAME", completionCandidates = Kinds.class, description = "Base name of a playbook and its inventory.")
   private String name;
+
+  @Parameters(index = "1", arity = "0..1", hidden = true)
+  private Optional<Path> database = Optional.empty();
 
   @Option(names = "--from", paramLabel = "PLAYBOOK", completionCandidates = ReadyMade.Names.class, description = "Copy this ready-made playbook. Default: the one called NAME, if there is one.")
   private Optional<String> from = Optional.empty();
@@ -47,6 +65,11 @@ final class NewCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (database.isPresent()) {
+      return name.equals(DATABASE) && from.isEmpty()
+          ? new NewDatabase(environment, database.get()).create()
+          : environment.refuse("Expected `upg new NAME [--from PLAYBOOK]` or `upg new database NAME`");
+    }
     var stem = name.endsWith(SUFFIX) ? name.substring(0, name.length() - SUFFIX.length()) : name;
     var title = stem.substring(stem.lastIndexOf('/') + 1);
     if (title.isBlank() || title.equals(".") || title.equals("..")
@@ -65,17 +88,22 @@ final class NewCommand implements Callable<Integer> {
     } catch (InvalidPathException e) {
       return environment.refuse("`" + name + "` is not a valid file name: " + e.getReason());
     }
-    for (var file : List.of(playbook, inventory)) {
-      if (Files.exists(environment.resolve(file))) {
-        return exists(file);
-      }
+    return obstacle(playbook, environment).or(() -> obstacle(inventory, environment)).map(environment::refuse)
+        .orElseGet(() -> write(title, original, playbook, inventory));
+  }
+
+  /** Why a file can't be created. */
+  static Optional<String> obstacle(Path file, Environment environment) {
+    if (Files.exists(environment.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
+      return Optional.of("`" + file + "` already exists; nothing was written\nChoose another name, or move the file.");
     }
-    for (var folder = playbook.getParent(); folder != null; folder = folder.getParent()) {
-      if (Files.exists(environment.resolve(folder)) && !Files.isDirectory(environment.resolve(folder))) {
-        return environment.refuse("Can't write `" + playbook + "`: `" + folder + "` is not a directory");
-      }
-    }
-    return write(title, original, playbook, inventory);
+    return Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent)
+        .filter(folder -> Files.exists(environment.resolve(folder)) && !Files.isDirectory(environment.resolve(folder)))
+        .findFirst().map(folder -> "Can't write `" + file + "`: `" + folder + "` is not a directory");
+  }
+
+  static String unwritable(Path path, String reason) {
+    return "Can't write `" + path + "`: " + reason + "\nCheck the directory and its permissions.";
   }
 
   private int write(String title, Optional<ReadyMade> original, Path playbook, Path inventory) {
@@ -90,8 +118,7 @@ final class NewCommand implements Callable<Integer> {
         write(inventory, template("inventory.ini"));
       }
     } catch (IOException e) {
-      return environment.refuse("Can't write `" + playbook + "`: " + FileErrors.reason(e)
-          + "\nCheck the directory and its permissions.");
+      return environment.refuse(unwritable(playbook, FileErrors.reason(e)));
     }
     var words = ShellQuote.word(playbook.toString());
     environment.out().println("Created " + playbook + " and " + inventory
@@ -119,11 +146,6 @@ final class NewCommand implements Callable<Integer> {
     return Exit.FINE;
   }
 
-  private int exists(Path file) {
-    return environment
-        .refuse("`" + file + "` already exists; nothing was written\nChoose another name, or move the file.");
-  }
-
   private void write(Path file, String text) throws IOException {
     Files.writeString(environment.resolve(file), text, StandardOpenOption.CREATE_NEW);
   }
@@ -132,7 +154,7 @@ final class NewCommand implements Callable<Integer> {
     return title.replace("\\", "\\\\").replace("\"", "\\\"").replace("$", "\\$");
   }
 
-  private static String template(String file) {
+  static String template(String file) {
     try (var text = NewCommand.class.getResourceAsStream("/new/" + file)) {
       return new String(text.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -83,6 +83,7 @@ final class PracticeArguments {
         ? Optional
             .of(ReadyMade.of(playbook, environment).map(ReadyMade::file).orElse(playbook).resolveSibling("practice"))
             .filter(beside -> Files.exists(environment.resolve(beside).resolve(PracticeFolders.FILE)))
+            .map(beside -> ownShape(beside, playbook, environment))
         : Optional.of(Path.of(practice));
     if (folder.isPresent() && simulationOption.isPresent()) {
       throw wrong.apply(
@@ -92,5 +93,11 @@ final class PracticeArguments {
       throw wrong.apply("`--speed` must be greater than 0 and at most 1000");
     }
     return Optional.of(new Practice(folder, speed, faults, new PracticeShape(from, to, tools, nodes)));
+  }
+
+  /** {@code rollback.yml} takes the place of {@code cluster.yml} for {@code rollback.upg}. */
+  private static Path ownShape(Path directory, Path playbook, Environment environment) {
+    var own = directory.resolve(String.valueOf(playbook.getFileName()).replaceFirst("(\\.upg)?$", ".yml"));
+    return Files.isRegularFile(environment.resolve(own)) ? own : directory;
   }
 }

@@ -55,6 +55,7 @@ class CompletionTest {
     assertEquals(List.of("hosts.ini", "my upgrade.upg", "nested one"), bash(script, "upg", "run", "-i", ""));
     assertEquals(List.of("etcd/restart"), bash(script, "upg", "run", "etcd/res"));
     assertEquals(List.of("etcd/check"), bash(script, "upg", "lint", "etcd/c"));
+    assertEquals(List.of("database"), bash(script, "upg", "new", "d"));
     assertEquals(List.of("etcd/upgrade"), bash(script, "upg", "new", "--from", "etcd/u"));
     assertEquals(List.of("zsh"), bash(script, "upg", "completion", "z"));
     assertEquals(List.of(""), bash(script, "upg", "run", "--set", "v"));

@@ -86,7 +86,9 @@ record ClusterFile(String name, Map<String, List<String>> groups, List<String> p
   }
 
   private static Release release(String name, Setting setting) throws PracticeException {
-    var fields = setting.fields("maven", "conda", "apt", "debian");
+    var fields = setting.isEmptyMapping()
+        ? Map.<String, Setting>of()
+        : setting.fields("maven", "conda", "apt", "debian");
     var packages = new EnumMap<Registry, List<String>>(Registry.class);
     for (var registry : Registry.values()) {
       if (fields.containsKey(registry.key())) {

@@ -61,6 +61,10 @@ record Setting(SourceFile file, Node node) {
     return items;
   }
 
+  boolean isEmptyMapping() {
+    return node instanceof MappingNode mapping && mapping.getValue().isEmpty();
+  }
+
   /** A mapping whose keys are among these. */
   Map<String, Setting> fields(String... keys) throws PracticeException {
     return map(String.join("|", keys), "one of " + String.join(", ", keys));
