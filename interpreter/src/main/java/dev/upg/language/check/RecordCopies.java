@@ -6,8 +6,8 @@ import dev.upg.language.tree.Argument;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Name;
 import dev.upg.language.type.Type;
-
 import java.util.ArrayList;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Resolves {@code value.with(field: …)} to the record's constructor, with the other fields read from the value. */
@@ -40,7 +40,7 @@ final class RecordCopies {
     }
     var complete = new Expression.Call(call.span(), callee, arguments);
     var type = ArgumentChecker.check(complete, record, Optional.empty(), context);
-    context.module().resolve(call, context.module().resolutions().remove(complete));
+    context.module().resolve(call, Objects.requireNonNull(context.module().resolutions().remove(complete)));
     return type;
   }
 
