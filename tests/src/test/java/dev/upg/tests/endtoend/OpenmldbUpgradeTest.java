@@ -79,7 +79,7 @@ class OpenmldbUpgradeTest {
   @Test
   void aTableThatIsNotThereIsSeenBeforeAnythingIsChanged() {
     assertEquals(
-        "preflight failed, nothing was changed:\nSHOW TABLE STATUS doesn't list demo.trans. Use the form DB.TABLE in `grows` [unknown-table]",
+        "preflight failed, nothing was changed: unknown-table\nSHOW TABLE STATUS doesn't list demo.trans. Use the form DB.TABLE in `grows` [unknown-table]",
         unlisted.message());
     assertEquals(List.of(), unlisted.changes());
   }

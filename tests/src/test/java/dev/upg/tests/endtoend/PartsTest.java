@@ -134,7 +134,7 @@ class PartsTest {
           upgrade.run(upgrade.leave("cluster.set_live_percentage(60)"), Map.of()).outcome());
       var small = upgrade.run(Map.of("names", "replica-4,replica-5", "gone", gone));
       assertEquals(
-          "preflight failed, nothing was changed:\nwith 3 of 6 replica servers alive the cluster freezes, because "
+          "preflight failed, nothing was changed: live-percentage\nwith 3 of 6 replica servers alive the cluster freezes, because "
               + "meta.live_percentage is 60. Set `live_percentage` to `lower`, which keeps it at 30 until the meta servers "
               + "restart [live-percentage]",
           small.message());

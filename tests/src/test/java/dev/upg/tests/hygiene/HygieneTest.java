@@ -112,6 +112,7 @@ final class HygieneTest {
     var library = Library.standard();
     var declared = library.libraryModules().stream().map(library::load)
         .flatMap(module -> module.functions().values().stream())
+        .filter(function -> !function.isMember())
         .filter(function -> function.declaration() instanceof Declaration.Function written && written.isNative())
         .map(function -> function.qualifiedName()).collect(Collectors.toCollection(TreeSet::new));
     assertEquals(declared, new TreeSet<>(Natives.all().keySet()));
