@@ -33,6 +33,7 @@ final class HygieneTest {
   private static final Path EXPLAIN = Programs.ROOT.resolve("interpreter/src/main/resources/explain");
   private static final Path LIBRARY = Programs.ROOT.resolve("stdlib/src/main/resources/upg");
   private static final Pattern BLOCK = Pattern.compile("(?m)^```upg( fragment)?\\n(.*?)^```$", Pattern.DOTALL);
+  private static final Pattern MODULE = Pattern.compile("(?m)^module (\\w+)$");
   private static final Pattern SAMPLE = Pattern.compile("## (Wrong|Right)\\n```upg\\n(.*?)```\\n", Pattern.DOTALL);
 
   /** A bug of upg, and the summary of several failed nodes that `stop after N failures` will give. */
@@ -72,6 +73,10 @@ final class HygieneTest {
       return pages.stream().map(page -> DynamicTest.dynamicTest(Programs.ROOT.relativize(page).toString(), () -> {
         for (var block : BLOCK.matcher(Golden.read(page)).results().toList()) {
           assertChecks((block.group(1) == null ? "" : preamble) + block.group(2));
+          // Later blocks may import it.
+          for (var module : MODULE.matcher(block.group(2)).results().toList()) {
+            Files.writeString(folder.resolve(module.group(1) + ".upg"), block.group(2));
+          }
         }
       }));
     }
