@@ -149,7 +149,8 @@ class PatroniTest {
 
   @Test
   void aMemberThatTheInventoryLacksIsAProblem() throws IOException {
-    run("cluster", "]", ", {\"name\": \"pg-4\", \"host\": \"db4\"}]", "fail cluster.problems().join(\"; \").replace(\"\\n\", \" \")")
+    run("cluster", "]", ", {\"name\": \"pg-4\", \"host\": \"db4\"}]",
+        "fail cluster.problems().join(\"; \").replace(\"\\n\", \" \")")
         .assertEnds(Optional.of("Add to the inventory: pg-4 ansible_host=db4"));
   }
 
