@@ -6,17 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
 import dev.upg.Golden;
+import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.library.Library;
+import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Docs;
 import dev.upg.run.builtin.Natives;
 import dev.upg.tests.check.Programs;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +24,10 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What is written about upg is true: pages, samples, lists. */
 final class HygieneTest {
@@ -100,7 +101,9 @@ final class HygieneTest {
     assertEquals(files, listed);
     assertEquals(modules.size(), Library.standard().signatures().size());
     // As the command checks them: what is in their functions, too.
-    listed.forEach(file -> assertEquals("", Programs.rendered(Programs.compile(LIBRARY.resolve(file)).diagnostics())));
+    var compiler = new Compiler(Library.standard());
+    listed.stream().map(LIBRARY::resolve).forEach(file -> assertEquals("",
+        Programs.rendered(compiler.compile(new SourceFile(file.toString(), Golden.read(file)), file).diagnostics())));
   }
 
   @Test

@@ -53,7 +53,8 @@ final class InvariantsTest {
             probe up(node: node { home: path }) -> bool { return status(node) != "down" }
             foreach node in kv { restart(node); wait until up(node) 3 times timeout 1m }""", 2),
         Invariant.AVAILABILITY, "was not healthy: 2 down at once, 1 allowed");
-    assertEquals("restart(node)", found.at().orElseThrow().text());
+    assertEquals("remote node in node.home on resume rerun timeout 2m \"./kv restart\"",
+        found.at().orElseThrow().text());
   }
 
   @Test

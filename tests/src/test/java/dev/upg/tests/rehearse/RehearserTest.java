@@ -113,9 +113,11 @@ final class RehearserTest {
   @Test
   void aChangeThatNoRunReachesIsAmongTheStatements() throws IOException {
     var result = toy.run("remote kv[0] \"true\"\nif not healthy(kv) { restart(kv[1]) }", 1, "fail:24");
-    assertEquals(List.of("remote kv[0] \"true\"", "if not healthy(kv) { restart(kv[1]) }", "restart(kv[1])"),
-        result.statements().stream().map(Span::text).toList());
-    assertEquals(Set.of(result.statements().getFirst()), result.trials().getFirst().hit());
+    assertEquals(
+        List.of("remote node in node.home on resume rerun timeout 2m \"./kv restart\"", "remote kv[0] \"true\"",
+            "if not healthy(kv) { restart(kv[1]) }", "restart(kv[1])"),
+        result.statements().stream().map(Span::text).filter(text -> !text.startsWith("return ")).toList());
+    assertEquals(List.of("remote kv[0] \"true\""), result.trials().getFirst().hit().stream().map(Span::text).toList());
     assertTrue(result.rest().isPositive());
   }
 
