@@ -5,14 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
 import dev.upg.cli.Session;
+import dev.upg.machines.clock.Clock;
 import dev.upg.practice.script.ScriptFiles;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,9 +117,13 @@ class RollingTest {
 
   @Test
   void theMaintenanceWindowHoldsForTheLoop() throws IOException {
-    var now = LocalTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
-    var window = now.minusHours(3) + "-" + now.plusHours(1) + " UTC";
-    assertEnds(upgrade(INSTALL, "--window", window, "--node-time", "2h"), FAILED, "window");
+    var playbook = folder.resolve("upgrade.upg");
+    Files.writeString(playbook, Files.readString(playbook).replace("toy.roll(", "pause 50m\ntoy.roll("));
+    var result = new Session(folder).on(Clock.virtual(Instant.parse("2026-01-01T00:00:00Z"))).run("run", "upgrade.upg",
+        "-i", "hosts.ini",
+        "--set", "version=2.0", "--set", "install_command=" + INSTALL, "--window", "00:00-01:00 UTC", "--node-time",
+        "20m");
+    assertEnds(result, FAILED, "window");
     assertEquals("", events());
   }
 
