@@ -187,8 +187,14 @@ public final class Term {
 
   /** Whether this calls such a function, directly or not, also through the library. */
   public boolean reaches(Predicate<CheckedFunction> isWanted) {
-    return Children.any(node, part -> at(part).called()
-        .filter(function -> isWanted.test(function) || of(function.declaration(), function.module()).reaches(isWanted))
+    return reaches(isWanted, new HashSet<>());
+  }
+
+  /** Each function is searched once: the number of paths through the library grows exponentially. */
+  private boolean reaches(Predicate<CheckedFunction> isWanted, Set<CheckedFunction> searched) {
+    return Children.any(node, part -> at(part).called().filter(searched::add).filter(
+        function -> isWanted.test(function)
+            || of(function.declaration(), function.module()).reaches(isWanted, searched))
         .isPresent());
   }
 
