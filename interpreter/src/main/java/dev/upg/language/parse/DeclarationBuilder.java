@@ -37,9 +37,7 @@ final class DeclarationBuilder extends Family<Declaration> {
   public Declaration visitRecordDeclaration(RecordDeclarationContext context) {
     var fields = building.types().fields(context.fields().field());
     return new Declaration.RecordDeclaration(span(context), name(context.name), fields,
-        fields.stream().map(
-            field -> field.span().line() == span(context).line() ? "" : building.docs().aboveOrTrailing(field.span()))
-            .toList(),
+        fields.stream().map(field -> building.docs().ofField(field.span(), span(context))).toList(),
         doc(context));
   }
 

@@ -54,6 +54,14 @@ final class DocComments {
     return above.isEmpty() ? trailing.getOrDefault(lastLine, "") : above;
   }
 
+  /** A comment above or behind a line that has more of the record is not the field's. */
+  String ofField(Span field, Span record) {
+    var file = field.file();
+    var above = file.text().substring(file.lineStart(field.line()), field.start()).isBlank() ? above(field) : "";
+    boolean endsLine = file.text().substring(field.end(), record.end()).matches("(?s)[\\h,;]*#.*");
+    return above.isEmpty() && endsLine ? trailing.getOrDefault(file.line(field.end()), "") : above;
+  }
+
   /** The first comment of the file, when it stands before the header. */
   String top(Span header) {
     int first = ownLines.keySet().stream().mapToInt(Integer::intValue).min().orElse(Integer.MAX_VALUE);
