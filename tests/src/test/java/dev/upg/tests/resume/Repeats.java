@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Knows when upg may send a change again, or decide something again. */
-record Repeats(List<Request> rollbacks, List<Event.Note> answers) {
+record Repeats(List<Request> rollbacks, List<Event.Note> answers, Log log) {
   static Repeats of(Log log) {
     return new Repeats(log.requests().stream().filter(Request::isRollback).toList(),
         Stream
             .concat(log.notes(Event.Topic.YES).stream(),
                 log.notes(Event.Topic.COMMAND).stream().filter(line -> line.text().contains("rerun")))
-            .toList());
+            .toList(),
+        log);
   }
 
   /** How often the change ran at most without a rollback or a yes in between. */
@@ -22,11 +23,23 @@ record Repeats(List<Request> rollbacks, List<Event.Note> answers) {
       var first = applied.get(i - 1);
       var again = applied.get(i);
       // A yes also repeats the later changes on that node, so it isn't matched with one command.
-      boolean isExcused = startedOver(first, again) || wasAgreed(first, again);
+      boolean isExcused = startedOver(first, again) || wasAgreed(first, again) || wasBesideRollback(first, again);
       count = isExcused ? 1 : count + 1;
       most = Math.max(most, count);
     }
     return most;
+  }
+
+  /** Whether another item rolled the node back in the middle of this one's work there. The resume then repeats all of that work, in its order. */
+  private boolean wasBesideRollback(Request first, Request again) {
+    var commands = log.notes(Event.Topic.COMMAND);
+    return commands.stream().anyMatch(command -> isBetween(command, first, again)) && rollbacks.stream()
+        .filter(rollback -> rollback.node().equals(first.node()) && rollback.time() < first.time()
+            && !rollback.items().equals(first.items()))
+        .filter(rollback -> commands.stream().noneMatch(command -> isBetween(command, rollback, first)))
+        .anyMatch(rollback -> log.requests().stream().anyMatch(earlier -> earlier.time() < rollback.time()
+            && earlier.node().equals(first.node()) && !first.items().isEmpty()
+            && earlier.items().contains(first.items().getFirst())));
   }
 
   boolean wasAgreed(Request one, Request other) {
