@@ -3,7 +3,7 @@
 
 update=(--set packages=postgresql-15 --set version=newest)
 refuses 'certificate' "${update[@]}" --set ca=other-ca.pem
-refuses 'check .user. and .password.' "${update[@]}" --set ca=ca.pem --set api_password=wrong-secret
+refuses 'Check .user. and .password.' "${update[@]}" --set ca=ca.pem --set api_password=wrong-secret
 
 on m3 apt-mark hold postgresql-15
 on m2 systemctl -q disable patroni

@@ -17,5 +17,5 @@ each has_started zookeeper 4
 down=$(followers | sed -n 1p)
 on "$down" systemctl stop zookeeper
 JOB=check with_inventory '' upg 3 run
-says "ZooKeeper is not healthy: $down"
+says "ZooKeeper is not healthy: = more: $down is not serving"
 on "$down" systemctl start zookeeper
