@@ -2,7 +2,21 @@ package dev.upg.cli;
 
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunStore;
+import dev.upg.run.session.Continuation;
 import dev.upg.run.session.EarlierRuns;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.ToIntBiFunction;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -10,18 +24,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
-/** What {@code upg resume} and {@code upg abort} have in common: they go on with a run that an earlier process began. */
+/** What {@code upg resume}, {@code rollback} and {@code abort} have in common: they work on a run that an earlier process began. */
 abstract class ContinueCommand implements Callable<Integer> {
   private final Environment environment;
   private final Parts parts;
@@ -101,12 +104,18 @@ abstract class ContinueCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    var givenUp = giveUp.reasons(text -> new ParameterException(spec.commandLine(), text));
+    var givenUp = giveUp.reasons(this::wrong);
     if (policy.detaches()) {
       return new Detachment(environment).start(spec);
     }
-    var given = RunArguments.settings(settings, text -> new ParameterException(spec.commandLine(), text));
+    var given = RunArguments.settings(settings, this::wrong);
     return stores.use(environment, store -> execute(store, given, givenUp));
+  }
+
+  /** The run to work on. */
+  Continuation find(EarlierRuns runs, Optional<String> name, boolean acceptsChanges)
+      throws IOException, EarlierRuns.Unavailable {
+    return runs.continuation(name, aborting, acceptsChanges, reruns());
   }
 
   private int execute(RunStore store, Map<String, String> given, Map<String, String> givenUp)
@@ -114,19 +123,56 @@ abstract class ContinueCommand implements Callable<Integer> {
     if (!inventories.isEmpty() && !store.isShared()) {
       return environment.refuse("A run in this directory remembers its inventory; remove `-i`");
     }
-    var continuation = new EarlierRuns(store).continuation(run, aborting, acceptChanges, reruns()).deciding(edited(),
-        givenUp);
+    var continuation = find(new EarlierRuns(store), run, acceptChanges).deciding(edited(), givenUp);
     var unknown = GiveUpOption.refusal(givenUp.keySet(), continuation.nodes(), "run " + continuation.folder().name());
-    if (unknown.isPresent()) {
-      return environment.refuse(unknown.get());
+    return unknown.isPresent() ? environment.refuse(unknown.get()) : execute(store, continuation, given);
+  }
+
+  /** @param given the parameters of {@code --set} */
+  int execute(RunStore store, Continuation continuation, Map<String, String> given)
+      throws IOException, EarlierRuns.Unavailable {
+    var undone = continuation.record().rollsBack();
+    if (undone.isEmpty()) {
+      return prepare(store, continuation, given, own -> own.execute(store, Optional.empty()));
     }
+    var original = Continuation.of(new EarlierRuns(store).find(undone).folder(), true, true, false)
+        .deciding(Entry.Edited.Choice.DEFAULT, continuation.allGivenUp());
+    return rollBack(store, original, given, (rollback, settings) -> {
+      var stored = options(store, continuation, settings);
+      return rollback.continueWith(
+          rollback.original().then(stored.rollingBack(stored.playbook(), stored.settings(), stored.limit(),
+              stored.givenUp(), stored.policy()), Optional.of(continuation)),
+          original);
+    });
+  }
+
+  /** Prepares the run that is rolled back, with its secrets. The other parameters are the rollback's. */
+  final int rollBack(RunStore anyCluster, Continuation original, Map<String, String> given,
+      ToIntBiFunction<Rollback, Map<String, String>> work) throws IOException {
+    var store = anyCluster.ofCluster(original.folder());
+    var secrets = new LinkedHashMap<>(given);
+    secrets.keySet().retainAll(original.record().secrets());
+    var others = new LinkedHashMap<>(given);
+    others.keySet().removeAll(secrets.keySet());
+    return prepare(store, original.restoring(), secrets, own -> own.compile(store, Optional.empty())
+        .map(compilation -> own.preparation().execute(compilation,
+            (bound, target, signals) -> work.applyAsInt(new Rollback(own, store, bound, target, signals), others)))
+        .orElse(Exit.REFUSED));
+  }
+
+  private RunOptions options(RunStore store, Continuation continuation, Map<String, String> given) {
     var like = new RunOptions(Path.of(""), inventories, groups.groups(), Map.of(), settingsFile, List.of(), Map.of(),
         Optional.empty(),
         sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(),
-        window(text -> new ParameterException(spec.commandLine(), text)), policy.policy(environment));
+        window(this::wrong), policy.policy(environment));
     var facts = continuation.contents().opened().facts();
-    var options = StoredOptions.options(store.isShared() ? StoredOptions.localFacts(facts, like, environment) : facts,
+    return StoredOptions.options(store.isShared() ? StoredOptions.localFacts(facts, like, environment) : facts,
         given, like.window(), like);
+  }
+
+  private int prepare(RunStore store, Continuation continuation, Map<String, String> given,
+      ToIntFunction<CommandLineRun> work) {
+    var options = options(store, continuation, given);
     var missing = Stream
         .of(missing("-i", options.inventories().stream()), missing("--set-file", options.settingsFile().stream()),
             missing("--ssh-config", options.sshConfig().stream()))
@@ -140,9 +186,12 @@ abstract class ContinueCommand implements Callable<Integer> {
       return environment.refuse("The run's inventory `" + gone.get()
           + "` no longer exists. Restore it and try again.");
     }
-    return CommandLineRun
-        .of(environment, options, parts, Optional.of(continuation), Optional.empty(), policy.isDetached())
-        .execute(store, Optional.empty());
+    return work.applyAsInt(CommandLineRun.of(environment, options, parts, Optional.of(continuation), Optional.empty(),
+        policy.isDetached()));
+  }
+
+  final ParameterException wrong(String message) {
+    return new ParameterException(spec.commandLine(), message);
   }
 
   private String missing(String option, Stream<Path> files) {

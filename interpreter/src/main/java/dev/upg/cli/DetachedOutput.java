@@ -20,6 +20,8 @@ final class DetachedOutput extends Writer {
 
   private Writer target = new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), Charset.defaultCharset());
 
+  private boolean isDetached;
+
   /** The same surroundings, with this for both streams, and nobody there to ask. */
   Environment in(Environment environment) {
     var out = new PrintWriter(this);
@@ -37,7 +39,8 @@ final class DetachedOutput extends Writer {
             Follow it:  upg show %1$s%3$s --follow
             Stop it:    kill %2$d   (same as Ctrl-C)
           It can't prompt, so it stops at a question or a failure. Continue with `upg resume %1$s%3$s`.
-          """.formatted(name, process, folder.storeOption()) + BEGUN);
+          """.formatted(name, process, folder.storeOption()) + (isDetached ? "" : BEGUN));
+      isDetached = true;
       target.close();
       // On its descriptor, too, nobody reads any more.
       new FileOutputStream(FileDescriptor.err).close();

@@ -3,6 +3,7 @@ package dev.upg.cli;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.value.Value;
 import dev.upg.run.execute.FailurePolicy;
+import dev.upg.run.history.WayBack;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Asks the person at the terminal what becomes of a statement that failed: retry, skip, shell or stop. Asked about is the innermost statement of the playbook
+ * Asks the person at the terminal what becomes of a statement that failed: retry, skip, shell, rollback or stop. Asked about is the innermost statement of the playbook
  * itself, not a line of the library. Retry is a resume of that statement. A {@code let} can't be skipped, as later statements need its value, nor can
  * {@code require}, {@code guard}, {@code if}, {@code with} and loops, which are what makes the playbook safe.
  */
@@ -20,12 +21,16 @@ final class FailurePrompt implements FailurePolicy {
   private final Consumer<String> tell;
   private final BooleanSupplier isForeground;
   private final NodeShell shell;
+  private final Runnable rollBack;
 
   /**
    * @param tell shows a line
    * @param isForeground false while a shell keeps this process in the background: to read from the terminal would stop it
+   * @param rollBack has the run rolled back once it has stopped
    */
-  FailurePrompt(TypedLine person, Consumer<String> tell, BooleanSupplier isForeground, NodeShell shell) {
+  FailurePrompt(TypedLine person, Consumer<String> tell, BooleanSupplier isForeground, NodeShell shell,
+      Runnable rollBack) {
+    this.rollBack = rollBack;
     this.person = person;
     this.tell = tell;
     this.isForeground = isForeground;
@@ -64,6 +69,10 @@ final class FailurePrompt implements FailurePolicy {
             return new Decision(skips ? Choice.SKIP : Choice.GIVE_UP, reason.get());
           }
         }
+        case "rollback" -> {
+          rollBack.run();
+          return Decision.STOP;
+        }
         case "shell" -> shell.open(matter.node().orElseThrow());
         default -> {
           return Decision.STOP;
@@ -83,6 +92,7 @@ final class FailurePrompt implements FailurePolicy {
     if (matter.canGiveUp()) {
       words.add("give-up");
     }
+    matter.wayBack().filter(way -> way.obstacle().isEmpty()).ifPresent(way -> words.add("rollback"));
     words.add("stop");
     return words;
   }
@@ -104,7 +114,13 @@ final class FailurePrompt implements FailurePolicy {
       tell.accept("  give-up");
       tell.accept("         continue without " + node.name() + ", which is dead for good (asks for a reason)");
     });
+    matter.wayBack().filter(way -> way.obstacle().isEmpty()).ifPresent(way -> {
+      tell.accept("  rollback");
+      tell.accept("         return " + Cells.oneLine(way.text()) + " (shows the plan and asks first)");
+    });
     tell.accept("  stop   restore settings and stop; continue later with `upg resume" + matter.resumeOptions() + "`");
+    matter.wayBack().flatMap(WayBack::obstacle)
+        .ifPresent(why -> tell.accept("  A rollback is not possible: " + Cells.oneLine(why)));
   }
 
   /** Empty: not skipped after all. */

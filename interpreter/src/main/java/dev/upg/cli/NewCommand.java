@@ -111,7 +111,7 @@ final class NewCommand implements Callable<Integer> {
       var folder = environment.resolve(playbook).toAbsolutePath().getParent();
       Files.createDirectories(folder);
       if (original.isPresent()) {
-        write(playbook, Files.readString(original.get().file()));
+        write(playbook, original.get().copy());
         write(inventory, Files.readString(original.get().inventory()));
       } else {
         write(playbook, template("playbook.upg").replace("@TITLE@", escaped(title)));

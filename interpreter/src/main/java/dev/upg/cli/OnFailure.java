@@ -9,14 +9,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What becomes of a statement that fails, said before: {@code ask}, {@code stop} or {@code retry=N}. Nothing is skipped
+ * What becomes of a statement that fails, said before: {@code ask}, {@code stop}, {@code rollback} or {@code retry=N}. Nothing is skipped
  * unseen: that takes a person, and a reason.
  *
  * @param retries how often it is tried again by itself
  * @param asks whether somebody at the terminal decides then
+ * @param rollsBack whether the run stops, and is rolled back
  */
-record OnFailure(int retries, boolean asks) {
-  static final OnFailure ASK = new OnFailure(0, true);
+record OnFailure(int retries, boolean asks, boolean rollsBack) {
+  static final OnFailure ASK = new OnFailure(0, true, false);
 
   private static final String RETRY = "retry=[1-9][0-9]?";
 
@@ -28,7 +29,7 @@ record OnFailure(int retries, boolean asks) {
 
   @Override
   public String toString() {
-    return retries > 0 ? "retry=" + retries : asks ? "ask" : "stop";
+    return retries > 0 ? "retry=" + retries : asks ? "ask" : rollsBack ? "rollback" : "stop";
   }
 
   static final class Converter implements ITypeConverter<OnFailure> {
@@ -37,13 +38,14 @@ record OnFailure(int retries, boolean asks) {
       if (text.equals("ask")) {
         return ASK;
       }
-      if (text.equals("stop")) {
-        return new OnFailure(0, false);
+      if (text.equals("stop") || text.equals("rollback")) {
+        return new OnFailure(0, false, text.equals("rollback"));
       }
       if (!text.matches(RETRY)) {
-        throw new TypeConversionException("expects ask, stop or retry=N (N from 1 to 99), found `" + text + "`");
+        throw new TypeConversionException(
+            "expects ask, stop, rollback or retry=N (N from 1 to 99), found `" + text + "`");
       }
-      return new OnFailure(Integer.parseInt(text.substring("retry=".length())), true);
+      return new OnFailure(Integer.parseInt(text.substring("retry=".length())), true, false);
     }
   }
 }

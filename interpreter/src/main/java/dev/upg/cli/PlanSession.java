@@ -12,12 +12,15 @@ import dev.upg.run.bind.Bound;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.FolderStore;
+import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.json.DiagnosticJson;
 import dev.upg.run.json.JsonOutput;
 import dev.upg.run.plan.PlanItem;
 import dev.upg.run.plan.PlanItem.Block;
 import dev.upg.run.plan.Planning;
+import dev.upg.run.session.EarlierNotes;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.PlanFile;
 import dev.upg.run.session.SudoCheck;
@@ -39,17 +42,25 @@ final class PlanSession {
   private final Parts parts;
   private final Optional<Path> out;
   private final RunStore store;
+  private final Optional<RunFiles> undone;
   private final Clock clock;
   private final Preparation preparation;
 
   /** @param out the file that the plan is written to, too */
   PlanSession(Environment environment, RunOptions options, Parts parts, Optional<Path> out, RunStore store) {
+    this(environment, options, parts, out, store, parts.clock(options.practice()), Optional.empty());
+  }
+
+  /** @param undone the run that this one would roll back */
+  PlanSession(Environment environment, RunOptions options, Parts parts, Optional<Path> out, RunStore store, Clock clock,
+      Optional<RunFiles> undone) {
+    this.undone = undone;
     this.environment = environment;
     this.options = options;
     this.parts = parts;
     this.out = out;
     this.store = store;
-    this.clock = parts.clock(options.practice());
+    this.clock = clock;
     var display = RunDisplay.of(environment, options, clock);
     var lint = new LintErrors(environment, options, display, clock);
     this.preparation = new Preparation(environment, options, parts, clock, display, compilation -> {
@@ -74,21 +85,27 @@ final class PlanSession {
     return preparation.execute(Optional.empty(), this::plan);
   }
 
-  private int plan(Bound bound, RunTarget target, StopSignals signals) {
+  int plan(Bound bound, RunTarget target, StopSignals signals) {
     try (var connector = preparation.connector(target)) {
       var sudo = SudoCheck.of(bound, connector, options.givenUp().keySet());
       if (sudo.isPresent()) {
         preparation.display().tell(List.of(sudo.get()));
         return Exit.REFUSED;
       }
-      var line = new ProbeProgress(environment.err(), environment.errIsTerminal(), clock.now());
+      var line = new ProbeProgress(environment.err(), environment.errScreen(options.policy().colour()).live(),
+          clock.now());
       var findings = JsonNodeFactory.instance.arrayNode();
-      var run = new Planning(new Program(bound, parts.natives()), connector, clock, event -> {
-        line.on(event);
-        if (event instanceof RunEvent.Finding) {
-          findings.add(JsonEvents.CODEC.write(JsonEvents.EVENT, event).remove(List.of(JsonEvents.EVENT, "at")));
-        }
-      });
+      var stores = target.practice().isPresent()
+          ? List.<RunStore>of()
+          : List.of(store, new FolderStore(environment.directory()));
+      var run = new Planning(
+          new Program(bound, parts.natives()).after(new EarlierNotes(bound, stores, Optional.empty(), undone)),
+          connector, clock, event -> {
+            line.on(event);
+            if (event instanceof RunEvent.Finding) {
+              findings.add(JsonEvents.CODEC.write(JsonEvents.EVENT, event).remove(List.of(JsonEvents.EVENT, "at")));
+            }
+          });
       options.givenUp().forEach(run::giveUp);
       Credentials.toMask(environment, options, bound).forEach(run::mask);
       store.secrets().forEach(run::mask);

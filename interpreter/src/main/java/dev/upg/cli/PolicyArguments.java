@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 import java.util.Arrays;
 import java.util.List;
 
-/** The options that {@code upg run}, {@code resume} and {@code abort} share. */
+/** The options that {@code upg run}, {@code resume}, {@code rollback} and {@code abort} share. */
 final class PolicyArguments {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -23,7 +23,7 @@ final class PolicyArguments {
   @Option(names = "--approve", paramLabel = "NAME", split = ",", description = "Answer yes to the prompt with this name, or at this FILE:LINE. May be repeated.")
   private List<String> approved = List.of();
 
-  @Option(names = "--on-failure", paramLabel = "ask|stop|retry=N", converter = OnFailure.Converter.class, description = "What to do when a step fails: ask (the default; stops if there is no terminal), stop, or retry=N (retry N "
+  @Option(names = "--on-failure", paramLabel = "ask|stop|rollback|retry=N", converter = OnFailure.Converter.class, description = "What to do when a step fails: ask (the default; stops if there is no terminal), stop, rollback, or retry=N (retry N "
       + "times, 10 seconds apart, then ask).")
   private OnFailure onFailure = OnFailure.ASK;
 

@@ -18,7 +18,7 @@ import dev.upg.practice.FastConnector;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.bind.SecretVariables;
-
+import dev.upg.run.session.RolledBack;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
   @FunctionalInterface
   interface Check { boolean permits(Compilation compilation) throws InterruptedException; }
 
-  /** What is done with the bound program; it gives the exit status. */
+  /** What is done with the bound program; it gives the exit status. The target has all parameters that were given. */
   @FunctionalInterface
   interface Work { int with(Bound bound, RunTarget target, StopSignals signals); }
 
@@ -51,6 +51,11 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
 
   /** @param shared the run's own copy of its shared modules */
   int execute(Optional<Library> pinned, Optional<StoredPlaybook> stored, Map<String, String> shared, Work work) {
+    return compile(pinned, stored, shared).map(compilation -> execute(compilation, work)).orElse(Exit.REFUSED);
+  }
+
+  /** Empty if it isn't a valid playbook, which was reported. */
+  Optional<Compilation> compile(Optional<Library> pinned, Optional<StoredPlaybook> stored, Map<String, String> shared) {
     var texts = new HashMap<>(shared);
     stored.map(StoredPlaybook::texts).ifPresent(texts::putAll);
     var diagnostics = new Diagnostics();
@@ -58,20 +63,39 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
     var source = stored.map(StoredPlaybook::playbook)
         .or(() -> ReadyMade.read(options.playbook(), environment, diagnostics));
     if (diagnostics.hasErrors() || source.isEmpty()) {
-      return refuse(diagnostics.sorted());
+      refuse(diagnostics.sorted());
+      return Optional.empty();
     }
     Function<Library, Compilation> compile = library -> new Compiler(library, texts).compile(source.get(),
         ReadyMade.locate(options.playbook(), environment));
     var compilation = pinned.map(compile).filter(result -> result.program().isPresent())
         .orElseGet(() -> compile.apply(Library.standard()));
     display.tell(compilation.diagnostics());
-    if (compilation.program().isEmpty()) {
-      return compilation.diagnostics().isEmpty()
-          ? environment.refuse("`" + options.playbook()
-              + "` is a module and can't be run; a playbook starts with `playbook \"…\"`")
-          : Exit.REFUSED;
+    if (compilation.program().isEmpty() && compilation.diagnostics().isEmpty()) {
+      environment
+          .refuse("`" + options.playbook() + "` is a module and can't be run; a playbook starts with `playbook \"…\"`");
     }
-    var program = compilation.program().get();
+    return Optional.of(compilation).filter(result -> result.program().isPresent());
+  }
+
+  /** Binds a rollback to the nodes of the run that it undoes, with the parameters that it inherits. Some nodes may have been removed since. */
+  Optional<Bound> bind(Compilation rollback, RunTarget target, Bound undone) {
+    var program = rollback.program().orElseThrow();
+    var settings = RolledBack.inherited(target.settings(), program);
+    settings.putAll(options.settings());
+    var diagnostics = new Diagnostics();
+    var bound = Binder.bind(program, target.inventory(), options.groups(), settings, options.limit(),
+        Integer.MAX_VALUE, diagnostics);
+    display.tell(diagnostics.sorted());
+    // The operator may have typed the sudo password already.
+    return bound.filter(any -> isPermitted(rollback))
+        .map(own -> new Bound(program, own.parameters(), own.groups(), own.addresses(), own.limit(),
+            own.addresses().equals(undone.addresses()) ? undone.sudo() : own.sudo()));
+  }
+
+  int execute(Compilation compilation, Work work) {
+    var program = compilation.program().orElseThrow();
+    var diagnostics = new Diagnostics();
     Work checked = (bound, target,
         signals) -> isPermitted(compilation) ? work.with(bound, target, signals) : Exit.REFUSED;
     var keys = VaultOptions.keys(options.vaultIds(), environment, display.passphrases());
@@ -108,7 +132,9 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
 
   private int bound(CheckedProgram program, RunTarget target, VaultKeys keys, Diagnostics diagnostics,
       StopSignals signals, Work work) {
-    var bound = bind(program, target, keys, diagnostics);
+    var settings = settings(program, target, keys, diagnostics);
+    var bound = Binder.bind(program, target.inventory(), options.groups(), settings, options.limit(), missingNodes,
+        diagnostics);
     display.tell(diagnostics.sorted());
     if (bound.isEmpty()) {
       return Exit.REFUSED;
@@ -124,7 +150,7 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
         .forEach(environment.err()::println);
     environment.err().flush();
     return SudoOption.offer(bound.get().sudo(), options.asksSudoPassword(), display.passphrases())
-        ? work.with(bound.get(), target, signals)
+        ? work.with(bound.get(), target.with(settings), signals)
         : environment
             .refuse("`--ask-become-pass` needs a terminal: set `ansible_become_password` in the inventory instead");
   }
@@ -138,14 +164,14 @@ record Preparation(Environment environment, RunOptions options, Parts parts, Clo
         .orElse(connector);
   }
 
-  private Optional<Bound> bind(CheckedProgram program, RunTarget target, VaultKeys keys, Diagnostics diagnostics) {
+  private Map<String, Object> settings(CheckedProgram program, RunTarget target, VaultKeys keys,
+      Diagnostics diagnostics) {
     var settings = new LinkedHashMap<>(target.settings());
     options.settingsFile()
         .ifPresent(file -> settings.putAll(SettingsFile.read(file, environment.directory(), keys, diagnostics)));
     settings.putAll(options.settings());
     warnOfShownSecrets(program, options.settings().keySet(), environment);
-    return Binder.bind(program, target.inventory(), options.groups(), settings, options.limit(), missingNodes,
-        diagnostics);
+    return settings;
   }
 
   static boolean isSecret(CheckedProgram program, String name) {

@@ -56,6 +56,21 @@ record ReadyMade(String name, Path file) {
     return of(typed, environment).isPresent() && SourceFiles.exists(environment.resolve(own)) ? own : typed;
   }
 
+  /** The playbook that another one's {@code @rollback} names, as it would be typed: a file beside that one, or else a ready-made one. */
+  static Path rollback(Path playbook, String name, Environment environment) {
+    if (of(playbook, environment).isPresent()) {
+      return playbook.resolveSibling(name.replaceFirst("\\.upg$", ""));
+    }
+    var file = playbook.resolveSibling(name).normalize();
+    return SourceFiles.exists(environment.resolve(file)) || named(name).isEmpty() ? file : Path.of(name);
+  }
+
+  /** Its text for a copy in another directory, whose way back is still the ready-made one. */
+  String copy() throws IOException {
+    return Files.readString(file).replaceFirst("(?m)^(## @rollback )(.+)\\.upg$",
+        "$1" + Path.of(name).getParent() + "/$2");
+  }
+
   /** Where a playbook lies, ready-made or not. */
   static Path locate(Path playbook, Environment environment) {
     return of(playbook, environment).map(ReadyMade::file).orElseGet(() -> environment.resolve(playbook));

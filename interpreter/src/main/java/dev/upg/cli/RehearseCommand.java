@@ -5,6 +5,7 @@ import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.library.Library;
+import dev.upg.language.tree.Docs;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.host.ShellQuote;
 import dev.upg.machines.vault.AnsibleSettings;
@@ -115,7 +116,10 @@ final class RehearseCommand implements Callable<Integer> {
     }
     var session = new RehearsalSession(environment, selection, format, colour);
     try {
-      var main = compile(playbook, parameters(given));
+      var own = compile(playbook, parameters(given));
+      var back = Docs.rollback(own.program().unit().doc()).map(name -> ReadyMade.rollback(playbook, name, environment));
+      var main = new Playbook(own.program(), playbook, own.settings(), own.limit(), own.groups(),
+          back.isEmpty() ? Optional.empty() : Optional.of(compile(back.get(), Map.of())));
       var setup = new ArrayList<Playbook>();
       for (var file : after) {
         setup.add(compile(ReadyMade.preferOwn(file, environment), Map.of()));
@@ -163,7 +167,7 @@ final class RehearseCommand implements Callable<Integer> {
         ? new Refusal(diagnostics)
         : new Refusal("`" + file + "` is a module; rehearse a playbook that uses it"));
     return new Playbook(program, file, parameters, RunArguments.limit(limit, environment, this::wrong),
-        groups.groups());
+        groups.groups(), Optional.empty());
   }
 
   private String commandToRepeat(CheckedProgram program) {

@@ -47,7 +47,7 @@ sealed interface RunDisplay {
   Confirmation person();
 
   /** Decides about statements that fail; empty when nobody can. */
-  Optional<FailurePolicy> failurePolicy(Bound bound, Optional<Path> sshConfig, boolean practice);
+  Optional<FailurePolicy> failurePolicy(Bound bound, Optional<Path> sshConfig, boolean practice, Runnable rollBack);
 
   PassphrasePrompt passphrases();
 
@@ -137,7 +137,8 @@ sealed interface RunDisplay {
     }
 
     @Override
-    public Optional<FailurePolicy> failurePolicy(Bound bound, Optional<Path> sshConfig, boolean practice) {
+    public Optional<FailurePolicy> failurePolicy(Bound bound, Optional<Path> sshConfig, boolean practice,
+        Runnable rollBack) {
       var shell = new NodeShell(bound.addresses(), sshConfig, practice,
           environment.variable().apply("SHELL").orElse("sh"), view::note,
           busy -> {
@@ -147,7 +148,7 @@ sealed interface RunDisplay {
               answered();
             }
           });
-      return typed().map(person -> new FailurePrompt(person, view::note, Terminal::isForeground, shell));
+      return typed().map(person -> new FailurePrompt(person, view::note, Terminal::isForeground, shell, rollBack));
     }
 
     private Optional<TypedLine> typed() {
@@ -249,7 +250,8 @@ sealed interface RunDisplay {
 
     /** Who reads JSON is a program. */
     @Override
-    public Optional<FailurePolicy> failurePolicy(Bound bound, Optional<Path> sshConfig, boolean practice) {
+    public Optional<FailurePolicy> failurePolicy(Bound bound, Optional<Path> sshConfig, boolean practice,
+        Runnable rollBack) {
       return Optional.empty();
     }
 

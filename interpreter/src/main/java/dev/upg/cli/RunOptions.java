@@ -26,6 +26,20 @@ record RunOptions(Path playbook, List<Path> inventories, Map<String, List<String
     RunPolicy policy) {
   enum Format { text, json }
 
+  RunOptions with(RunPolicy other) {
+    return new RunOptions(playbook, inventories, groups, settings, settingsFile, limit, givenUp, practice, sshConfig,
+        transport,
+        vaultIds, asksSudoPassword, readsAnsibleConfig, window, other);
+  }
+
+  /** For the rollback of this run: the same way to the nodes, and no maintenance window. */
+  RunOptions rollingBack(Path rollback, Map<String, String> parameters, List<String> nodes, Map<String, String> dead,
+      RunPolicy how) {
+    return new RunOptions(rollback, inventories, groups, parameters, Optional.empty(), nodes, dead, practice, sshConfig,
+        transport,
+        vaultIds, asksSudoPassword, readsAnsibleConfig, Map.of(), how);
+  }
+
   /**
    * @param folder describes a cluster of real servers; empty for a built-in simulation
    * @param speed how many times faster than real time a simulation runs; empty to skip waits

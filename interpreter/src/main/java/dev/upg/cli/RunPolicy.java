@@ -17,6 +17,13 @@ import java.util.List;
 record RunPolicy(boolean yes, List<String> approved, OnFailure onFailure, Format format, int verbosity, Colour colour,
     List<String> takeOver,
     List<Target> targets) {
+  /** For the rollback after a failure. Answers given for the run count only if that was to roll back by itself. */
+  RunPolicy afterFailure() {
+    return new RunPolicy(yes && onFailure.rollsBack(), List.of(),
+        onFailure.rollsBack() ? new OnFailure(0, false, false) : onFailure,
+        format, verbosity, colour, List.of(), targets);
+  }
+
   /** Of what only looks. */
   static RunPolicy looking(Format format, int verbosity, Colour colour) {
     return new RunPolicy(false, List.of(), OnFailure.ASK, format, verbosity, colour, List.of(), List.of());

@@ -16,4 +16,8 @@ import java.util.function.Supplier;
  * @param remarks to be asked then, too
  */
 record RunTarget(Optional<Inventory> inventory, Map<String, Object> settings, Optional<Path> sshConfig,
-    Optional<String> practice, Supplier<List<Measurement>> measurements, Supplier<List<String>> remarks) {}
+    Optional<String> practice, Supplier<List<Measurement>> measurements, Supplier<List<String>> remarks) {
+  RunTarget with(Map<String, Object> parameters) {
+    return new RunTarget(inventory, parameters, sshConfig, practice, measurements, remarks);
+  }
+}

@@ -90,6 +90,11 @@ final class StoredOptions {
     return facts;
   }
 
+  /** Where the playbook lies, as another checkout would name it. */
+  static Path playbookPath(Map<String, String> facts) {
+    return Path.of(facts.getOrDefault(PLAYBOOK_PATH, facts.get("playbook")));
+  }
+
   /** Warnings, not errors: the run may be done with a file, or the path may be meant for the nodes. */
   static List<String> missingFiles(Map<String, String> before, Map<String, String> now) {
     return before.keySet().stream().filter(fact -> fact.startsWith(LOCAL_FILE) && !now.containsKey(fact))

@@ -95,7 +95,7 @@ record StoredPlaybook(SourceFile playbook, Map<String, String> texts) {
         && !Path.of(run.contents().opened().facts().get("playbook")).startsWith(Path.of(name).getName(0));
   }
 
-  private static Optional<StoredPlaybook> of(Continuation run) {
+  static Optional<StoredPlaybook> of(Continuation run) {
     var name = run.contents().opened().facts().get("playbook");
     var texts = new HashMap<>(run.sources().texts());
     texts.keySet().removeIf(file -> RunIdentity.isOfLibrary(file) || isShared(file, run));

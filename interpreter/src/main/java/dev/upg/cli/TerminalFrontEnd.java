@@ -19,7 +19,6 @@ import dev.upg.show.evidence.EvidenceFile;
 import dev.upg.show.evidence.ProcessFacts;
 import dev.upg.show.notify.Notices;
 import dev.upg.show.view.RunLog;
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +29,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -37,9 +38,10 @@ import java.util.function.UnaryOperator;
  * Connects a run to the terminal, signals, its log, its evidence and webhooks.
  *
  * @param begun is told when the run has its folder and the cluster
+ * @param rollsBack is set if a rollback is to follow
  */
 record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay display, Clock clock, Bound bound,
-    RunTarget target, StopSignals signals, Consumer<RunFiles> begun) implements FrontEnd {
+    RunTarget target, StopSignals signals, Consumer<RunFiles> begun, AtomicBoolean rollsBack) implements FrontEnd {
   @Override
   public void show(List<Diagnostic> diagnostics) {
     display.tell(diagnostics);
@@ -96,6 +98,7 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
     private final EvidenceFile evidence;
     private final Notices notices;
     private final EventListener shown;
+    private BooleanSupplier canRollBack = () -> false;
     private UnaryOperator<String> mask = UnaryOperator.identity();
 
     Outputs(RunFiles folder) throws IOException {
@@ -129,7 +132,8 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
       var onFailure = options.policy().onFailure()
           .failurePolicy(() -> folder.isReadOnly()
               ? Optional.empty()
-              : display.failurePolicy(bound, target.sshConfig(), target.practice().isPresent()));
+              : display.failurePolicy(bound, target.sshConfig(), target.practice().isPresent(),
+                  () -> rollsBack.set(true)));
       return new Operator(System.getProperty("user.name") + "@" + ThisProcess.machine(),
           withNotice(display.confirmation()),
           options.policy().yes(), display.person(), onFailure);
@@ -156,21 +160,34 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
       };
     }
 
-    /** What a practice cluster has measured comes right before the end. */
+    /** What a practice cluster has measured comes right before the end. That stops its client, so it waits for a rollback that follows. */
     @Override
     public void on(RunEvent event) {
-      if (event instanceof RunEvent.RunEnded end) {
+      var seen = event instanceof RunEvent.RunEnded end ? beforeRollback(end) : event;
+      if (event instanceof RunEvent.RunEnded end && !rollsBack.get()) {
         target.measurements().get().forEach(measurement -> on(new RunEvent.Measured(end.at(), measurement.name(),
             measurement.title(), measurement.total(), measurement.parts())));
         target.remarks().get().forEach(remark -> on(new RunEvent.Said(end.at(), Optional.empty(), remark)));
       }
       evidence.on(event);
-      shown.on(event);
+      shown.on(seen);
       notices.on(event);
+    }
+
+    /** If a rollback follows, there is nothing to type. */
+    private RunEvent beforeRollback(RunEvent.RunEnded end) {
+      boolean isWanted = rollsBack.get() || options.policy().onFailure().rollsBack();
+      rollsBack.set(isWanted && end.outcome() == RunEvent.Outcome.FAILED && end.waitingFor().isEmpty()
+          && canRollBack.getAsBoolean());
+      return rollsBack.get()
+          ? new RunEvent.RunEnded(end.at(), end.outcome(), end.took(),
+              end.status().map(status -> status.with(List.of())), end.nodes(), end.unchanged(), end.waitingFor())
+          : end;
     }
 
     @Override
     public RunEvent.Outcome execute(Run run) {
+      canRollBack = run::canRollBack;
       credentials().forEach(run::mask);
       mask = run::hideSecrets;
       var ticker = display.ticker();

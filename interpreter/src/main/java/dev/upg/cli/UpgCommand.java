@@ -85,6 +85,7 @@ final class UpgCommand implements Callable<Integer> {
     commands.put("plan", () -> new PlanCommand(environment, parts.get()));
     commands.put("rehearse", () -> new RehearseCommand(environment));
     commands.put("resume", () -> new ResumeCommand(environment, parts.get()));
+    commands.put("rollback", () -> new RollbackCommand(environment, parts.get()));
     commands.put("abort", () -> new AbortCommand(environment, parts.get()));
     commands.put("runs", () -> new RunsCommand(environment));
     commands.put("show", () -> new ShowCommand(environment));

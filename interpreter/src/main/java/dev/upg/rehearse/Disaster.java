@@ -30,6 +30,8 @@ public record Disaster(String id, Kind kind, String description, List<Span> path
     FAIL("command fails"),
     /** A server exits right after it starts. */
     NEVER_STARTS("server doesn't start"),
+    /** A server doesn't start, or upg is killed. Then the run is rolled back, if upg offers that. */
+    ROLLBACK("rolled back"),
     /** A server crashes while the playbook has another one down. */
     CRASH("second server crashes"),
     /** A connection is lost before, during or after a command. */

@@ -22,11 +22,14 @@ import java.util.OptionalInt;
  */
 public record RehearsalRequest(Playbook playbook, List<Playbook> setup, PracticeDatabase database, PracticeShape shape,
     List<String> faults, Selection selection, int jobs, Path keepIn, Optional<RunStore> store) {
-  /** @param settings override the cluster's parameters */
+  /**
+   * @param settings override the cluster's parameters
+   * @param rollback the playbook that its {@code @rollback} names
+   */
   public record Playbook(CheckedProgram program, Path file, Map<String, Object> settings, List<String> limit,
-      Map<String, List<String>> groups) {
+      Map<String, List<String>> groups, Optional<Playbook> rollback) {
     public Playbook(CheckedProgram program, Path file, Map<String, Object> settings, List<String> limit) {
-      this(program, file, settings, limit, Map.of());
+      this(program, file, settings, limit, Map.of(), Optional.empty());
     }
   }
 

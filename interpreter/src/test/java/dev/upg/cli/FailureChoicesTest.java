@@ -157,8 +157,9 @@ final class FailureChoicesTest {
     for (var wrong : List.of("skip", "retry", "retry=0", "retry=100", "")) {
       var result = new Session(folder).run("run", "a.upg", "-i", "hosts.ini", "--on-failure=" + wrong);
       assertEquals(Exit.REFUSED, result.code());
-      assertTrue(result.err().contains("`--on-failure`: expected ask|stop|retry=N, found `" + wrong + "`"), result
-          .err());
+      assertTrue(result.err().contains("`--on-failure`: expected ask|stop|rollback|retry=N, found `" + wrong + "`"),
+          result
+              .err());
     }
   }
 

@@ -18,7 +18,8 @@ class HelpTest {
   private Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"run", "plan", "rehearse", "resume", "abort", "runs", "show", "report", "lint", "fmt", "doc",
+  @ValueSource(strings = {"run", "plan", "rehearse", "resume", "rollback", "abort", "runs", "show", "report", "lint",
+      "fmt", "doc",
       "explain", "test",
       "new", "playbooks",
       "fetch", "inventory",

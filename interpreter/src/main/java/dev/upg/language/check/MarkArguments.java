@@ -2,6 +2,7 @@ package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type.RecordOf;
 import dev.upg.language.value.Quantities;
 import dev.upg.language.value.Version;
@@ -24,8 +25,9 @@ record MarkArguments(CheckedFunction function, Marks written) {
 
   private static Form form(Mark.Kind kind) {
     return switch (kind) {
-      case DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, HARMFUL, DUE, INTERNAL ->
+      case DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, HARMFUL, DUE, STATUS, INTERNAL ->
         new Form("", 0, 0, Type.TEXT, Type.TEXT);
+      case ROLLBACK -> new Form(" PLAYBOOK", 0, MANY, Type.TEXT, Type.TEXT);
       case GATE -> new Form(" [node]", 0, 1, Type.NODE, Type.NODE);
       case COVERS -> new Form(" PARAMETER[.FIELD], …", 1, MANY, Type.FIELD, Type.FIELD);
       case UNDO, SCOPE, LEADER_LAST -> new Form(" NAME", 1, 1, Type.FUNCTION, Type.FUNCTION);
@@ -48,15 +50,30 @@ record MarkArguments(CheckedFunction function, Marks written) {
       return Optional
           .of(new Marks.Mistake(name, mark.rest(), title, "@" + name, "expected `@" + name + form.usage() + "`"));
     }
-    if (mark.kind() == Mark.Kind.HARMFUL
-        && !(function.declaration() instanceof Declaration.Scope scope && !scope.staysOnFailure())) {
-      return Optional.of(new Marks.Mistake(name, mark.rest(), "Misplaced mark `@" + name + "`", "@" + name,
-          "needs a scope without `leave on failure skip`"));
+    var misplaced = misplaced(mark.kind());
+    if (misplaced.isPresent()) {
+      return Optional
+          .of(new Marks.Mistake(name, mark.rest(), "Misplaced mark `@" + name + "`", "@" + name, misplaced.get()));
     }
     return IntStream.range(0, words.size()).boxed()
         .flatMap(at -> problem(at == 0 ? form.first() : form.rest(), words.get(at))
             .map(label -> new Marks.Mistake(name, mark.rest(), title, words.get(at), label)).stream())
         .findFirst();
+  }
+
+  private Optional<String> misplaced(Mark.Kind kind) {
+    return switch (kind) {
+      case HARMFUL -> unless(function.declaration() instanceof Declaration.Scope scope && !scope.staysOnFailure(),
+          "needs a scope without `leave on failure skip`");
+      case STATUS -> unless(function.signature().kind() == Signature.Kind.PROBE
+          && function.declaration() instanceof Declaration.Function declared && declared.body().isPresent()
+          && function.module().uses().values().stream().filter(used -> used.isLibrary() && used.name().equals("report"))
+              .flatMap(report -> report.function("Status").stream())
+              .anyMatch(status -> status.signature().result().equals(function.signature().result())),
+          "needs a probe that returns a `report.Status`");
+      case ROLLBACK -> Optional.of("belongs above `playbook`");
+      default -> Optional.empty();
+    };
   }
 
   private Optional<String> problem(Type type, String word) {

@@ -8,7 +8,9 @@ import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.SourceUnit;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
@@ -25,6 +27,8 @@ final class BadMark extends Rule {
   private static final Pattern INTERNAL = Pattern.compile("(?m)^\\h*## ?@internal\\h*\\R(?:\\h*##.*\\R)*+"
       + "(?:\\s*(?:#.*\\s+)*+(?:module|playbook)|\\h*(?:param|type|(?:fun|probe|action|scope)(?=\\h+\\S+\\h*=)))\\b"
       + "|^\\h*param\\b.*## ?@internal\\h*$");
+
+  private static final Pattern ROLLBACK = Pattern.compile("(?m)^\\h*## ?@rollback\\h+\\S");
 
   BadMark() {
     super(Code.BAD_MARK, Profile.ESSENTIAL, Severity.ERROR);
@@ -53,6 +57,10 @@ final class BadMark extends Rule {
     }
     var read = read(file, at);
     INTERNAL.matcher(file.text()).results().forEach(mark -> read.add(file.line(mark.start())));
+    if (at.module().unit() instanceof SourceUnit.Playbook playbook) {
+      Docs.rollback(playbook.doc()).flatMap(name -> ROLLBACK.matcher(file.text()).results().findFirst())
+          .ifPresent(mark -> read.add(file.line(mark.start())));
+    }
     for (int line = 1; line <= file.lineCount(); line++) {
       var found = COMMENT.matcher(file.lineText(line));
       if (!read.contains(line) && found.find() && Mark.Kind.named(found.group(3)).isPresent()) {
@@ -62,7 +70,9 @@ final class BadMark extends Rule {
           at.report(finding("The mark `" + found.group(2) + "` has no effect here", span, found.group(1).equals("#")
               ? "this is a plain comment"
               : "this comment isn't attached to a function")
-              .help("Put it on its own line, `## " + found.group(2) + "`, right above its function."));
+              .help(found.group(3).equals(Mark.Kind.ROLLBACK.word())
+                  ? "Put `## @rollback PLAYBOOK` in the first comment of a playbook."
+                  : "Put it on its own line, `## " + found.group(2) + "`, right above its function."));
         }
       }
     }

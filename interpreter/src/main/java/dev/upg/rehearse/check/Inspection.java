@@ -287,6 +287,22 @@ public final class Inspection {
     }
   }
 
+  /** After a rollback, the cluster is as it was before the run. */
+  public void rolledBack() {
+    for (var server : state.servers()) {
+      var expected = baseline.before().server(server.name());
+      if (expected.running() && !(server.running() && server.version().equals(expected.version()))) {
+        add(Invariant.NO_FALSE_SUCCESS, "the rollback succeeded, but " + server.name()
+            + (server.running()
+                ? " runs " + server.version() + " instead of " + expected.version()
+                : " is not healthy"));
+      }
+    }
+    if (!state.healthy()) {
+      add(Invariant.NO_FALSE_SUCCESS, "the rollback succeeded, but some data doesn't have all its replicas");
+    }
+  }
+
   /** For the undisturbed run, which has nothing to be compared with. */
   public void allServersBack() {
     state.servers().stream().filter(server -> !server.running()).map(PracticeState.Server::name)

@@ -13,6 +13,7 @@ import dev.upg.run.builtin.Natives;
 import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
+import dev.upg.run.history.WayBack;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFiles;
@@ -20,6 +21,7 @@ import dev.upg.run.journal.RunFolder;
 import dev.upg.run.journal.RunKey;
 import dev.upg.run.journal.Sources;
 import dev.upg.run.session.Continuation;
+import dev.upg.run.session.RolledBack;
 import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunSession;
 import java.io.File;
@@ -30,6 +32,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,13 +52,16 @@ final class ControlMachine implements AutoCloseable {
   private static final Pattern FOUND = Pattern.compile("(?<!\\d)<hidden>(?!\\d)");
 
   enum Mode {
-    RESUME, RERUN, ABORT;
+    RESUME, RERUN, ABORT,
+    /** What {@code upg rollback} does first. */
+    RESTORE;
 
     String command() {
       return switch (this) {
         case RESUME -> "`upg resume`";
         case RERUN -> "`upg resume --rerun`";
         case ABORT -> "`upg abort`";
+        case RESTORE -> "`upg rollback`";
       };
     }
   }
@@ -81,6 +87,7 @@ final class ControlMachine implements AutoCloseable {
   private Optional<JournalFile.Contents> journal = Optional.empty();
   private final List<Invocation> invocations = new ArrayList<>();
   private Map<String, String> givenUp = Map.of();
+  private Optional<RolledBack> undone = Optional.empty();
   private final Set<String> leaks = new TreeSet<>();
 
   ControlMachine(Stage stage, RehearsalRequest.Playbook playbook, Injector injector, SkippingClock clock,
@@ -102,6 +109,16 @@ final class ControlMachine implements AutoCloseable {
     return journal.map(JournalFile.Contents::entries).orElse(List.of());
   }
 
+  /** The run as a rollback finds it. */
+  RolledBack toRollBack() throws IOException {
+    return new RolledBack(Continuation.of(run.orElseThrow(), true, false, false), stage.bound(playbook),
+        playbook.file());
+  }
+
+  void rollsBack(RolledBack earlier) {
+    undone = Optional.of(earlier);
+  }
+
   /** Every later resume and abort gets {@code --give-up} for those of these nodes that the playbook has. */
   Set<String> giveUp(Stream<String> nodes) {
     givenUp = nodes.distinct().filter(stage.bound(playbook).addresses()::containsKey)
@@ -115,13 +132,15 @@ final class ControlMachine implements AutoCloseable {
     var continuation = hasStarted()
         ? Optional.of(Continuation.of(run.orElseThrow(), mode == Mode.ABORT,
             false, mode == Mode.RERUN).deciding(Entry.Edited.Choice.DEFAULT, givenUp))
+            .map(earlier -> mode == Mode.RESTORE ? earlier.restoring() : earlier)
         : Optional.<Continuation>empty();
     // The journal is deleted with the cluster, so its key needn't be slow to derive.
-    var request = new RunRequest(bound, directory, playbook.file(), List.of(stage.cluster().inventory()),
-        Map.of("title", bound.program().title(), "playbook", playbook.file().toString(), "practice", "yes",
-            RunKey.ROUNDS, "1"),
+    var facts = new HashMap<>(Map.of("title", bound.program().title(), "playbook", playbook.file().toString(),
+        "practice", "yes", RunKey.ROUNDS, "1"));
+    playbook.rollback().ifPresent(back -> facts.put(WayBack.PLAYBOOK, back.file().toString()));
+    var request = new RunRequest(bound, directory, playbook.file(), List.of(stage.cluster().inventory()), facts,
         Optional.of(stage.cluster().description()), Optional.empty(), List.of(), continuation, Optional.empty(),
-        stage.store());
+        stage.store(), undone);
     var process = new KillSwitch();
     var front = new Invocation(process, clock, event -> {
       injector.trace().on(event);

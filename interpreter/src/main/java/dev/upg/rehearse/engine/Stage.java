@@ -15,10 +15,13 @@ import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.RunStore;
+import dev.upg.run.session.RolledBack;
 import java.io.IOException;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** A running practice cluster with its clock. Each worker has one, and resets or replaces it between trials. */
@@ -46,20 +49,37 @@ final class Stage implements AutoCloseable {
       control = cluster.control();
       store = request.store().orElse(new FolderStore(control.scratch()));
       for (var playbook : request.setup()) {
-        bind(playbook);
+        bind(playbook, settings(playbook));
       }
-      bind(request.playbook());
+      bind(request.playbook(), settings(request.playbook()));
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
     }
   }
 
-  private void bind(RehearsalRequest.Playbook playbook) throws IOException {
-    var diagnostics = new Diagnostics();
+  private Map<String, Object> settings(RehearsalRequest.Playbook playbook) {
     var settings = new LinkedHashMap<String, Object>(cluster.parameters());
     settings.keySet().retainAll(playbook.program().declaredParameters().keySet());
     settings.putAll(playbook.settings());
+    return settings;
+  }
+
+  /** Binds a playbook's rollback for some nodes, as {@code upg rollback} does. */
+  RehearsalRequest.Playbook rollback(RehearsalRequest.Playbook of, List<String> nodes, Map<String, String> recorded)
+      throws IOException {
+    var named = of.rollback().orElseThrow();
+    var settings = RolledBack.inherited(settings(of), named.program());
+    settings.putAll(recorded);
+    settings.keySet().retainAll(named.program().declaredParameters().keySet());
+    var playbook = new RehearsalRequest.Playbook(named.program(), named.file(), settings, nodes, of.groups(),
+        Optional.empty());
+    bind(playbook, settings);
+    return playbook;
+  }
+
+  private void bind(RehearsalRequest.Playbook playbook, Map<String, Object> settings) throws IOException {
+    var diagnostics = new Diagnostics();
     var result = Binder
         .bind(playbook.program(), InventoryReader.read(cluster.inventory(), diagnostics), playbook.groups(), settings,
             playbook.limit(), 0,

@@ -20,7 +20,9 @@ import dev.upg.rehearse.plan.Catalog;
 import dev.upg.rehearse.plan.Scenario;
 import dev.upg.rehearse.plan.SourceMap;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.history.WayBack;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.session.RolledBack;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +65,11 @@ final class Trial implements AutoCloseable {
   private final Instant start = wall.now();
   private final Story story = new Story();
   private final Map<String, Integer> polls = new ConcurrentHashMap<>();
+  private final Stage stage;
+  private final RehearsalRequest.Playbook playbook;
+  private final KillSwitch cancellation;
+  /** The runs that have rolled this one back. */
+  private final List<Trial> rollbacks = new ArrayList<>();
   private final ClusterControl cluster;
   private final SourceMap sources;
   private final Optional<Disaster> disaster;
@@ -87,6 +95,9 @@ final class Trial implements AutoCloseable {
   /** The undisturbed run has neither a scenario nor a baseline. */
   Trial(Stage stage, RehearsalRequest.Playbook playbook, Optional<Scenario> scenario, Optional<Baseline> baseline,
       KillSwitch cancellation, Activity activity) throws IOException {
+    this.stage = stage;
+    this.playbook = playbook;
+    this.cancellation = cancellation;
     this.activity = activity;
     this.cluster = stage.control();
     this.sources = new SourceMap(playbook.program());
@@ -109,7 +120,7 @@ final class Trial implements AutoCloseable {
   }
 
   Catalog catalog() {
-    return new Catalog(baseline(), cluster, sources, monitor::arePeers);
+    return new Catalog(baseline(), cluster, sources, monitor::arePeers, playbook.rollback().isPresent());
   }
 
   TrialResult run(Path keepIn) throws IOException, InterruptedException {
@@ -125,13 +136,14 @@ final class Trial implements AutoCloseable {
     violations.addAll(monitor.brokenInvariants());
     atPrompt.forEach(scope -> violations.add(new Violation(Violation.Invariant.SETTINGS_RESTORED, scope,
         scope + " stayed set while upg waited at the failure prompt", Optional.empty())));
-    violations.addAll(inspect(exit, state));
+    violations.addAll(rollbacks.isEmpty() ? inspect(exit, state) : inspectRollback(exit, state));
     violations.sort(Comparator.comparing(Violation::invariant));
     var hit = disaster.map(Disaster::path).filter(path -> !path.isEmpty()).map(Set::copyOf).orElseGet(() -> injector
         .struck().stream().flatMap(point -> sources.statements(point.place()).stream()).collect(Collectors.toSet()));
     return story.result(disaster, servers.isTriggered(state), hit, monitor.outage(),
         violations.stream().map(upg::withoutSecrets).toList(),
-        violations.isEmpty() ? Optional.empty() : upg.keep(keepIn), wall.since(start));
+        violations.isEmpty() ? Optional.empty() : (rollbacks.isEmpty() ? this : rollbacks.getLast()).upg.keep(keepIn),
+        wall.since(start));
   }
 
   /** Runs, and resumes or aborts until the run is finished or the operator has nothing left to try. */
@@ -156,6 +168,14 @@ final class Trial implements AutoCloseable {
       if (exit.finished()) {
         story.add(command + " succeeds");
         return exit;
+      }
+      if (is(Set.of(Kind.ROLLBACK)) && upg.hasStarted() && story.strikes() > 0 && remedy == Remedy.NONE
+          && upg.toRollBack().run().record().wayBack().filter(way -> way.obstacle().isEmpty()).isPresent()) {
+        if (!exit.killed()) {
+          checkSummary(cluster.state());
+          story.add(command + " fails: " + exit.reason());
+        }
+        return rollBack();
       }
       if (exit.killed()) {
         servers.drift();
@@ -185,6 +205,54 @@ final class Trial implements AutoCloseable {
       }
       mode = remedy == Remedy.RERUN && mode == ControlMachine.Mode.RESUME ? ControlMachine.Mode.RERUN : mode;
     }
+  }
+
+  /** What upg offers must work without any remedy. */
+  private ControlMachine.Exit rollBack() throws IOException, InterruptedException {
+    if (RolledBack.isUnsettled(upg.toRollBack().run().record())) {
+      upg.invoke(ControlMachine.Mode.RESTORE, monitor::on, question -> {}, () -> {});
+    }
+    summary = Optional.empty();
+    var exit = new ControlMachine.Exit(false, false, Optional.empty());
+    var way = upg.toRollBack().run().record().wayBack().orElseThrow();
+    for (var batch : way.batches(node -> true, Map.of()).entrySet()) {
+      // The operator passes a version that the run hasn't recorded.
+      var parameters = new HashMap<>(batch.getKey());
+      parameters.putIfAbsent(WayBack.VERSION, before.servers().getFirst().version());
+      var rollback = new Trial(stage, stage.rollback(playbook, batch.getValue(), parameters), Optional.empty(),
+          Optional.empty(), cancellation, activity);
+      rollbacks.add(rollback);
+      rollback.upg.rollsBack(upg.toRollBack());
+      exit = rollback.operate();
+      story.add("`upg rollback` " + (exit.finished()
+          ? "returns " + WayBack.text(batch.getValue(), batch.getKey())
+          : "fails: " + exit.reason()));
+      if (!exit.finished()) {
+        break;
+      }
+    }
+    return exit;
+  }
+
+  private List<Violation> inspectRollback(ControlMachine.Exit exit, PracticeState state) {
+    var found = new ArrayList<Violation>();
+    for (var rollback : rollbacks) {
+      var inspection = new Inspection(cluster, baseline(), rollback.monitor, rollback.sources, state, List.of());
+      inspection.availability(false);
+      found.addAll(inspection.violations());
+    }
+    var inspection = new Inspection(cluster, baseline(), monitor, sources, state, List.of());
+    if (exit.finished()) {
+      inspection.rolledBack();
+      inspection.settings();
+      inspection.nothingLeft(true);
+      inspection.writes();
+    } else {
+      inspection.add(Violation.Invariant.SAME_END, "upg offers a rollback, but it fails: " + exit.reason(),
+          exit.failure().flatMap(Diagnostic::at).map(Label::span));
+    }
+    found.addAll(inspection.violations());
+    return found;
   }
 
   /** Call it before the operator changes anything. */
@@ -294,5 +362,8 @@ final class Trial implements AutoCloseable {
   @Override
   public void close() throws IOException {
     upg.close();
+    for (var rollback : rollbacks) {
+      rollback.close();
+    }
   }
 }

@@ -53,10 +53,16 @@ public final class Catalog {
   private final Baseline baseline;
   private final ClusterControl cluster;
   private final SourceMap sources;
+  private final boolean hasRollback;
   private final Map<Scenario, Target> scenarios = new LinkedHashMap<>();
 
-  /** @param peers whether two nodes share a group */
-  public Catalog(Baseline baseline, ClusterControl cluster, SourceMap sources, BiPredicate<String, String> peers) {
+  /**
+   * @param peers whether two nodes share a group
+   * @param hasRollback whether the playbook names one
+   */
+  public Catalog(Baseline baseline, ClusterControl cluster, SourceMap sources, BiPredicate<String, String> peers,
+      boolean hasRollback) {
+    this.hasRollback = hasRollback;
     this.baseline = baseline;
     this.cluster = cluster;
     this.sources = sources;
@@ -163,6 +169,10 @@ public final class Catalog {
       if (strike == Strike.KILL_AFTER || strike == Strike.KILL_DURING) {
         add(Kind.ABORT, point, strike, ", then the run is aborted", Optional.empty());
       }
+      if (hasRollback
+          && (strike == Strike.KILL_DURING || (strike == Strike.KILL_AFTER && point.type() == Point.Type.RESULT))) {
+        add(Kind.ROLLBACK, point, strike, ", then the run is rolled back", Optional.empty());
+      }
     }
   }
 
@@ -214,6 +224,11 @@ public final class Catalog {
             case ClusterControl.SLOW -> disaster(Kind.SLOW, server, server + " is slow to recover", place);
             default -> disaster(Kind.FAULT, fault + ":" + server, server + " has the fault `" + fault + "`", place);
           }, place, new Scenario.Fault(fault, server));
+          if (hasRollback && fault.equals(ClusterControl.NEVER_STARTS)) {
+            add(disaster(Kind.ROLLBACK, "never-starts:" + server,
+                server + " doesn't start, then the run is rolled back", place), place,
+                new Scenario.Fault(fault, server));
+          }
         }
       } else if (!node.equals(takedown.node()) && !takedown.others().contains(node) && peers.test(node, takedown.node())
           && cluster.features().contains(Feature.CRASHES)) {

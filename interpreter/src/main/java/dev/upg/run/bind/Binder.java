@@ -11,11 +11,11 @@ import dev.upg.language.type.Types;
 import dev.upg.language.value.Value;
 import dev.upg.machines.host.SudoPasswords;
 import dev.upg.machines.inventory.Inventory;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Checks an inventory and parameter values against what a playbook declares, and reports all that is wrong at once. */
 public final class Binder {
@@ -49,12 +49,19 @@ public final class Binder {
     var nodes = inventory.map(given -> GroupBinder.bind(program, given, mapped, true, missing, diagnostics));
     var groups = nodes.map(Bound::groups).orElse(Map.of());
     var addresses = nodes.map(Bound::addresses).orElse(Map.of());
-    var limited = Optional.of(limit).filter(patterns -> !patterns.isEmpty())
-        .map(patterns -> new Limit(inventory, groups, missing > 0, diagnostics).select(patterns));
+    var limited = limit(limit, inventory, groups, missing > 0, diagnostics);
     return diagnostics.hasErrors()
         ? Optional.empty()
         : Optional.of(new Bound(program, parameters, groups, addresses, limited,
             nodes.map(Bound::sudo).orElseGet(() -> new SudoPasswords(Map.of()))));
+  }
+
+  /** The nodes that {@code --limit} selects; empty without one. */
+  public static Optional<Set<String>> limit(List<String> limit, Optional<Inventory> inventory,
+      Map<String, List<Value.NodeRef>> groups,
+      boolean mayBeGone, Diagnostics diagnostics) {
+    return Optional.of(limit).filter(patterns -> !patterns.isEmpty())
+        .map(patterns -> new Limit(inventory, groups, mayBeGone, diagnostics).select(patterns));
   }
 
   /**

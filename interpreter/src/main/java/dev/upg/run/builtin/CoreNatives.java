@@ -5,7 +5,7 @@ import dev.upg.language.value.Version;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
-
+import dev.upg.run.history.WayBack;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -37,6 +37,9 @@ final class CoreNatives {
     natives.put("map.values", call -> new Value.Items(entries(call).values().stream().toList()));
     natives.put("map.size", call -> new Value.Int(entries(call).size()));
     natives.put("report.version", CoreNatives::reportVersion);
+    natives.put("report.rollback_with",
+        call -> call.noteOnce(WayBack.parameterNote(call.node(0).name(), call.text(1)), call.text(2)));
+    natives.put("report.no_rollback", call -> call.noteOnce(WayBack.obstacleNote(call.node(0).name()), call.text(1)));
     natives.put("report._emit", CoreNatives::emit);
     return natives;
   }

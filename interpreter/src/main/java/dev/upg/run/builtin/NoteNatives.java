@@ -13,7 +13,8 @@ final class NoteNatives {
   static Map<String, NativeFunction> all() {
     return Map.of("service._note", NoteNatives::note, "service._noted", NoteNatives::noted,
         "service._is_inherited", NoteNatives::isInherited, "service._is_first", NoteNatives::isFirst,
-        "service.is_given_up", call -> Value.bool(call.isGivenUp(call.node(0))), "machine._note",
+        "service.is_given_up", call -> Value.bool(call.isGivenUp(call.node(0))), "service.is_selected",
+        call -> Value.bool(call.isSelected(call.node(0))), "machine._note",
         NoteNatives::note, "machine._noted",
         NoteNatives::noted);
   }

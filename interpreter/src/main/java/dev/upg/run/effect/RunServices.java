@@ -11,7 +11,10 @@ import dev.upg.run.state.Recording;
 /** What the threads of a run share: its machines and clock, reporting, the journal's state and stopping. None of them knows the evaluator. */
 public record RunServices(Hosts hosts, Clock clock, Reporter reporter, Ledger ledger, Stopping stopping) {
   public static RunServices of(Hosts hosts, Clock clock, EventListener listener, Recording recording) {
-    var reporter = new Reporter(listener, clock);
+    return of(hosts, clock, new Reporter(listener, clock), recording);
+  }
+
+  public static RunServices of(Hosts hosts, Clock clock, Reporter reporter, Recording recording) {
     hosts.sudo().maskWith(reporter::keepPassword);
     return of(hosts, clock, reporter, recording, false);
   }
@@ -28,9 +31,13 @@ public record RunServices(Hosts hosts, Clock clock, Reporter reporter, Ledger le
     return ahead;
   }
 
-  /** For a check after the run: nothing is journaled, and what stopped the run doesn't stop it. */
-  public RunServices afterwards(EventListener listener) {
-    return of(hosts, clock, reporter.to(listener), Recording.none(), false);
+  /** For a check after the run: nothing is journaled, and what stopped the run doesn't stop it. One that {@code follows} the run has its notes, and knows who was given up. */
+  public RunServices afterwards(EventListener listener, boolean follows) {
+    var later = of(hosts, clock, reporter.to(listener), Recording.none(), false);
+    if (follows) {
+      later.ledger.follow(ledger);
+    }
+    return later;
   }
 
   /** For retracing what the journal has: nothing is written or reported. */

@@ -6,17 +6,21 @@ import static java.util.stream.Collectors.joining;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.value.Value;
+import dev.upg.machines.host.HostAddress;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.effect.Failure;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Reads the variables that the inventory doesn't set from the nodes, with the {@code discover} of each group. */
@@ -26,13 +30,35 @@ public final class Discovery {
     PROBE, KEEP, KEEP_ONLY
   }
 
+  /**
+   * Values that some nodes share.
+   *
+   * @param source where they are from; empty for a running server
+   */
+  public record Found(List<String> nodes, List<String> values, String source) {
+    public String text() {
+      return Names.of(nodes) + ": " + String.join(" ", values) + (source.isEmpty() ? "" : " (from " + source + ")");
+    }
+  }
+
+  /** A note of an earlier run that had a node as this one has it. */
+  public record Earlier(String run, String key, String value) {}
+
   /** Who runs the server. A plan shows it, although it is no variable. */
   private static final String USER = "user";
+  /** What the function has read instead of a process. */
+  private static final String SOURCE = "source";
+  /** In a note: the inventory's group. Another database's playbook may have the same name for its own. */
+  private static final String GROUP = "@group";
 
   private final CheckedProgram.Group group;
   private final Expression.Lambda lambda;
   private final Frame frame;
   private final Map<Value.NodeRef, Map<String, Value>> found = new LinkedHashMap<>();
+  /** What the function has returned, for the nodes that it has reached. */
+  private final Map<Value.NodeRef, Map<String, String>> probed = new LinkedHashMap<>();
+  /** By node and variable, for what isn't from a running server. */
+  private final Map<List<String>, String> sources = new HashMap<>();
 
   private Discovery(CheckedProgram.Group group, Expression.Lambda lambda, Frame frame) {
     this.group = group;
@@ -40,29 +66,32 @@ public final class Discovery {
     this.frame = frame;
   }
 
-  /** Completes the groups, and returns what was found: by the names of some nodes, the values that they share. */
-  public static Map<List<String>, List<String>> complete(Frame top, Mode mode) {
-    var nodes = new LinkedHashMap<String, List<String>>();
+  /** Completes the groups, and returns what was found. */
+  public static List<Found> complete(Frame top, Mode mode) {
+    var nodes = new LinkedHashMap<Map.Entry<String, String>, List<String>>();
     for (var group : top.program().bound().program().groups().values()) {
       if (group.declaration().discovery().orElse(null) instanceof Expression.Lambda lambda) {
         var discovery = new Discovery(group, lambda, top.unrecorded().unattended());
         discovery.complete(mode);
         discovery.found.forEach((node, values) -> values.forEach((name, value) -> nodes
-            .computeIfAbsent(group.declaration().source(name) + "=" + value.show(), any -> new ArrayList<>())
+            .computeIfAbsent(Map.entry(group.declaration().source(name) + "=" + value.show(),
+                discovery.sources.getOrDefault(List.of(node.name(), name), "")), any -> new ArrayList<>())
             .add(node.name())));
       }
     }
-    var shared = new LinkedHashMap<List<String>, List<String>>();
+    var shared = new LinkedHashMap<Map.Entry<List<String>, String>, List<String>>();
     nodes.forEach((value, names) -> shared
-        .computeIfAbsent(names.stream().distinct().toList(), any -> new ArrayList<>()).add(value));
-    return shared;
+        .computeIfAbsent(Map.entry(names.stream().distinct().toList(), value.getValue()), any -> new ArrayList<>())
+        .add(value.getKey()));
+    return shared.entrySet().stream()
+        .map(one -> new Found(one.getKey().getKey(), one.getValue(), one.getKey().getValue())).toList();
   }
 
   private void complete(Mode mode) {
     var nodes = frame.program().bound().groups().getOrDefault(group.name(), List.of());
     var unknown = new ArrayList<Value>();
     for (var node : nodes) {
-      var kept = frame.ledger().notes().get(key(node)).filter(any -> mode != Mode.PROBE);
+      var kept = frame.ledger().notes().get(key(node) + group.name()).filter(any -> mode != Mode.PROBE);
       if (kept.isPresent() || mode == Mode.KEEP_ONLY || frame.ledger().isGivenUp(node.name())) {
         found.put(node, typed(node, decode(kept.map(note -> note.value()).orElse(""))));
       } else {
@@ -71,46 +100,139 @@ public final class Discovery {
     }
     var ahead = AskedAhead.of(lambda, unknown, frame);
     try {
-      var function = ahead.map(asked -> asked.inOrder(lambda, frame))
-          .orElseGet(() -> (Value.Function) Evaluator.evaluate(lambda, frame));
+      var function = ahead.map(asked -> asked.inOrder(lambda, frame)).orElseGet(this::function);
       unknown.forEach(node -> probe((Value.NodeRef) node, function));
     } finally {
       ahead.ifPresent(AskedAhead::close);
     }
+    var down = probed.keySet().stream().filter(this::isDown).toList();
+    probed.forEach((node, texts) -> keep(node, down.contains(node) ? withoutProcess(node, texts, down) : texts));
     Globals.setGroup(group, node -> found.getOrDefault(node, Map.of()), frame);
+  }
+
+  private Value.Function function() {
+    return (Value.Function) Evaluator.evaluate(lambda, frame);
   }
 
   /** An unreachable node is left to the playbook, unless it lacks a variable. */
   private void probe(Value.NodeRef node, Value.Function function) {
-    var texts = new LinkedHashMap<String, String>();
-    Optional<Failure> unreachable = Optional.empty();
     try {
-      ((Value.Entries) function.apply(List.of(node))).values().forEach((name, value) -> {
-        if (value instanceof Value.Str(var text) && !text.isEmpty()) {
-          texts.put(name.show(), text);
-        }
-      });
+      probed.put(node, texts(function, node));
     } catch (Failure failure) {
-      unreachable = Optional.of(Optional.of(failure).filter(Failure::isTransport).orElseThrow(() -> failure));
-    }
-    var values = typed(node, texts);
-    for (var name : group.type().variables().keySet()) {
-      if (group.requires(name) && !values.containsKey(name) && !node.variables().containsKey(name)) {
-        var source = group.declaration().source(name);
-        throw unreachable.orElseGet(() -> Failure.of(Diagnostic.failed(Code.MISSING_NODE_VARIABLE,
-            "`" + node.name() + "` has no variable `" + source + "`, and it wasn't found on the node", lambda.span(),
-            "found no `" + source + "`")
-            .help(
-                "Set it in the inventory. Only a running server that the SSH user may inspect shows its variables.")));
+      if (!failure.isTransport() || missing(node, Map.of()).findAny().isPresent()) {
+        throw failure;
       }
+      frame.context().interpreter().note(key(node) + group.name(), "");
     }
+  }
+
+  private static Map<String, String> texts(Value.Function function, Value.NodeRef node) {
+    var texts = new LinkedHashMap<String, String>();
+    ((Value.Entries) function.apply(List.of(node))).values().forEach((name, value) -> {
+      if (value instanceof Value.Str(var text) && !text.isEmpty()) {
+        texts.put(name.show(), text);
+      }
+    });
+    return texts;
+  }
+
+  private Stream<String> missing(Value.NodeRef node, Map<String, String> texts) {
+    return group.type().variables().keySet().stream()
+        .filter(name -> group.requires(name) && !texts.containsKey(name) && !node.variables().containsKey(name));
+  }
+
+  /** What a running server no longer has must not come back from a record. */
+  private boolean isDown(Value.NodeRef node) {
+    var texts = probed.getOrDefault(node, Map.of());
+    return source(texts).isPresent() || texts.isEmpty() || missing(node, texts).findAny().isPresent()
+        || (!texts.containsKey(USER)
+            && recorded(node).filter(run -> decode(run.value()).containsKey(USER)).isPresent());
+  }
+
+  private Optional<String> source(Map<String, String> texts) {
+    return Optional.ofNullable(texts.get(SOURCE)).filter(any -> !group.type().variables().containsKey(SOURCE));
+  }
+
+  /** The last run has seen the server itself, so its record comes before the node's unit and files. The peers come last. */
+  private Map<String, String> withoutProcess(Value.NodeRef node, Map<String, String> own, List<Value.NodeRef> down) {
+    var texts = new LinkedHashMap<String, String>();
+    BiConsumer<Map<String, String>, String> add = (more, source) -> more.forEach((name, text) -> {
+      if (texts.putIfAbsent(name, text) == null) {
+        sources.put(List.of(node.name(), name), source);
+      }
+    });
+    var record = recorded(node)
+        .filter(run -> decode(run.value()).containsKey(USER) || missing(node, own).findAny().isPresent())
+        .filter(run -> missing(node, decode(run.value())).findAny().isEmpty());
+    if (record.isPresent()) {
+      add.accept(source(own).isPresent() ? Map.of() : own, "");
+      add.accept(decode(record.get().value()), "run " + record.get().run());
+      return texts;
+    }
+    var peers = ofPeers(node, down);
+    add.accept(own, source(own).orElse(""));
+    add.accept(required(peers), "its peers");
+    if (!typed(node, required(texts)).isEmpty()) {
+      // With its directory, the function may find the rest in the server's files.
+      var located = typed(node, texts);
+      located.putAll(node.variables());
+      add.accept(texts(function(), new Value.NodeRef(node.name(), node.host(), node.become(), located)), "its files");
+    }
+    add.accept(peers, "its peers");
+    return texts;
+  }
+
+  private Map<String, String> required(Map<String, String> texts) {
+    var some = new LinkedHashMap<>(texts);
+    some.keySet().removeIf(name -> !group.type().variables().containsKey(name) || !group.requires(name));
+    return some;
+  }
+
+  private Optional<Earlier> recorded(Value.NodeRef node) {
+    return frame.program().earlier().apply(node.name())
+        .filter(note -> note.key().startsWith(key(node)) && inventoryGroup().equals(decode(note.value()).get(GROUP)))
+        .findFirst();
+  }
+
+  /** What the running servers on at least two other hosts agree on. Only those count for which the inventory sets the same variables. */
+  private Map<String, String> ofPeers(Value.NodeRef node, List<Value.NodeRef> down) {
+    var peers = new LinkedHashMap<>(probed);
+    peers.keySet().removeIf(peer -> down.contains(peer) || !peer.variables().keySet().equals(node.variables().keySet())
+        || machine(peer).equals(machine(node)));
+    var common = new LinkedHashMap<String, String>();
+    if (peers.keySet().stream().map(this::machine).distinct().count() > 1) {
+      common.putAll(peers.firstEntry().getValue());
+      peers.values().forEach(texts -> common.entrySet().retainAll(texts.entrySet()));
+    }
+    return common;
+  }
+
+  private HostAddress machine(Value.NodeRef node) {
+    return frame.program().bound().address(node);
+  }
+
+  private void keep(Value.NodeRef node, Map<String, String> texts) {
+    var values = typed(node, texts);
+    missing(node, texts).findFirst().map(group.declaration()::source).ifPresent(source -> {
+      throw Failure.of(Diagnostic.failed(Code.MISSING_NODE_VARIABLE,
+          "`" + node.name() + "` has no variable `" + source + "`, and it wasn't found on the node", lambda.span(),
+          "found no `" + source + "`")
+          .help(
+              "Set it in the inventory. The server is down or can't be inspected, and no earlier run or peer shows it."));
+    });
     Optional.ofNullable(texts.get(USER)).filter(any -> !group.type().variables().containsKey(USER))
         .ifPresent(user -> values.put(USER, Value.text(user)));
     found.put(node, values);
-    frame.context().interpreter().note(key(node),
-        texts.entrySet().stream().filter(text -> values.containsKey(text.getKey()))
+    frame.context().interpreter().note(key(node) + group.name(),
+        Stream
+            .concat(texts.entrySet().stream().filter(text -> values.containsKey(text.getKey())),
+                Stream.of(Map.entry(GROUP, inventoryGroup())))
             .map(text -> text.getKey() + "=" + URLEncoder.encode(frame.reporter().hideSecrets(text.getValue()), UTF_8))
             .collect(joining(" ")));
+  }
+
+  private String inventoryGroup() {
+    return group.declaration().source().orElse(group.name());
   }
 
   /** The values of the group's variables that the inventory doesn't set. */
@@ -126,8 +248,9 @@ public final class Discovery {
     return values;
   }
 
-  private String key(Value.NodeRef node) {
-    return "variables of " + node.name() + " in " + group.name();
+  /** Begins the key of the node's note. The playbook's name for the group follows. */
+  private static String key(Value.NodeRef node) {
+    return "variables of " + node.name() + " in ";
   }
 
   private static Map<String, String> decode(String note) {

@@ -1,5 +1,6 @@
 package dev.upg.run.eval;
 
+import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.value.Value;
@@ -100,6 +101,17 @@ public final class NativeCall {
 
   public void note(String key, String value) {
     frame.context().interpreter().note(frame.reporter().hideSecrets(key), value);
+  }
+
+  /** Stores one line, with secrets masked, unless the key has a value. */
+  public Value noteOnce(String key, String text) {
+    first(key, Lines.oneLine(frame.reporter().hideSecrets(text)));
+    return Value.NOTHING;
+  }
+
+  /** Whether {@code --limit}, if there is one, has the node. */
+  public boolean isSelected(Value.NodeRef node) {
+    return frame.program().bound().limit().map(limit -> limit.contains(node.name())).orElse(true);
   }
 
   public Instant now() {

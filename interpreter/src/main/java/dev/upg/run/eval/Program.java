@@ -7,6 +7,8 @@ import dev.upg.run.bind.Bound;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A bound playbook, ready to be evaluated.
@@ -14,9 +16,11 @@ import java.util.concurrent.Semaphore;
  * @param natives the Java behind {@code native} declarations, by qualified name
  * @param globals parameters and groups; {@link Globals} evaluates them
  * @param checks the conditions that have been classified, each with the value with which it passes
+ * @param earlier by node, the notes of earlier runs, the latest first
  */
 public record Program(Bound bound, Map<String, NativeFunction> natives, Environment globals, HomeFolders homes,
-    SideBySide sideBySide, Changes changes, Map<Map.Entry<Span, Boolean>, CheckMeaning> checks) {
+    SideBySide sideBySide, Changes changes, Map<Map.Entry<Span, Boolean>, CheckMeaning> checks,
+    Function<String, Stream<Discovery.Earlier>> earlier) {
   /** So many nodes are probed at the same time for the items of a list: as many as log in at once. */
   public static final int AT_ONCE = 32;
 
@@ -26,11 +30,15 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
 
   public Program(Bound bound, Map<String, NativeFunction> natives, int atOnce) {
     this(bound, natives, new Environment(), new HomeFolders(bound.program()), new SideBySide(atOnce),
-        new Changes(bound.program().module()), new ConcurrentHashMap<>());
+        new Changes(bound.program().module()), new ConcurrentHashMap<>(), node -> Stream.empty());
+  }
+
+  public Program after(Function<String, Stream<Discovery.Earlier>> runs) {
+    return new Program(bound, natives, globals, homes, sideBySide, changes, checks, runs);
   }
 
   public Program oneAtATime() {
-    return new Program(bound, natives, globals, homes, new SideBySide(1), changes, checks);
+    return new Program(bound, natives, globals, homes, new SideBySide(1), changes, checks, earlier);
   }
 
   /** Where a failure of the whole run points. */

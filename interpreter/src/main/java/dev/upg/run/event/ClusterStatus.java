@@ -89,9 +89,11 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
     }
 
     /** Of a run that can be resumed. */
-    public static List<Command> toContinue(String resume, String remark, String abort, List<Option> options) {
-      return Stream.concat(new Command("continue", resume, remark).with(options).stream(),
-          Stream.of(new Command("restore", abort, "restores settings and abandons the run"))).toList();
+    public static List<Command> toContinue(String resume, String remark, Optional<Command> rollback, String abort,
+        List<Option> options) {
+      return Stream.of(new Command("continue", resume, remark).with(options).stream(), rollback.stream(),
+          Stream.of(new Command("restore", abort, "restores settings and abandons the run"))).flatMap(some -> some)
+          .toList();
     }
   }
 

@@ -63,6 +63,7 @@ final class Redaction {
       case RunEvent.Paused e -> e;
       case RunEvent.WentOn e -> e;
       case RunEvent.CheckFailing e -> new RunEvent.CheckFailing(e.at(), e.node(), secrets.hide(e.text()));
+      case RunEvent.Observed e -> new RunEvent.Observed(e.at(), hide(e.versions(), secrets), of(e.health(), secrets));
       case RunEvent.Measured e -> e;
       case RunEvent.RunEnded e ->
         new RunEvent.RunEnded(e.at(), e.outcome(), e.took(), e.status().map(status -> of(status, secrets)), e.nodes(),
@@ -112,13 +113,16 @@ final class Redaction {
     return new Note(note.name(), secrets.hide(note.text()));
   }
 
+  private static ClusterStatus.Health of(ClusterStatus.Health health, Secrets secrets) {
+    return new ClusterStatus.Health(health.at(), health.passes(), secrets.hide(health.text()));
+  }
+
   private static ClusterStatus of(ClusterStatus status, Secrets secrets) {
     return new ClusterStatus(status.nodes().stream().map(node -> new ClusterStatus.Node(node.name(), node.state(), node
         .version().map(secrets::hide), node.changedSince(), node.unchanged())).toList(),
         status.settings().stream().map(secrets::hide)
             .toList(),
-        status.health().map(health -> new ClusterStatus.Health(health.at(), health.passes(), secrets.hide(health
-            .text()))),
+        status.health().map(health -> of(health, secrets)),
         status.commands(), status.briefSettings().stream().map(secrets::hide).toList());
   }
 }

@@ -303,6 +303,13 @@ public sealed interface RunEvent {
    */
   record CheckFailing(Instant at, String node, String text) implements RunEvent {}
 
+  /**
+   * How an abort or a rollback found the cluster at its end.
+   *
+   * @param versions by server; empty for one that doesn't respond
+   */
+  record Observed(Instant at, Map<String, String> versions, ClusterStatus.Health health) implements RunEvent {}
+
   /** A person or a signal asked to stop; the current statement is finished first. */
   record StopAsked(Instant at, String by) implements RunEvent {
     /** How {@code by} starts when another process has taken over the run. This one then restores nothing. */

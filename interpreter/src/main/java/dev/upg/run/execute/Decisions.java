@@ -121,7 +121,7 @@ final class Decisions {
     var matter = new FailurePolicy.Matter(diagnostic, node.flatMap(this::node),
         canSkip(statement) && !failure.isGuard(),
         node.flatMap(this::node).filter(lost -> ledger.jobs().isLost(bound.address(lost))).isPresent(),
-        ledger.resumeOptions(), ledger.state().stillSet(OpenScope::brief));
+        ledger.resumeOptions(), ledger.state().stillSet(OpenScope::brief), ledger.state().wayBack());
     var decision = askPolicy(matter, frame.node());
     var shown = Lines.oneLine(statement.span().text());
     if (decision.choice() == FailurePolicy.Choice.GIVE_UP) {

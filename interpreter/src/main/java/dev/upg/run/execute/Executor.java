@@ -94,7 +94,8 @@ final class Executor implements Interpreter {
 
   /** @see Undo#run */
   void undo(Frame top, Recording recording) {
-    new Undo(top, questions, repeatPolicy, recording.selector()).run(recording.aborting());
+    new Undo(top, questions, repeatPolicy, recording.selector())
+        .run(recording.aborting() && !recording.instructions().keepsOpen());
   }
 
   /** @see Undo#leaveHarmful */

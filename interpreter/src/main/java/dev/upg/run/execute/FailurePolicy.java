@@ -2,6 +2,7 @@ package dev.upg.run.execute;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.value.Value;
+import dev.upg.run.history.WayBack;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,7 +27,7 @@ public interface FailurePolicy {
    * @param stillSet the temporary settings that stay in place until the answer
    */
   record Matter(Diagnostic failure, Optional<Value.NodeRef> node, boolean canSkip, boolean canGiveUp,
-      String resumeOptions, List<String> stillSet) {}
+      String resumeOptions, List<String> stillSet, Optional<WayBack> wayBack) {}
 
   /** What was decided before anything failed; empty: somebody is asked. */
   default Optional<Decision> beforehand(Matter matter) {

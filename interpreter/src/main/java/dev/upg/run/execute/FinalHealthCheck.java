@@ -5,6 +5,7 @@ import dev.upg.language.value.Show;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
+import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -72,6 +74,25 @@ final class FinalHealthCheck {
         : unknown(text + " holds, but doesn't cover " + Names.of(missed));
   }
 
+  /** Reports and records each server's version, and the cluster's health. */
+  void observe(StatusProbe probe) {
+    var answer = ask(List.of(probe), true).getFirst();
+    var versions = answer.is(Entry.Moment.Kind.HEALTH_UNKNOWN) ? Map.<String, String>of() : probe.versions();
+    var ledger = run.ledger();
+    var reporter = run.reporter();
+    versions.entrySet().stream()
+        .filter(server -> run.hosts().addresses().containsKey(server.getKey()) && !server.getValue().isEmpty())
+        .forEach(server -> ledger.write(now -> new Entry.VersionSeen(now, server.getKey(), Optional.empty(),
+            Optional.of(reporter.hideSecrets(server.getValue())))));
+    if (answer.is(Entry.Moment.Kind.HEALTHY) && !versions.containsValue("")) {
+      ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.ALL_UP, ""));
+    }
+    ledger.write(now -> new Entry.Moment(now, answer.what(), reporter.hideSecrets(answer.text())));
+    var passes = Optional.of(answer.is(Entry.Moment.Kind.HEALTHY))
+        .filter(any -> !answer.is(Entry.Moment.Kind.HEALTH_UNKNOWN));
+    reporter.report(now -> new RunEvent.Observed(now, versions, new ClusterStatus.Health(now, passes, answer.text())));
+  }
+
   /** By node, the checks that no longer hold or can't be made; without those for which there was no time. */
   Map<String, String> failing(List<HealthCheck> ofNodes) {
     var answers = ask(ofNodes, false);
@@ -114,7 +135,8 @@ final class FinalHealthCheck {
   private Answer ask(HealthCheck check) {
     run.clock().atWork(1);
     try {
-      var context = Executor.readOnly(check.frame().context().program(), run.afterwards(heard()));
+      var context = Executor.readOnly(check.frame().context().program(),
+          run.afterwards(heard(), check instanceof StatusProbe));
       var finding = check.ask(check.frame().in(context).shield().unrecorded());
       return finding.problem()
           .map(why -> new Answer(Entry.Moment.Kind.UNHEALTHY, check.title() + (why.isEmpty() ? "" : ": " + why),

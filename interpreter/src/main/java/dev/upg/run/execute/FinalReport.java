@@ -42,7 +42,10 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
 
   private List<Command> commands(Code code) {
     if (!canResume()) {
-      return Command.AGAIN.with(Option.of(waitingFor, List.of()));
+      return Stream.concat(Command.AGAIN.with(Option.of(waitingFor, List.of())).stream(),
+          rollback(Command.AGAIN.text() + " with --on-failure rollback")
+              .filter(any -> code != Code.INTERRUPTED && waitingFor.isEmpty()).stream())
+          .toList();
     }
     var resume = "upg resume" + recording.resumeOptions();
     var abort = "upg abort" + recording.resumeOptions();
@@ -59,11 +62,18 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
       return new Command("restore", abort, remark)
           .with(Option.of(waitingFor, options.stream().filter(option -> !option.equals(Option.RERUN)).toList()));
     }
+    var rollback = rollback("upg rollback" + recording.resumeOptions());
     return !ledger.state().isAnyNotRestored(Place.ROOT)
-        ? Command.toContinue(resume, remark, abort, Option.of(waitingFor, options))
-        : Stream.concat(
-            Stream.of(new Command("restore", abort, "tries again to restore the settings; or restore them manually")),
-            new Command("continue", resume, remark).with(options).stream()).toList();
+        ? Command.toContinue(resume, remark, rollback, abort, Option.of(waitingFor, options))
+        : Stream
+            .of(Stream
+                .of(new Command("restore", abort, "tries again to restore the settings; or restore them manually")),
+                new Command("continue", resume, remark).with(options).stream(), rollback.stream())
+            .flatMap(some -> some).toList();
+  }
+
+  private Optional<Command> rollback(String typed) {
+    return ledger.state().wayBack().map(way -> way.command(typed));
   }
 
   private boolean canResume() {
@@ -84,7 +94,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
       int times = Collections.frequency(restored, scope);
       return times == 1 ? scope : scope + " (" + times + " times)";
     }).toList());
-    facts.put("still set", scopes.get(true));
+    facts.put("still set", Stream.concat(ledger.state().inherited().stream(), scopes.get(true).stream()).toList());
     facts.put(Scopes.NOT_PUT_BACK, scopes.get(false));
     facts.put("next", List.of(next(code, scopes.get(false).isEmpty())));
     return facts.entrySet().stream().filter(fact -> !fact.getValue().isEmpty()).map(fact -> new Note(fact.getKey(),
@@ -119,7 +129,8 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
         case UNANSWERED -> "Run " + upg("resume") + " to get the prompt again"
             + waitingFor.map(confirm -> ", or add `--approve " + confirm + "` to answer yes").orElse("") + ".";
         default -> "Fix the cause, then run " + upg("resume") + ".";
-      } + secrets;
+      } + ledger.state().wayBack().filter(way -> way.obstacle().isEmpty())
+          .map(way -> " Or run " + upg("rollback") + " to return " + way.text() + ".").orElse("") + secrets;
     }
     return first + switch (code) {
       case INTERRUPTED -> "Run the same command again to start over.";

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A check that the run has made, and that can be repeated at its end. */
-sealed interface HealthCheck {
+interface HealthCheck {
   /** Where the run made it. */
   Frame frame();
 

@@ -1,5 +1,6 @@
 package dev.upg.run.execute;
 
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Expression;
@@ -54,6 +55,8 @@ final class Retrace implements Interpreter, Effects {
   private final Map<Place, Check> checks = new HashMap<>();
   private final Map<Place, Supplier<LapsedChecks>> withs = new HashMap<>();
   private final Set<Place> followed = new HashSet<>();
+
+  private Optional<StatusProbe> status = Optional.empty();
 
   /** The {@code always} of a {@code try} that was interrupted. */
   record Always(Block block, Frame frame) {}
@@ -274,6 +277,19 @@ final class Retrace implements Interpreter, Effects {
         .or(() -> run.ledger().results().removed(request).flatMap(change -> history.answer(change.key())))
         .map(run.ledger().results()::opened)
         .flatMap(answer -> effect.value(answer, at)).orElseThrow(() -> new NotKnown(""));
+  }
+
+  /** That of the first module that the run has called and that has one. */
+  Optional<StatusProbe> status() {
+    return status;
+  }
+
+  @Override
+  public Value call(CheckedFunction function, List<Value> arguments, Expression.Call call, Frame frame,
+      Supplier<Value> body) {
+    status = status
+        .or(() -> StatusProbe.of(function.module(), function.signature().parameters(), arguments, frame.in(live)));
+    return body.get();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.upg.run.execute;
 
+import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
@@ -30,6 +31,7 @@ import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.RunKey;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Recording;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -45,7 +47,11 @@ public final class Run implements Stoppable {
   /** A check that is no older isn't asked again at the end. */
   private static final Duration JUST_NOW = Duration.ofSeconds(10);
 
+  /** How long the last observation of an abort or a rollback may take. Ctrl-C ends it. */
+  private static final Duration OBSERVATION = Duration.ofMinutes(1);
+
   private final RunServices run;
+  private final Operator operator;
   private final Program program;
   private final Cluster cluster;
   private final Recording recording;
@@ -67,7 +73,10 @@ public final class Run implements Stoppable {
   private volatile Optional<String> waitingFor = Optional.empty();
   private volatile List<Option> options = List.of();
   private Optional<InterruptedChanges> interruptedChanges = Optional.empty();
+  /** Of a run that has succeeded or was aborted. */
+  private Optional<Frame> top = Optional.empty();
   private volatile Optional<FinalHealthCheck> lastCheck = Optional.empty();
+  private Optional<RolledBackRun> rolledBack = Optional.empty();
 
   public Run(Program program, Cluster cluster, Clock clock, EventListener listener, Operator operator,
       Recording recording) {
@@ -76,13 +85,18 @@ public final class Run implements Stoppable {
 
   public Run(Program program, Cluster cluster, Clock clock, EventListener listener, Operator operator,
       Recording recording, Schedule schedule) {
+    this(program, cluster, clock, new Reporter(listener, clock), operator, recording, schedule);
+  }
+
+  private Run(Program program, Cluster cluster, Clock clock, Reporter events, Operator operator, Recording recording,
+      Schedule schedule) {
+    this.operator = operator;
     this.program = program;
     this.cluster = cluster;
     this.recording = recording;
     this.clock = clock;
     this.run = RunServices.of(new Hosts(cluster.connector(), program.bound().addresses(), program.bound().sudo(), true),
-        clock, listener,
-        recording);
+        clock, events, recording);
     this.reporter = run.reporter();
     this.ledger = run.ledger();
     this.stopping = run.stopping();
@@ -96,6 +110,11 @@ public final class Run implements Stoppable {
         operator.onFailure());
     this.context = new Context(program, run,
         new LiveEffects(run, permit::mayChange, gates::target), executor);
+  }
+
+  /** Makes this run a rollback: at its end, it closes that one. */
+  public void rollsBack(RolledBackRun earlier) {
+    rolledBack = Optional.of(earlier);
   }
 
   /** Runs to the end; failures are told as events. Never throws for what a playbook or a host does. */
@@ -132,7 +151,8 @@ public final class Run implements Stoppable {
               .orElse(List.of())));
       Discovery.complete(frame, recording.aborting()
           ? Discovery.Mode.KEEP_ONLY
-          : ledger.state().hasSent(Place.ROOT) ? Discovery.Mode.KEEP : Discovery.Mode.PROBE);
+          : ledger.state().hasSent(Place.ROOT) ? Discovery.Mode.KEEP : Discovery.Mode.PROBE).stream()
+          .filter(found -> !found.source().isEmpty()).forEach(found -> say("found on " + found.text()));
       resume(frame);
       if (!recording.aborting()) {
         frame.inner().run(program.bound().program().unit().statements());
@@ -141,6 +161,12 @@ public final class Run implements Stoppable {
       // The cluster is released after an abort, so nothing of this run may still be running there.
       interruptedChanges.filter(any -> recording.aborting()).ifPresent(InterruptedChanges::settleUnreached);
       requireComplete();
+      if (recording.instructions().keepsOpen()) {
+        return Outcome.STOPPED;
+      }
+      // A rollback that is abandoned before its first change leaves the other run as it was.
+      rolledBack.filter(any -> !recording.aborting() || ledger.state().hasSent(Place.ROOT)).ifPresent(this::close);
+      top = Optional.of(frame);
       return recording.aborting() ? Outcome.ABORTED : Outcome.SUCCEEDED;
     } catch (Failure failure) {
       waitingFor = failure.unanswered().filter(any -> isAllElseWell(failure));
@@ -159,6 +185,52 @@ public final class Run implements Stoppable {
           "The " + (recording.aborting() ? "abort" : "run") + " was stopped", program.title(), "did not finish"))));
       return recording.aborting() ? Outcome.FAILED : Outcome.STOPPED;
     }
+  }
+
+  /** Restores what the run that was rolled back still has set, under this run's lock and on its screen. */
+  private void close(RolledBackRun earlier) {
+    EventListener work = event -> {
+      if (isOfRestoring(event)) {
+        reporter.report(now -> event);
+      }
+    };
+    try {
+      earlier.close((bound, journal) -> {
+        var abort = new Run(new Program(bound, program.natives()),
+            new Cluster(cluster.connector(), cluster.permission(), cluster.practice(), Optional.empty()), clock,
+            reporter.to(work), operator, journal, Schedule.none());
+        otherSecrets.forEach(abort::mask);
+        return abort;
+      }).ifPresent(cause -> {
+        throw Failure.of(cause);
+      });
+    } catch (IOException e) {
+      throw Failure.of(Code.JOURNAL, "Can't close the run that was rolled back: " + e.getMessage(), program.title(),
+          "did not finish");
+    } catch (InterruptedException e) {
+      throw new Stopped();
+    }
+    ledger.keep(now -> new Entry.Moment(now, Entry.Moment.Kind.CLOSED, ""));
+  }
+
+  private static boolean isOfRestoring(RunEvent event) {
+    return switch (event) {
+      case RunEvent.GivenUp node -> !node.notRestored().isEmpty();
+      default -> !(event instanceof RunEvent.RunStarted || event instanceof RunEvent.RunResumed
+          || event instanceof RunEvent.RunEnded || event instanceof RunEvent.Failed || event instanceof RunEvent.Decided
+          || event instanceof RunEvent.Edited);
+    };
+  }
+
+  /** Whether it has changed nodes that its playbook's rollback can return. */
+  public boolean canRollBack() {
+    return !permit.clusterLost() && !recording.aborting()
+        && ledger.state().wayBack().filter(way -> way.obstacle().isEmpty()).isPresent();
+  }
+
+  /** Why it didn't succeed. */
+  public Optional<Diagnostic> failure() {
+    return failure;
   }
 
   private boolean isAllElseWell(Failure question) {
@@ -211,11 +283,14 @@ public final class Run implements Stoppable {
     var nodes = ledger.state().loopNodes(false);
     var done = nodes.stream().filter(NodeState::isDone).map(NodeState::name).toList();
     var begun = nodes.stream().filter(NodeState::isUnfinished).map(NodeState::name).toList();
-    reporter.report(now -> new RunEvent.RunResumed(now, recording.aborting(), done, begun));
+    reporter.report(now -> recording.instructions().keepsOpen()
+        ? new RunEvent.Drifted(now, "Before the rollback: checking interrupted commands, and restoring settings")
+        : new RunEvent.RunResumed(now, recording.aborting(), done, begun));
     if (!recording.aborting()) {
       recording.edits().forEach(text -> reporter.report(now -> new RunEvent.Drifted(now, text)));
     }
-    history.all(Entry.VersionSeen.class).forEach(seen -> reporter.report(
+    // An abort reports only the versions that it finds at its end.
+    history.all(Entry.VersionSeen.class).filter(any -> !recording.aborting()).forEach(seen -> reporter.report(
         now -> new RunEvent.VersionSeen(now, seen.node(), seen.before(), seen.after())));
     history.all(Entry.Skipped.class)
         .forEach(skip -> skip.what().ifPresent(statement -> reporter.report(now -> new RunEvent.Decided(now,
@@ -292,8 +367,13 @@ public final class Run implements Stoppable {
 
   private Outcome end(Outcome outcome, Instant start) {
     var took = clock.since(start);
-    lastCheck = cluster.lastCheck().map(limit -> new FinalHealthCheck(run, limit));
-    if (outcome == Outcome.SUCCEEDED) {
+    var observed = top
+        .filter(any -> cluster.lastCheck().isPresent() && (recording.aborting() || rolledBack.isPresent()))
+        .flatMap(this::statusProbe);
+    lastCheck = cluster.lastCheck().map(limit -> new FinalHealthCheck(run, observed.isPresent() ? OBSERVATION : limit));
+    if (observed.isPresent()) {
+      lastCheck.orElseThrow().observe(observed.get());
+    } else if (outcome == Outcome.SUCCEEDED) {
       lastCheck.ifPresent(this::reportFailingNodes);
     } else if (failure.isPresent() && !gates.isEmpty()) {
       lastCheck.ifPresent(this::checkHealth);
@@ -303,6 +383,12 @@ public final class Run implements Stoppable {
     reporter.report(now -> new RunEvent.RunEnded(now, outcome, took, status, ledger.state().status(false).nodes(),
         !ledger.state().hasSent(Place.ROOT), waitingFor));
     return outcome;
+  }
+
+  private Optional<StatusProbe> statusProbe(Frame frame) {
+    return StatusProbe.ofPlaybook(frame).or(() -> ledger.now()
+        .filter(any -> frame.module().reachableFunctions().anyMatch(function -> function.marks().has(Mark.Kind.STATUS)))
+        .flatMap(history -> new Retrace(program.bound().program().unit().statements(), frame, history).status()));
   }
 
   /** A server that dies after its own check needn't be noticed by those of the nodes behind it. */

@@ -47,6 +47,8 @@ final class Undo {
     var scopes = new LinkedHashMap<Place, Entry.ScopeEntered>();
     ledger.history().scopes().forEach(scope -> scopes.put(scope.place(), scope));
     scopes.keySet().retainAll(ledger.unreached());
+    scopes.values().removeIf(entered -> ledger.instructions().keepsOpen()
+        && ActiveScope.recorded(entered, top).filter(scope -> scope.declaration().staysOnFailure()).isPresent());
     var pending = new ArrayList<>(List.copyOf(scopes.keySet()).reversed());
     if (withAlways) {
       pending.addAll(retrace().always().keySet());

@@ -27,6 +27,7 @@ final class Fold {
   final RemainingNodes remaining = new RemainingNodes(tree);
   final Outages outages = new Outages();
   final Nodes nodes = new Nodes(outages);
+  final FormerStates former = new FormerStates();
   final Processes processes = new Processes();
   final List<ChangeAttempt> attempts = new ArrayList<>();
   /** The scopes in force, in the order of their entering. */
@@ -89,6 +90,7 @@ final class Fold {
       case Entry.GivenUp node -> givenUp.put(node.node(), node);
       case Entry.Moment moment when moment.what() == Entry.Moment.Kind.MACHINE ->
         machines.put(Machine.of(moment).node(), Machine.of(moment));
+      case Entry.Moment moment when moment.what() == Entry.Moment.Kind.ALL_UP -> outages.clear();
       case Entry.Began process -> scopes.forEach(scope -> setFailure(scope, ""));
       case Entry.Ended end when end.outcome().equals("succeeded") || end.outcome().equals("aborted") ->
         remaining.clear();
@@ -97,6 +99,7 @@ final class Fold {
     }
     nodes.apply(entry, index);
     processes.apply(entry);
+    former.apply(entry);
   }
 
   private void began(Entry.Intent intent) {

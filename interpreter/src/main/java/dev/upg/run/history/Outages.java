@@ -97,6 +97,10 @@ final class Outages {
     return outages.removeIf(outage -> outage.cause == cause && outage.subject.contains(node));
   }
 
+  void clear() {
+    outages.clear();
+  }
+
   /** A change outside of loops has no work that could end. */
   void completedOutsideLoops(ChangeAttempt change) {
     outages.removeIf(outage -> outage.cause == Cause.POSSIBLE && outage.change.key.equals(change.key));

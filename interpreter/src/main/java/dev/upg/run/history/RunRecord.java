@@ -40,12 +40,13 @@ import java.util.stream.Stream;
  * @param cause the failure that ended its last process, if the journal has it
  * @param waitingFor the {@code confirm} that its last process stopped at, if nothing else went wrong
  * @param options what else leads past its failure
+ * @param inherited for a rollback: what the run that it undoes still has set
  */
 public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> processes, State state, Instant last,
     String why, List<NodeState> nodes, List<OpenScope> scopes, List<Entry.Intent> cut, List<Entry.Skipped> skipped,
     List<GivenAnswer> answers, Optional<String> waits, boolean stopping, boolean isIncomplete, ClusterStatus status,
     List<Entry.GivenUp> givenUp, List<Entry.Edited> edited, Optional<Cause> cause, Optional<String> waitingFor,
-    List<ClusterStatus.Option> options) {
+    List<ClusterStatus.Option> options, Optional<WayBack> wayBack, List<String> inherited) {
 
   /** Before the name of a secret parameter among the facts of a run. */
   public static final String SECRET = "secret ";
@@ -97,7 +98,8 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
         processes.answers, processes.questions.stream().findFirst().filter(question -> held),
         processes.isStopping && held, isIncomplete, run.status(held), run.givenUp(), run.edited(),
         ended.flatMap(Entry.Ended::cause).filter(any -> !held),
-        ended.flatMap(Entry.Ended::waitingFor).filter(any -> !held), ended.map(Entry.Ended::options).orElse(List.of()));
+        ended.flatMap(Entry.Ended::waitingFor).filter(any -> !held), ended.map(Entry.Ended::options).orElse(List.of()),
+        run.wayBack(), run.inherited());
   }
 
   public RunSummary summary() {
@@ -112,8 +114,8 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
   }
 
   public List<String> openScopes(Function<OpenScope, String> shown) {
-    return Stream.concat(scopes.stream().map(shown), givenUp.stream().flatMap(node -> node.notRestored().stream()))
-        .toList();
+    return Stream.of(inherited.stream(), scopes.stream().map(shown),
+        givenUp.stream().flatMap(node -> node.notRestored().stream())).flatMap(some -> some).toList();
   }
 
   private static State state(Optional<Entry.Ended> ended, boolean held) {
@@ -138,7 +140,8 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
 
   /** What the operator can type to continue it or to end it. */
   public List<Command> commands() {
-    return Command.toContinue(resume(), state == State.FAILED ? Command.FIX_FIRST : "", abort(),
+    return Command.toContinue(resume(), state == State.FAILED ? Command.FIX_FIRST : "",
+        wayBack.map(way -> way.command(command("rollback"))), abort(),
         ClusterStatus.Option.of(waitingFor, options));
   }
 
@@ -161,12 +164,26 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
 
   /** What is typed to go on with it, or to end it. */
   public String resume() {
-    return "upg resume " + folder.name() + folder.storeOption() + secretOptions();
+    return command("resume");
   }
 
   /** The same to put back what is still set, and no more. */
   public String abort() {
-    return "upg abort " + folder.name() + folder.storeOption() + secretOptions();
+    return command("abort");
+  }
+
+  public String command(String name) {
+    return "upg " + name + " " + folder.name() + folder.storeOption() + secretOptions();
+  }
+
+  /** For a rollback, the run that it undoes. */
+  public Optional<String> rollsBack() {
+    return Optional.ofNullable(opened.facts().get(WayBack.ROLLS_BACK));
+  }
+
+  public boolean hasChangedNodes() {
+    return status.nodes().stream()
+        .anyMatch(node -> node.state() != ClusterStatus.State.NOT_TOUCHED && !node.unchanged());
   }
 
   /** Behind {@code resume} and {@code abort}, with a blank before; may be empty. */

@@ -257,8 +257,18 @@ public final class RunState {
 
   /** Each setting that is in force, also those that only a given-up node could have restored. */
   public List<String> stillSet(Function<OpenScope, String> shown) {
-    return Stream.concat(scopes().stream().map(scope -> scope.withFailure(shown)),
-        givenUp().stream().flatMap(node -> node.notRestored().stream()).distinct()).toList();
+    return Stream.of(inherited().stream(), scopes().stream().map(scope -> scope.withFailure(shown)),
+        givenUp().stream().flatMap(node -> node.notRestored().stream()).distinct()).flatMap(some -> some).toList();
+  }
+
+  /** For a rollback: what the run that it undoes still has set. */
+  public synchronized List<String> inherited() {
+    return List.copyOf(fold.former.inherited);
+  }
+
+  /** Empty if the playbook names no rollback, or the run has changed no node. */
+  public synchronized Optional<WayBack> wayBack() {
+    return fold.former.wayBack(nodes(false), fold.attempts);
   }
 
   public synchronized ClusterStatus status(boolean isRunning) {

@@ -44,7 +44,7 @@ public sealed interface Entry {
   /**
    * A process begins to work on the run.
    *
-   * @param how {@code run}, {@code resume} or {@code abort}
+   * @param how {@code run}, {@code resume}, {@code abort}, or {@code rollback} if it restores settings for one
    */
   record Began(Instant at, String how, String user, String host, long pid) implements Entry {}
 
@@ -291,6 +291,10 @@ public sealed interface Entry {
       HEALTHY, UNHEALTHY, HEALTH_UNKNOWN,
       /** A node, and the machine that got its changes. */
       MACHINE,
+      /** At the end, the cluster was healthy and every server responded. */
+      ALL_UP,
+      /** A rollback has closed the run that it undoes. */
+      CLOSED,
       /** What the library remembers of a server. */
       NOTED,
       /** The options of a maintenance window, and the time that a node took. */

@@ -38,6 +38,11 @@ public interface RunStore extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** The same store, for the cluster of one of its runs. Closing either closes both. */
+  default RunStore ofCluster(RunFiles run) throws IOException {
+    return this;
+  }
+
   @Override
   default void close() {}
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The lock that this process holds on a cluster: on more than half of the nodes that keep it, so that nobody else does. */
@@ -38,6 +39,8 @@ public final class ClusterLock implements AutoCloseable {
   private final Clock clock;
   /** Of the nodes that this run changes. */
   private final Map<LockNode, NodeLock> changed = new ConcurrentHashMap<>();
+  /** Whom each file was taken from. */
+  private final Map<LockFile, LockFailure.Held> former = new LinkedHashMap<>();
   /** When a renewal began that most nodes took. */
   private Instant renewed;
   private Optional<String> loss = Optional.empty();
@@ -76,34 +79,26 @@ public final class ClusterLock implements AutoCloseable {
       Consumer<String> lost) throws LockFailure, InterruptedException {
     nodes.forEach(node -> node.host().approach());
     var lock = new ClusterLock(nodes, me, isLeased, claim, clock);
-    var former = new LinkedHashMap<LockFile, LockFailure.Held>();
     try {
-      lock.takeAll(former);
+      lock.takeAll();
       var runs = new LinkedHashMap<String, LockFailure.Held>();
-      former.values().forEach(held -> runs.putIfAbsent(held.holder().run(), held));
+      lock.former.values().forEach(held -> runs.putIfAbsent(held.holder().run(), held));
       runs.values().forEach(claim.taken());
-      var working = former.values().stream().filter(claim.works()).findFirst();
+      var working = lock.former.values().stream().filter(claim.works()).findFirst();
       if (working.isPresent()) {
         claim.waiting().accept(working.get().holder());
         clock.sleep(NOTICE);
       }
     } catch (LockFailure | InterruptedException e) {
       // Who doesn't get all of it took nothing from anybody.
-      lock.end(file -> {
-        if (former.containsKey(file)) {
-          file.takeFrom(me.get().owner(), former.get(file).holder());
-        } else {
-          file.release(me.get());
-        }
-      });
+      lock.giveBack(held -> true, Optional.empty());
       throw e;
     }
     lock.renewal = Optional.of(Thread.ofVirtual().name("upg-lock").start(() -> lock.renewAgainAndAgain(lost)));
     return lock;
   }
 
-  /** @param former is filled with whom it was taken from */
-  private void takeAll(Map<LockFile, LockFailure.Held> former) throws LockFailure, InterruptedException {
+  private void takeAll() throws LockFailure, InterruptedException {
     var reasons = new LinkedHashMap<String, String>();
     var unreached = new LinkedHashMap<String, HostFailure>();
     Optional<LockFailure.Unreadable> unreadable = Optional.empty();
@@ -292,6 +287,25 @@ public final class ClusterLock implements AutoCloseable {
   /** Ends with the lock left where it is: it tells the others of a run that ended half-way. */
   public void leave(String leftBehind) {
     end(file -> file.hold(me.get().stoppedWith(leftBehind)));
+  }
+
+  /**
+   * Ends with each lock as it was before it was taken.
+   *
+   * @param isNeeded whether its holder still has a use for it
+   * @param earlier whom an earlier process of this run took it from, if that process died
+   */
+  public void giveBack(Predicate<LockFailure.Held> isNeeded, Optional<Holder> earlier) {
+    end(file -> {
+      var holder = former.isEmpty()
+          ? earlier
+          : Optional.ofNullable(former.get(file)).filter(isNeeded).map(LockFailure.Held::holder);
+      if (holder.isPresent()) {
+        file.takeFrom(me.get().owner(), holder.get());
+      } else {
+        file.release(me.get());
+      }
+    });
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.upg.run.lock;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -66,7 +67,7 @@ public record Holder(String run, String user, String host, long pid, String sinc
   }
 
   /** One {@code name=value} a line. */
-  String text() {
+  public String text() {
     var fields = new LinkedHashMap<String, String>();
     fields.put("run", owner());
     fields.put("user", user);
@@ -85,7 +86,15 @@ public record Holder(String run, String user, String host, long pid, String sinc
     return text.toString();
   }
 
-  static Holder of(Map<String, String> fields) {
+  /** The fields in these lines, as {@link #text} writes them. */
+  public static Map<String, String> fields(List<String> lines) {
+    var fields = new LinkedHashMap<String, String>();
+    lines.stream().map(line -> line.split("=", 2)).filter(field -> field.length == 2)
+        .forEach(field -> fields.put(field[0], field[1]));
+    return fields;
+  }
+
+  public static Holder of(Map<String, String> fields) {
     var owner = fields.getOrDefault("run", "?");
     var fenced = FENCED.matcher(owner);
     return new Holder(fenced.matches() ? fenced.group(1) : owner, fields.getOrDefault("user", "?"),

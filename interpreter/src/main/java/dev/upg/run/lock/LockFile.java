@@ -6,7 +6,6 @@ import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.NodeScript;
 import dev.upg.machines.host.OutputListener;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,13 +121,7 @@ final class LockFile {
 
   /** @param lines a word, the node's time, and the file */
   private LockFailure found(List<String> lines) {
-    var fields = new LinkedHashMap<String, String>();
-    for (var line : lines.subList(Math.min(2, lines.size()), lines.size())) {
-      int equals = line.indexOf('=');
-      if (equals > 0) {
-        fields.put(line.substring(0, equals), line.substring(equals + 1));
-      }
-    }
+    var fields = Holder.fields(lines.subList(Math.min(2, lines.size()), lines.size()));
     return fields.getOrDefault("run", "").isEmpty()
         ? new LockFailure.Unreadable(node.name(), lines.size() > 2 ? lines.get(2) : "")
         : new LockFailure.Held(node.name(), Holder.of(fields), idle(lines, fields));

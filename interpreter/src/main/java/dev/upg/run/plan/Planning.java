@@ -2,7 +2,6 @@ package dev.upg.run.plan;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
-import dev.upg.language.diagnostic.Names;
 import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.machines.host.Connector;
@@ -50,8 +49,8 @@ public final class Planning implements Stoppable {
     Optional<Diagnostic> failure = Optional.empty();
     try {
       var top = Globals.firstFrame(Planner.context(program, run, foresight));
-      Discovery.complete(top, Discovery.Mode.PROBE).forEach((nodes, values) -> foresight.tell(new PlanItem.Remark(
-          PlanItem.Remark.Kind.FOUND, run.reporter().hideSecrets(Names.of(nodes) + ": " + String.join(" ", values)),
+      Discovery.complete(top, Discovery.Mode.PROBE).forEach(found -> foresight.tell(new PlanItem.Remark(
+          PlanItem.Remark.Kind.FOUND, run.reporter().hideSecrets(found.text()),
           Optional.empty())));
       top.run(program.bound().program().unit().statements());
     } catch (Failure failed) {

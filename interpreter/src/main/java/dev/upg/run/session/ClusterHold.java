@@ -21,19 +21,22 @@ import java.util.function.Supplier;
 /** The cluster's lock, from the beginning to the end of a run; a playbook without nodes needs none, nor does a read-only one. */
 final class ClusterHold implements Permission {
   private final Optional<ClusterLock> lock;
+  private final BorrowedLock borrowed;
   private final LockNodes nodes;
   private final RunStore store;
   private final Optional<StoreFencing> fencing;
 
-  private ClusterHold(Optional<ClusterLock> lock, LockNodes nodes, RunStore store, Optional<StoreFencing> fencing) {
+  private ClusterHold(Optional<ClusterLock> lock, BorrowedLock borrowed, LockNodes nodes, RunStore store,
+      Optional<StoreFencing> fencing) {
+    this.borrowed = borrowed;
     this.lock = lock;
     this.nodes = nodes;
     this.store = store;
     this.fencing = fencing;
   }
 
-  static ClusterHold none(LockNodes nodes, RunStore store) {
-    return new ClusterHold(Optional.empty(), nodes, store, Optional.empty());
+  static ClusterHold none(BorrowedLock borrowed, LockNodes nodes, RunStore store) {
+    return new ClusterHold(Optional.empty(), borrowed, nodes, store, Optional.empty());
   }
 
   /**
@@ -42,17 +45,18 @@ final class ClusterHold implements Permission {
    * @param doing what the run is at, asked again and again
    * @param lost is told once when somebody took the lock away
    */
-  static ClusterHold take(LockNodes nodes, Holder me, RunStatus doing, Claim claim, Consumer<String> lost,
+  static ClusterHold take(BorrowedLock borrowed, LockNodes nodes, Holder me, RunStatus doing, Claim claim,
+      Consumer<String> lost,
       RunStore store, Optional<StoreFencing> fencing)
       throws LockFailure, InterruptedException {
     var keepers = nodes.ofCluster();
     if (keepers.isEmpty()) {
-      return new ClusterHold(Optional.empty(), nodes, store, fencing);
+      return new ClusterHold(Optional.empty(), borrowed, nodes, store, fencing);
     }
     Supplier<Holder> holder = () -> me.at(doing.text());
     return new ClusterHold(Optional.of(fencing.isPresent()
         ? fencing.get().lock(holder, claim, lost)
-        : ClusterLock.take(keepers, holder, claim, Clock.system(), lost)), nodes, store, fencing);
+        : ClusterLock.take(keepers, holder, claim, Clock.system(), lost)), borrowed, nodes, store, fencing);
   }
 
   static Holder holder(String title, RunJournal journal, Instant now) {
@@ -63,10 +67,13 @@ final class ClusterHold implements Permission {
 
   @Override
   public Optional<String> refusal() throws InterruptedException {
-    if (lock.isEmpty()) {
-      return Optional.empty();
+    var refusal = lock.isEmpty()
+        ? Optional.<String>empty()
+        : fencing.isPresent() ? fencing.get().refusal(lock.get()) : lock.get().refusal();
+    if (refusal.isEmpty()) {
+      borrowed.own();
     }
-    return fencing.isPresent() ? fencing.get().refusal(lock.get()) : lock.get().refusal();
+    return refusal;
   }
 
   @Override
@@ -89,7 +96,7 @@ final class ClusterHold implements Permission {
 
   /** Ends before anything was changed. Where another run has changed the nodes that keep the lock, this one had lost it before. */
   void endUnused(RunRecord record, Set<String> changedByOthers) {
-    lock.ifPresent(held -> {
+    lock.filter(held -> !borrowed.giveBack(held)).ifPresent(held -> {
       if ((record.isHalfDone() || fencing.flatMap(StoreFencing::missingEntries).isPresent())
           && !nodes.keepsOneOf(changedByOthers)) {
         held.leave(RunStatus.leftOnNodes(record));
@@ -106,8 +113,8 @@ final class ClusterHold implements Permission {
    */
   void end(RunRecord record, Set<String> changed, Consumer<String> warn) {
     boolean isStored = fencing.map(StoreFencing::finish).orElse(true);
-    lock.ifPresent(held -> {
-      if (record.isHalfDone()) {
+    lock.filter(held -> !borrowed.giveBack(held)).ifPresent(held -> {
+      if (record.isHalfDone() || (record.state().canGoOn() && !record.inherited().isEmpty())) {
         held.leave(RunStatus.leftOnNodes(record));
       } else if (!isStored) {
         held.leave("the end of its journal is not in the store yet");

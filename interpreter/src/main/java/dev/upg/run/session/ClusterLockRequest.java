@@ -10,6 +10,7 @@ import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,15 +19,17 @@ import java.util.Set;
 /** Asks for the cluster, and tells whoever doesn't get it. */
 final class ClusterLockRequest {
   private final FrontEnd front;
+  private final BorrowedLock borrowed;
   private final LockNodes nodes;
   private final Holder me;
   private final RunStatus doing;
   private final RunStore store;
   private final Optional<StoreFencing> fencing;
 
-  ClusterLockRequest(FrontEnd front, LockNodes nodes, Holder me, RunStatus doing, RunStore store,
+  ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes, Holder me, RunStatus doing, RunStore store,
       Optional<StoreFencing> fencing) {
     this.front = front;
+    this.borrowed = borrowed;
     this.nodes = nodes;
     this.me = me;
     this.doing = doing;
@@ -54,7 +57,7 @@ final class ClusterLockRequest {
   ClusterHold enterWithoutLock() throws Refused, InterruptedException {
     try {
       ClusterLock.requireOneReachable(nodes.ofCluster());
-      return ClusterHold.none(nodes, store);
+      return ClusterHold.none(borrowed, nodes, store);
     } catch (LockFailure.Unknown unknown) {
       front.show(HeldCluster.told(unknown));
       throw new Refused(RunResult.REFUSED);
@@ -66,11 +69,13 @@ final class ClusterLockRequest {
    *
    * @param takeOver the runs that the cluster may be taken from
    * @param halfDone the runs of this folder that left some of it half done
+   * @param rolledBack the run whose lock and settings pass to this one
    */
-  ClusterHold enter(List<String> takeOver, List<RunRecord> halfDone, Instant now)
+  ClusterHold enter(List<String> takeOver, List<RunRecord> halfDone, Optional<String> rolledBack, Instant now)
       throws Refused, InterruptedException {
-    var named = Set.copyOf(takeOver);
-    var idle = new LinkedHashSet<String>();
+    var named = new HashSet<>(takeOver);
+    rolledBack.ifPresent(named::add);
+    var idle = new LinkedHashSet<>(borrowed.lenders());
     for (var record : halfDone) {
       if (!named.contains(record.folder().name())) {
         front.show(List.of(HeldCluster.told(record, now, ZoneId.systemDefault())));
@@ -80,10 +85,12 @@ final class ClusterLockRequest {
         idle.add(record.folder().name());
       }
     }
-    var told = new LinkedHashSet<String>();
+    var told = new LinkedHashSet<>(rolledBack.stream().toList());
     var hold = lock(named, idle, told);
     for (var record : halfDone) {
-      TakenOver.say(record.folder(), me, now);
+      if (!borrowed.lenders().contains(record.folder().name())) {
+        borrowed.from(LeftoverSettings.holder(record));
+      }
       if (told.add(record.folder().name())) {
         LeftoverSettings.told(record).ifPresent(front::hint);
       }
@@ -98,16 +105,16 @@ final class ClusterLockRequest {
   private ClusterHold lock(Set<String> named, Set<String> idle, Set<String> told)
       throws Refused, InterruptedException {
     try {
-      return ClusterHold.take(nodes, me, doing,
-          new Claim(named, idle, held -> LockHolderState.isOver(held, store)
+      return ClusterHold.take(borrowed, nodes, me, doing,
+          new Claim(named, idle, held -> LockHolderState.isOver(held.holder(), store)
               || (nodes.isOrphaned(held) && LockHolderState.of(held, store) != LockHolderState.WORKING),
               held -> LockHolderState.of(held, store) == LockHolderState.WORKING,
               held -> {
-                told.add(held.holder().run());
-                LeftoverSettings.told(held, store).ifPresent(front::hint);
-                if (held.holder().isInStore() && !LockHolderState.isOver(held, store)) {
-                  LockHolderState.here(held.holder(), store)
-                      .ifPresent(run -> TakenOver.say(run, me, Instant.parse(me.since())));
+                if (told.add(held.holder().run())) {
+                  LeftoverSettings.told(held, store).ifPresent(front::hint);
+                }
+                if (!LockHolderState.isOver(held.holder(), store) && !nodes.isOrphaned(held)) {
+                  borrowed.from(held.holder());
                 }
               }, living -> front.hint("Waiting 30s for run " + living.run() + " (" + living.user() + "@"
                   + living.host() + ") to notice the takeover…")),

@@ -16,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -49,14 +48,22 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
     record().givenUp().forEach(recorded -> all.remove(recorded.node()));
     all.putAll(givenUp);
     return new Continuation(folder, contents,
-        new Instructions(aborting(), instructions.rerun(), edited, !acceptChanges, all), acceptChanges, revisions,
-        record);
+        new Instructions(aborting(), instructions.rerun(), edited, !acceptChanges, all, instructions.keepsOpen()),
+        acceptChanges, revisions, record);
+  }
+
+  /** To restore what a failure would have restored, before a rollback. */
+  public Continuation restoring() {
+    return new Continuation(folder, contents,
+        new Instructions(true, false, Entry.Edited.Choice.DEFAULT, false, instructions.givenUp(), true),
+        acceptChanges, revisions, record);
   }
 
   /** The same, as the run is now. */
-  Continuation readAgain() throws IOException {
-    return of(folder, aborting(), acceptChanges, instructions.rerun()).deciding(instructions.edited(),
+  public Continuation readAgain() throws IOException {
+    var now = of(folder, aborting(), acceptChanges, instructions.rerun()).deciding(instructions.edited(),
         instructions.givenUp());
+    return instructions.keepsOpen() ? now.restoring() : now;
   }
 
   public boolean aborting() {
@@ -65,8 +72,14 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
 
   /** The nodes that are given up, now or earlier. */
   public Set<String> givenUp() {
-    return Stream.concat(instructions.givenUp().keySet().stream(), record().givenUp().stream().map(Entry.GivenUp::node))
-        .collect(Collectors.toSet());
+    return allGivenUp().keySet();
+  }
+
+  /** The same with the reasons. */
+  public Map<String, String> allGivenUp() {
+    var reasons = new LinkedHashMap<>(instructions.givenUp());
+    record().givenUp().forEach(node -> reasons.putIfAbsent(node.node(), node.reason()));
+    return reasons;
   }
 
   /** The names of all nodes that the run has had. */
@@ -99,7 +112,7 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
   }
 
   String how() {
-    return aborting() ? "abort" : "resume";
+    return instructions.keepsOpen() ? "rollback" : aborting() ? "abort" : "resume";
   }
 
   /** What the run is of: as it began, or as a person accepted last. */

@@ -129,6 +129,54 @@ public final class EarlierRuns {
     }
   }
 
+  private void requireOneCluster(Optional<String> name) throws Unavailable {
+    if (name.isEmpty() && store.isShared() && store.cluster().isEmpty()) {
+      throw new Unavailable(
+          "A store can hold the runs of many clusters: name the run, or pass `--cluster NAME`.\nupg: `upg runs"
+              + store.option() + "` lists them.");
+    }
+  }
+
+  /**
+   * The run to roll back: by default the latest that has changed a node. A rollback stands for the run that it undoes.
+   *
+   * @throws HeldJournal when another process works on it
+   */
+  public Continuation toRollBack(Optional<String> name, boolean acceptChanges) throws IOException, Unavailable {
+    requireOneCluster(name);
+    var found = find(name.isPresent() ? name : lastChange());
+    var run = found.folder().name();
+    var record = found.record()
+        .orElseThrow(() -> new Unavailable("Run " + run + " can't be rolled back: " + found.damage()));
+    if (record.state() == RunRecord.State.RUNNING) {
+      throw found.folder().held();
+    }
+    if (record.opened().facts().containsKey("practice")) {
+      throw new Unavailable("Run " + run + " can't be rolled back: its practice cluster no longer exists; "
+          + "start a new run with `--on-failure rollback`");
+    }
+    if (record.rollsBack().isEmpty()) {
+      return Continuation.of(found.folder(), true, acceptChanges, false);
+    }
+    if (record.state().canGoOn() && record.hasChangedNodes()) {
+      throw new Unavailable("Run " + run + " is an unfinished rollback of run " + record.rollsBack().get()
+          + "; continue it with `" + record.resume() + "`, or end it with `" + record.abort() + "` and try again");
+    }
+    return toRollBack(record.rollsBack(), acceptChanges);
+  }
+
+  /** A run that can't be read, or whose end is unknown, may have changed a node too. */
+  private Optional<String> lastChange() throws IOException {
+    for (var run : store.list("")) {
+      if (!run.isReadOnly() && read(run).record().map(record -> !record.opened().facts().containsKey("practice")
+          && (record.hasChangedNodes() || record.isEndUnknown() || record.state() == RunRecord.State.RUNNING))
+          .orElse(true)) {
+        return Optional.of(run.name());
+      }
+    }
+    return Optional.empty();
+  }
+
   /**
    * What it takes to go on with a run.
    *
@@ -137,11 +185,7 @@ public final class EarlierRuns {
    */
   public Continuation continuation(Optional<String> name, boolean aborting, boolean acceptChanges, boolean rerun)
       throws IOException, Unavailable {
-    if (name.isEmpty() && store.isShared() && store.cluster().isEmpty()) {
-      throw new Unavailable(
-          "A store can hold the runs of many clusters: name the run, or pass `--cluster NAME`.\nupg: `upg runs"
-              + store.option() + "` lists them.");
-    }
+    requireOneCluster(name);
     var found = find(name);
     var run = found.folder().name();
     if (found.folder().isReadOnly()) {

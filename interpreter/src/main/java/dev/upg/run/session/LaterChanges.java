@@ -26,8 +26,8 @@ final class LaterChanges {
   private LaterChanges() {}
 
   /** @param last by the name of a node, the run that changed it last */
-  static Map<String, LockFailure.Held> of(Map<String, LockFailure.Held> last, RunRecord record, Instant now) {
-    var since = record.processes().isEmpty() ? record.opened().at() : record.processes().getLast().at();
+  static Map<String, LockFailure.Held> of(Map<String, LockFailure.Held> last, RunRecord record, Instant since,
+      Instant now) {
     var later = new LinkedHashMap<>(last);
     later.values().removeIf(change -> change.holder().run().equals(record.folder().name()) || !isLater(change, since,
         now));

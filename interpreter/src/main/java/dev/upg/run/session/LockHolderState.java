@@ -38,11 +38,10 @@ enum LockHolderState {
    * done all, and so has one whose node was down when it gave its lock back. Nobody can go on with such a run, or has to.
    * A run that a person took the cluster from only has nodes left that the other run didn't change.
    */
-  static boolean isOver(LockFailure.Held held, RunStore store) {
-    var state = of(held, store);
-    var folder = here(held.holder(), store).filter(run -> state == DIED || state == STOPPED);
+  static boolean isOver(Holder holder, RunStore store) {
+    var folder = here(holder, store);
     try {
-      if (folder.isEmpty()) {
+      if (folder.isEmpty() || (!holder.stopped() && folder.get().isHeld())) {
         return false;
       }
       if (TakenOver.isSaid(folder.get())) {

@@ -133,7 +133,12 @@ public final class RunIdentity {
 
   /** The address that a node had when the run with this identity began. */
   static Optional<String> address(Map<String, String> identity, String node) {
-    return Optional.ofNullable(identity.get(NODE + node)).map(shown -> shown.substring(0, shown.indexOf(" {")));
+    return node(identity, node).map(shown -> shown.substring(0, shown.indexOf(" {")));
+  }
+
+  /** The same with its variables. */
+  static Optional<String> node(Map<String, String> identity, String node) {
+    return Optional.ofNullable(identity.get(NODE + node));
   }
 
   /** As the inventory says them. */

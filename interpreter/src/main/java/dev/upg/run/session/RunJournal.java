@@ -29,7 +29,7 @@ import java.util.function.Function;
 /**
  * The journal that this process writes, of a new run or of one that it goes on with.
  *
- * @param how {@code run}, {@code resume} or {@code abort}
+ * @param how see {@link Entry.Began}
  * @param accepted what a person accepted for this process
  */
 record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String how,
@@ -42,6 +42,7 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
         : request.store().create(now);
     new Sources(RunIdentity.files(bound)).write(folder, 0);
     var facts = new LinkedHashMap<>(request.facts());
+    request.rollsBack().map(RolledBack::facts).ifPresent(facts::putAll);
     GroupLoops.of(bound.program()).forEach((place, group) -> facts.put(RemainingNodes.FACT + place, group));
     if (request.store().isShared()) {
       facts.put(RunRecord.CLUSTER, request.store().cluster().orElseGet(() -> describeCluster(bound)));
@@ -55,7 +56,8 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
         RunIdentity.of(bound), facts, secrets));
     return new RunJournal(folder, file,
         new Recording(writer.apply(file), History.none(), request.isReadOnly() ? "" : folder.name() + "-1",
-            new Instructions(false, false, Entry.Edited.Choice.DEFAULT, false, RunRequest.givenUp(request.facts())),
+            new Instructions(false, false, Entry.Edited.Choice.DEFAULT, false, RunRequest.givenUp(request.facts()),
+                false),
             List.of(),
             selector(folder), secretOptions(folder, file)),
         "run", Optional.empty());

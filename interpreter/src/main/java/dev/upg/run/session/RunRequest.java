@@ -21,17 +21,27 @@ import java.util.Set;
  * @param continuation the run that is resumed or aborted; empty for a new one
  * @param plan the saved plan that the run must match
  * @param store where the run is kept; the caller closes it
+ * @param rollsBack the run that this one undoes
  */
 public record RunRequest(Bound bound, Path directory, Path playbook, List<Path> inventories, Map<String, String> facts,
     Optional<String> practice, Optional<String> lockFolder, List<String> takeOver, Optional<Continuation> continuation,
-    Optional<PlanFile> plan, RunStore store) {
+    Optional<PlanFile> plan, RunStore store, Optional<RolledBack> rollsBack) {
   /** The fact of a run that takes no lock and is never resumed. Its playbook must be read-only, and its store the directory. */
   public static final String READ_ONLY = "read-only";
 
   /** Begins the fact of a node that is dead from the start. Its value is the reason. */
   public static final String GIVEN_UP = "given-up ";
 
-  /** For a run that is kept in {@code directory}. */
+  /** For a run that undoes no other. */
+  public RunRequest(Bound bound, Path directory, Path playbook, List<Path> inventories, Map<String, String> facts,
+      Optional<String> practice, Optional<String> lockFolder, List<String> takeOver,
+      Optional<Continuation> continuation,
+      Optional<PlanFile> plan, RunStore store) {
+    this(bound, directory, playbook, inventories, facts, practice, lockFolder, takeOver, continuation, plan, store,
+        Optional.empty());
+  }
+
+  /** The same, kept in {@code directory}. */
   public RunRequest(Bound bound, Path directory, Path playbook, List<Path> inventories, Map<String, String> facts,
       Optional<String> practice, Optional<String> lockFolder, List<String> takeOver,
       Optional<Continuation> continuation,
@@ -54,6 +64,16 @@ public record RunRequest(Bound bound, Path directory, Path playbook, List<Path> 
   /** The nodes that are given up, now or earlier. */
   Set<String> givenUp() {
     return continuation.map(Continuation::givenUp).orElseGet(() -> givenUp(facts).keySet());
+  }
+
+  /**
+   * Where a server that is down may be on record. A practice cluster has no past.
+   *
+   * @param own this run's name, once it has one
+   */
+  EarlierNotes earlierNotes(Optional<String> own) {
+    return new EarlierNotes(bound, practice.isPresent() ? List.of() : List.of(store, new FolderStore(directory)), own,
+        rollsBack.map(earlier -> earlier.run().folder()));
   }
 
   boolean isReadOnly() {

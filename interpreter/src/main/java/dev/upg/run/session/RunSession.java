@@ -82,6 +82,7 @@ public final class RunSession {
           "Undo the changes, or continue anyway with `--accept-changes`.")) {
         return RunResult.REFUSED;
       }
+      requireSameRun();
       // This comes before the journal is opened: reading that one would release its file lock.
       var halfDone = halfDone();
       try (var journal = journal(); var connector = connect.get()) {
@@ -102,6 +103,15 @@ public final class RunSession {
       front.error("Can't write the run's journal and log in `" + request.directory().resolve(".upg").toAbsolutePath()
           + "`: " + FileErrors.reason(e) + "\nupg: Run upg from a writable directory.");
       return RunResult.REFUSED;
+    }
+  }
+
+  /** A rollback is made for the nodes that its run had changed when it was planned. */
+  private void requireSameRun() throws IOException {
+    var undone = request.rollsBack().map(RolledBack::run);
+    if (undone.isPresent() && (undone.get().folder().isHeld()
+        || undone.get().folder().contents().entries().size() != undone.get().contents().entries().size())) {
+      throw undone.get().folder().held();
     }
   }
 
@@ -150,8 +160,11 @@ public final class RunSession {
       if (resumesStored && !isSameCluster(fencing.get(), journal.record())) {
         return RunResult.REFUSED;
       }
-      var lock = new ClusterLockRequest(front, nodes, me, status, request.store(), fencing);
-      hold = request.isReadOnly() ? lock.enterWithoutLock() : lock.enter(request.takeOver(), halfDone, clock.now());
+      var lock = new ClusterLockRequest(front, new BorrowedLock(journal.folder(), me, request.store()), nodes, me,
+          status, request.store(), fencing);
+      hold = request.isReadOnly()
+          ? lock.enterWithoutLock()
+          : lock.enter(request.takeOver(), halfDone, request.rollsBack().map(RolledBack::name), clock.now());
       if (resumesStored) {
         var recovered = recover(journal, fencing.get(), hold);
         if (recovered.isEmpty()) {
@@ -238,13 +251,15 @@ public final class RunSession {
     if (!ordered.groups().equals(bound.groups())) {
       front.hint("The run keeps the order of nodes that it started with.");
     }
-    var run = new Run(new Program(ordered, natives), cluster, clock, event -> {
-      if (event instanceof RunEvent.RunEnded) {
-        fencing.ifPresent(StoreFencing::detach);
-      }
-      status.on(event);
-      observer.on(event);
-    }, observer.operator(), journal.recording(), schedule(journal.recording().history().all(Entry.class).toList()));
+    var run = new Run(new Program(ordered, natives).after(request.earlierNotes(Optional.of(journal.folder().name()))),
+        cluster, clock, event -> {
+          if (event instanceof RunEvent.RunEnded) {
+            fencing.ifPresent(StoreFencing::detach);
+          }
+          status.on(event);
+          observer.on(event);
+        }, observer.operator(), journal.recording(), schedule(journal.recording().history().all(Entry.class).toList()));
+    request.rollsBack().ifPresent(undone -> run.rollsBack(abort -> undone.close(abort, clock, ambiguous)));
     if (!front.attach(run)) {
       return RunResult.STOPPED;
     }
@@ -252,6 +267,10 @@ public final class RunSession {
     var outcome = observer.execute(run);
     try {
       journal.recording().journal().keep(run.ended(outcome));
+      if (outcome == RunEvent.Outcome.SUCCEEDED && request.rollsBack().isPresent()) {
+        request.rollsBack().get().returned(journal.folder().name(), bound.limit().orElse(bound.addresses().keySet()),
+            request.store());
+      }
     } catch (IOException e) {
       front.error("Can't write the run's result to its journal: " + FileErrors.reason(e)
           + (e instanceof StoreException
@@ -270,7 +289,8 @@ public final class RunSession {
   /** @return why the run can't do now what was planned; empty when it can */
   private Optional<String> planAgain(PlanFile plan) {
     try (var connector = connect.get()) {
-      var planning = new Planning(new Program(bound, natives), connector, clock, event -> {});
+      var planning = new Planning(new Program(bound, natives).after(request.earlierNotes(Optional.empty())), connector,
+          clock, event -> {});
       RunRequest.givenUp(request.facts()).forEach(planning::giveUp);
       front.credentials().forEach(planning::mask);
       request.store().secrets().forEach(planning::mask);
@@ -313,17 +333,25 @@ public final class RunSession {
   /** Of files whose changes are accepted, the run itself tells each changed statement. */
   private List<String> differences() {
     return continuation.map(going -> going.differences(bound).stream().filter(line -> !going.acceptChanges() || !line
-        .startsWith(RunIdentity.FILE)).toList()).orElse(List.of());
+        .startsWith(RunIdentity.FILE)).toList())
+        .or(() -> request.rollsBack().map(undone -> undone.run().differences(undone.bound()))).orElse(List.of());
   }
 
-  /** What other runs did to the nodes of a run that is continued; an abort that has nothing to restore can't undo it. */
+  /** What other runs did to the nodes of a run that is continued or rolled back; an abort that has nothing to restore can't undo it. */
   private boolean isStillWanted(ClusterHold hold, RunJournal journal) throws IOException, InterruptedException {
-    var record = journal.record();
-    if (continuation.isEmpty() || continuation.get().aborting() && record.scopes().isEmpty() && record.cut()
-        .isEmpty()) {
+    var own = journal.record();
+    var undone = request.rollsBack().filter(any -> continuation.isEmpty());
+    if (continuation
+        .map(run -> run.aborting() && own.scopes().isEmpty() && own.inherited().isEmpty() && own.cut().isEmpty())
+        .orElse(undone.isEmpty())) {
       return true;
     }
-    var later = LaterChanges.of(hold.lastChanges(), record, clock.now());
+    var record = undone.map(earlier -> earlier.run().record()).orElse(own);
+    var later = LaterChanges.of(hold.lastChanges(), record,
+        undone.isPresent() || record.processes().isEmpty() ? record.opened().at() : record.processes().getLast().at(),
+        clock.now());
+    undone.ifPresent(
+        earlier -> later.values().removeIf(change -> earlier.isRolledBackBy(change.holder(), request.store())));
     boolean isWanted = false;
     try {
       isWanted = isApproved("Other runs changed this cluster after run " + record.folder().name()
@@ -333,7 +361,7 @@ public final class RunSession {
               + "`, then continue anyway with `--accept-changes`.");
     } finally {
       if (!isWanted) {
-        hold.endUnused(record, later.keySet());
+        hold.endUnused(own, later.keySet());
       }
     }
     return isWanted;
@@ -350,7 +378,8 @@ public final class RunSession {
       return true;
     }
     var told = title + ":\n  " + String.join("\n  ", changes);
-    if (continuation.filter(Continuation::acceptChanges).isPresent()) {
+    if (continuation.or(() -> request.rollsBack().map(RolledBack::run)).filter(Continuation::acceptChanges)
+        .isPresent()) {
       front.hint(told);
       return true;
     }

@@ -11,10 +11,11 @@ import java.util.Map;
  * @param edited what becomes of completed commands that are different now
   * @param asksAboutEdits whether an operator at a terminal is asked, unless {@code edited} says it
  * @param givenUp the reason for each node that is dead for good
+ * @param keepsOpen with {@code aborting}: restore only what a failure would have restored, and leave the run resumable
  */
 public record Instructions(boolean aborting, boolean rerun, Entry.Edited.Choice edited, boolean asksAboutEdits,
-    Map<String, String> givenUp) {
+    Map<String, String> givenUp, boolean keepsOpen) {
   public static Instructions of(boolean aborting, boolean rerun) {
-    return new Instructions(aborting, rerun, Entry.Edited.Choice.DEFAULT, false, Map.of());
+    return new Instructions(aborting, rerun, Entry.Edited.Choice.DEFAULT, false, Map.of(), false);
   }
 }

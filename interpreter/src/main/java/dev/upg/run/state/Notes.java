@@ -21,10 +21,16 @@ public final class Notes {
 
   /** Reads an entry of an earlier process. */
   void inherit(Entry entry) {
-    if (entry instanceof Entry.Moment moment && moment.what() == Entry.Moment.Kind.NOTED) {
-      int end = moment.text().lastIndexOf('\n');
-      notes.put(moment.text().substring(0, Math.max(0, end)), new Note(moment.text().substring(end + 1), true));
+    of(entry).ifPresent(note -> notes.put(note.getKey(), new Note(note.getValue(), true)));
+  }
+
+  /** The key and the value of an entry that is a note. */
+  public static Optional<Map.Entry<String, String>> of(Entry entry) {
+    if (!(entry instanceof Entry.Moment moment && moment.what() == Entry.Moment.Kind.NOTED)) {
+      return Optional.empty();
     }
+    int end = moment.text().lastIndexOf('\n');
+    return Optional.of(Map.entry(moment.text().substring(0, Math.max(0, end)), moment.text().substring(end + 1)));
   }
 
   /**

@@ -7,8 +7,8 @@ import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.journal.RunSummary;
 import dev.upg.run.journal.StoreException;
-
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -32,7 +32,11 @@ public final class PostgresStore implements RunStore {
   /** @param notices is told when a command has to wait */
   public PostgresStore(PostgresAddress address, Optional<String> cluster, StoreTimeouts timeouts, Controller controller,
       Clock clock, Consumer<String> notices) {
-    this.database = new Database(address, timeouts, clock, notices);
+    this(new Database(address, timeouts, clock, notices), cluster, controller);
+  }
+
+  private PostgresStore(Database database, Optional<String> cluster, Controller controller) {
+    this.database = database;
     this.cluster = cluster;
     this.controller = controller;
   }
@@ -139,6 +143,13 @@ public final class PostgresStore implements RunStore {
   @Override
   public Optional<String> cluster() {
     return cluster;
+  }
+
+  @Override
+  public RunStore ofCluster(RunFiles run) throws StoreException {
+    return new PostgresStore(database, database.query("SELECT cluster FROM upg.runs WHERE name = ?",
+        row -> new String(row.getBytes(1), StandardCharsets.UTF_8), run.name()).stream().filter(name -> !name.isEmpty())
+        .findFirst(), controller);
   }
 
   @Override

@@ -115,7 +115,7 @@ final class StoredRun implements RunFiles {
     return writer.orElseThrow().append(file);
   }
 
-  /** The holder's files become durable with its next entry. Another run writes only the note that it took the cluster. */
+  /** The holder's files become durable with its next entry. Another run writes only notes about it, such as that it took the cluster. */
   @Override
   public void write(String file, byte[] bytes) throws IOException {
     if (writer.isPresent()) {

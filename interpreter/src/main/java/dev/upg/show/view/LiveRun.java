@@ -90,6 +90,8 @@ final class LiveRun {
       }
       case RunEvent.Finding e -> {
       }
+      case RunEvent.Observed e -> {
+      }
       case RunEvent.Measured e -> {
       }
     }

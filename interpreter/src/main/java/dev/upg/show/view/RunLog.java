@@ -123,6 +123,8 @@ public final class RunLog implements EventListener, AutoCloseable {
       case RunEvent.WentOn e -> line(e, Optional.empty(), "continuing with " + e.node() + " after " + TimeText.of(e
           .waited()));
       case RunEvent.CheckFailing e -> line(e, Optional.of(e.node()), "failing now: " + e.text());
+      case RunEvent.Observed e ->
+        StatusBlock.lines(e, Screen.plain(true), zone).forEach(text -> line(e, Optional.empty(), text));
       case RunEvent.StopAsked e -> line(e, Optional.empty(), "stop requested: " + e.by());
       case RunEvent.Measured e ->
         line(e, Optional.empty(), "measured: " + e.title() + ": " + TimeText.of(e.total()) + parts(e));

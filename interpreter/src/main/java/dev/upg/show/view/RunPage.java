@@ -1,6 +1,7 @@
 package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.history.Caveats;
@@ -10,13 +11,16 @@ import dev.upg.run.history.OpenScope;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Reason;
+import dev.upg.run.session.RolledBack;
 import dev.upg.run.session.TakenOver;
 import dev.upg.show.view.Screen.Style;
+import java.io.IOException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** What matters about a run at 2 a.m.: what is done, what is half done and set, what isn't begun, and what to type next. */
@@ -29,6 +33,8 @@ public final class RunPage {
 
   private final RunRecord record;
   private final Optional<String> damage;
+  /** By node, the rollback that has returned it. What this run did there is no longer its state. */
+  private final Map<String, String> returned;
   private final String log;
   private final ZoneId zone;
   private final Screen screen;
@@ -37,6 +43,7 @@ public final class RunPage {
   private RunPage(RunRecord record, Optional<String> damage, String log, ZoneId zone, Screen screen) {
     this.screen = screen;
     this.record = record;
+    this.returned = returned(record);
     this.damage = damage;
     this.log = log;
     this.zone = zone;
@@ -78,11 +85,26 @@ public final class RunPage {
     TakenOver.of(record.folder()).ifPresent(taken -> {
       row("taken over", "by " + taken.user() + "@" + taken.host() + ", " + STAMP.format(taken.at().atZone(zone))
           + ", for run " + taken.run());
-      row("", "before you continue, check what that run changed: `upg show " + taken.run()
-          + record.folder().storeOption() + "`");
+      if (record.state().canGoOn()) {
+        row("", "before you continue, check what that run changed: `upg show " + taken.run()
+            + record.folder().storeOption() + "`");
+      }
     });
+    record.rollsBack().ifPresent(run -> row("rolls back", "run " + run));
+    rows("rolled back", returned.values().stream().distinct()
+        .map(run -> Names.of(returned.keySet().stream().filter(node -> run.equals(returned.get(node))).toList())
+            + ", by run " + run)
+        .toList());
     if (record.isIncomplete()) {
       row("", "the journal's last records are missing; the run restored its settings before it exited");
+    }
+  }
+
+  private static Map<String, String> returned(RunRecord record) {
+    try {
+      return RolledBack.returned(record.folder());
+    } catch (IOException unreadable) {
+      return Map.of();
     }
   }
 
@@ -105,7 +127,7 @@ public final class RunPage {
   /** What a person may have to look after by hand. */
   private void details() {
     Caveats.of(record).forEach(this::rows);
-    var halfDone = record.unfinished();
+    var halfDone = record.unfinished().stream().filter(node -> !returned.containsKey(node.name())).toList();
     halfDone.forEach(this::changes);
     record.cut().stream().filter(intent -> halfDone.stream().noneMatch(node -> last(node).stream().anyMatch(
         change -> change.intent().equals(intent)))).forEach(intent -> row(isRunning() ? "running" : "unknown",
@@ -148,7 +170,9 @@ public final class RunPage {
   }
 
   private void end() {
-    var status = new ClusterStatus(record.status().nodes(), record.openScopes(),
+    var status = new ClusterStatus(
+        record.status().nodes().stream().filter(node -> !returned.containsKey(node.name())).toList(),
+        record.openScopes(),
         record.status().health().map(RunPage::dated), commands(), record.openScopes(OpenScope::brief));
     var below = new ArrayList<>(StatusBlock.commands(status.commands(), screen));
     if (canGoOn() && !record.secrets().isEmpty()) {

@@ -5,6 +5,7 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.event.ClusterStatus.Node;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.Caveats;
 import dev.upg.show.view.Screen.Style;
 import java.time.ZoneId;
@@ -59,13 +60,26 @@ public final class StatusBlock {
     block.nodes(status.nodes());
     block.rows(title, settings.isEmpty() ? List.of("nothing") : settings,
         settings.isEmpty() ? Style.PLAIN : Style.YELLOW);
-    status.health().ifPresent(health -> block.row("health check", health.passes().map(passes -> passes
-        ? "passes: "
-        : "FAILS: ").orElse("unknown: ") + Cells.oneLine(health.text()) + " ("
-        + CLOCK.format(health.at().atZone(zone))
-        + ")", health.passes().map(passes -> passes ? Style.GREEN : Style.RED).orElse(Style.YELLOW)));
-
+    status.health().ifPresent(health -> block.health(health, zone));
     return block.lines;
+  }
+
+  static List<String> lines(RunEvent.Observed observed, Screen screen, ZoneId zone) {
+    var block = new StatusBlock(screen);
+    var servers = new LinkedHashMap<String, List<String>>();
+    observed.versions()
+        .forEach((server, version) -> servers.computeIfAbsent(version, any -> new ArrayList<>()).add(server));
+    servers.forEach((version, names) -> block.row(block.lines.isEmpty() ? "running now" : "",
+        Cells.oneLine(Names.of(names, MAY_BE_DOWN) + ": " + (version.isEmpty() ? "not responding" : version)),
+        version.isEmpty() ? Style.RED : Style.PLAIN));
+    block.health(observed.health(), zone);
+    return block.lines;
+  }
+
+  private void health(ClusterStatus.Health health, ZoneId zone) {
+    row("health check", health.passes().map(passes -> passes ? "passes: " : "FAILS: ").orElse("unknown: ")
+        + Cells.oneLine(health.text()) + " (" + CLOCK.format(health.at().atZone(zone)) + ")",
+        health.passes().map(passes -> passes ? Style.GREEN : Style.RED).orElse(Style.YELLOW));
   }
 
   static List<String> lines(Caveats caveats, Screen screen) {

@@ -34,6 +34,7 @@ final class Summary {
   private final Caveats caveats = new Caveats();
   private boolean practice;
   private Optional<Cause> cause = Optional.empty();
+  private Optional<RunEvent.Observed> observed = Optional.empty();
 
   private static final class Row {
     /** Whether the last loop that wanted to work on it left it out. */
@@ -99,6 +100,7 @@ final class Summary {
       }
       case RunEvent.Failed e when e.node().isEmpty() -> cause = Optional.of(Cause.of(e.cause()));
       case RunEvent.CheckFailing e -> failing.add(e);
+      case RunEvent.Observed e -> observed = Optional.of(e);
       case RunEvent.Measured e -> measured.add(e);
       default -> {
       }
@@ -137,6 +139,10 @@ final class Summary {
       lines.addAll(StatusBlock.lines(caveats, screen));
       lines.add("");
     }
+    observed.ifPresent(found -> {
+      lines.addAll(StatusBlock.lines(found, screen, zone));
+      lines.add("");
+    });
     var state = new ArrayList<>(List.of(outcome(end, screen, here)));
     if (practice) {
       state.add("This was a practice run on a temporary cluster.");
@@ -168,7 +174,9 @@ final class Summary {
           isExcluded
               ? Cell.of(row.isUpToDate ? "up to date" : "skipped", Style.DIM)
               : Cell.of(node.word(), StatusBlock.style(node)),
-          Cell.of(version(row, screen)), Cell.of(row.took.isZero() ? "" : TimeText.whole(row.took)),
+          Cell.of((row.after.isEmpty() && row.before.isPresent() && node.changedSince() ? "was " : "")
+              + version(row, screen)),
+          Cell.of(row.took.isZero() ? "" : TimeText.whole(row.took)),
           Cell.of(isExcluded && !row.isUpToDate ? "excluded by `where`" : String.join(", ", row.steps)));
     });
     return table.lines(screen, width);

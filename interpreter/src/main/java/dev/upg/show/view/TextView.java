@@ -258,6 +258,8 @@ public final class TextView implements EventListener {
       }
       case RunEvent.Finding e -> {
       }
+      case RunEvent.Observed e -> {
+      }
       case RunEvent.Measured e -> {
       }
       case RunEvent.RunEnded e -> {

@@ -76,7 +76,8 @@ public final class Recorded {
         settings,
         Optional.of(new ClusterStatus.Health(at(94), Optional.of(false),
             "replica.all(other -> cluster.alive(other)): false for replica-10")),
-        ClusterStatus.Command.toContinue("upg resume", ClusterStatus.Command.FIX_FIRST, "upg abort", List.of()),
+        ClusterStatus.Command.toContinue("upg resume", ClusterStatus.Command.FIX_FIRST, Optional.empty(), "upg abort",
+            List.of()),
         settings);
   }
 

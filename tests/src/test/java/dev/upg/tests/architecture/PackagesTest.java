@@ -79,7 +79,7 @@ final class PackagesTest {
           state: clock event history host journal meaning value
           effect: clock command diagnostic event history host journal meaning source state tree value
           eval: bind check clock command diagnostic effect event history host journal meaning source state tree type value
-          builtin: dolphindb effect eval host http state value
+          builtin: dolphindb effect eval history host http state value
           execute: bind check clock diagnostic effect eval event history host journal meaning revision source state tree type value
           plan: bind check clock diagnostic effect eval event host journal meaning source state tree value
           worstcase: bind check effect eval source tree type value
@@ -90,7 +90,7 @@ final class PackagesTest {
           report: diagnostic json source
           runreport: clock diagnostic event evidence history journal json report
           notify: diagnostic event history
-          rehearse: bind builtin check clock diagnostic effect eval event evidence execute host inventory journal json local meaning practice report runreport session shell source tree type value view
+          rehearse: bind builtin check clock diagnostic effect eval event evidence execute history host inventory journal json local meaning practice report runreport session shell source tree type value view
           cases: ansible bind builtin check clock compile diagnostic eval event evidence execute history host inventory journal library report source state tree type value vault
           lsp: check compile diagnostic format inventory library lint parse source tree type worstcase
           """);

@@ -85,6 +85,11 @@ class RealServersTest {
   @Timeout(value = 1, unit = TimeUnit.HOURS)
   void noAcknowledgedWriteIsLost(Case test) throws Exception {
     try (var cluster = start(test)) {
+      if (test.scenario().equals("rolled-back")) {
+        new WayBack(cluster, test.playbook(), folder, this::upg)
+            .prove(List.of(System.getProperty("positions", "first,middle,last").split(",")));
+        return;
+      }
       var parameters = parameters(test, cluster);
       var run = UpgOverSsh.run(test.playbook(), cluster, parameters);
       long start = System.nanoTime();

@@ -11,6 +11,7 @@ import dev.upg.tests.check.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ class RollingTest {
           mkdir $node; cd $node; cp /bin/sh toyd; echo 1.0 > installed; echo on > fsync
           echo "rm -f running; echo stop-$node >> ../events" > stop
           cat > start <<END
+        [ ! -e broken-\\$(cat installed) ] || exit 1
         cp installed running; echo start-$node >> ../events
         setsid ./toyd -c 'while [ -e running ]; do sleep 0.2; done' > /dev/null 2>&1 < /dev/null &
         until grep -qx toyd /proc/\\$!/comm; do sleep 0.05; done
@@ -132,6 +134,47 @@ class RollingTest {
     kill("b");
     assertEnds(upgrade(INSTALL, "--give-up", "b", "--reason", "disk failed"), FAILED, "disk failed");
     assertEquals("( stop-c start-c )", events());
+  }
+
+  @Test
+  void aRollbackLeavesTheFilesOfAServerThatWasStoppedButNotUpgraded() throws IOException {
+    assertEnds(install("2.0"), FAILED, "Waiting");
+    assertEnds(new Session(folder).run("abort"), 0, "running now  a, b, c: 2.0");
+    Files.writeString(folder.resolve("c/stop"), "exit 1\n", StandardOpenOption.APPEND);
+    assertEnds(install("3.0"), FAILED, "rollback     upg rollback   returns c");
+    Files.writeString(folder.resolve("c/stop"), "rm -f running\n");
+    assertEnds(new Session(folder).run("rollback", "--yes"), 0, "running now  a, b, c: 2.0");
+  }
+
+  @Test
+  void aRollbackDoesNotTrustTheFilesOfAServerThatWasDownBefore() throws IOException {
+    Files.createFile(folder.resolve("b/broken-2.0"));
+    Files.createFile(folder.resolve("b/broken-3.0"));
+    assertEnds(install("2.0"), FAILED, "returns b to 1.0");
+    assertEnds(new Session(folder).run("abort"), 0, "b: not responding");
+    assertEnds(install("3.0"), FAILED, "returns b to 1.0");
+    assertEnds(new Session(folder).run("rollback", "--yes"), 2, "[other-earlier-version]");
+    assertEnds(new Session(folder).run("rollback", "--yes", "--set", "archive=" + archive("1.0")), 0,
+        "running now  a, b, c: 1.0");
+  }
+
+  @Test
+  void aRollbackRunsTheInstallCommandUnlessThatNamesTheNewVersion() throws IOException {
+    Files.createFile(folder.resolve("c/broken-2.0"));
+    assertEnds(upgrade(INSTALL, "--on-failure", "rollback"), FAILED, "running now  a, b, c: 1.0", "was rolled back");
+    assertEnds(upgrade("echo 2.0 > installed", "--on-failure", "rollback"), FAILED, "[nothing-to-restore]",
+        "is not complete");
+  }
+
+  private Path archive(String version) throws IOException {
+    ScriptFiles.run("sh", "-ec", "cd \"$0\"; mkdir $1; echo $1 > $1/installed; tar czf $1.tgz $1", folder.toString(),
+        version);
+    return folder.resolve(version + ".tgz");
+  }
+
+  /** Leaves the question whether to finalize unanswered. */
+  private Session.Result install(String version) throws IOException {
+    return run("upgrade.upg", "--set", "version=" + version, "--set", "archive=" + archive(version));
   }
 
   private void kill(String node) throws IOException {

@@ -22,7 +22,7 @@ class OpenmldbCoverageTest {
       "preflight", "versions", "prepare", "recover", "unrecovered", "verify", "conclude", "for_upgrade", "for_rollback",
       "for_restart",
       "_job_nodes", "_job_version", "_job_problems", "_job_findings", "_job_needs",
-      "_never", "_job_processes", "_stage", "_stop_problems", "_stop", "_install", "_start");
+      "_never", "_job_processes", "_stage", "_stop_problems", "_stop", "_install", "_start", "_observe");
 
   private enum Any { CASE }
 

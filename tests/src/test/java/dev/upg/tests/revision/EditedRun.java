@@ -103,7 +103,8 @@ final class EditedRun {
     }, new Operator("", question -> true, false, question -> {
       throw new Confirmation.CannotAsk("no terminal");
     }, Optional.empty()),
-        new Recording(new Memory(), before(entries), "test", new Instructions(false, false, edited, false, Map.of()),
+        new Recording(new Memory(), before(entries), "test",
+            new Instructions(false, false, edited, false, Map.of(), false),
             List.of(), "", ""));
     try {
       return run.execute();

@@ -31,6 +31,7 @@ final class EventLines implements EventListener {
       case RunEvent.Edited e -> add("", time + e.text());
       case RunEvent.Drifted e -> add("", time + "drift: " + e.text());
       case RunEvent.CheckFailing e -> add(e.node(), time + "failing now: " + e.text());
+      case RunEvent.Observed e -> add("", time + "observed " + e.versions() + ": " + e.health().text());
       case RunEvent.Measured e -> add("", time + "measured " + e.title() + ": " + Show.duration(e.total()));
       case RunEvent.NodeStarted e -> add(e.node(), time + "begin " + e.node() + ", " + e.index() + " of " + e.total());
       case RunEvent.NodeEnded e ->

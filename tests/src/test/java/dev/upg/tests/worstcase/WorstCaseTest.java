@@ -160,6 +160,7 @@ final class WorstCaseTest {
     // These use only this machine: a file, the clock, the summary or the journal.
     assertEquals(
         Set.of("package.sha256", "package.contents", "package.damage", "report.version", "report._emit", "time.now",
+            "report.rollback_with", "report.no_rollback", "service.is_selected",
             "pegasus_upgrade._next_node",
             "pegasus._next_node", "pegasus._note", "pegasus._first",
             "service._note", "service._noted", "service._is_inherited", "service._is_first", "service.is_given_up",

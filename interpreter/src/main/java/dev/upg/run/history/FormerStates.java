@@ -1,0 +1,78 @@
+package dev.upg.run.history;
+
+import dev.upg.language.meaning.ChangeMeaning;
+import dev.upg.run.event.ClusterStatus.State;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Entry.Moment.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Follows what the nodes ran before the run, and what keeps them from returning to it. */
+final class FormerStates {
+  private Optional<String> playbook = Optional.empty();
+  /** Has each node whose version was reported, also if it had none. */
+  private final Map<String, Map<String, String>> parameters = new HashMap<>();
+  private final Map<String, String> obstacles = new LinkedHashMap<>();
+  /** For a rollback: what the run that it undoes still has set. */
+  final List<String> inherited = new ArrayList<>();
+
+  void apply(Entry entry) {
+    switch (entry) {
+      case Entry.Opened run -> {
+        playbook = Optional.ofNullable(run.facts().get(WayBack.PLAYBOOK));
+        run.facts().entrySet().stream().filter(fact -> fact.getKey().startsWith(WayBack.INHERITED))
+            .forEach(fact -> inherited.add(fact.getValue()));
+      }
+      case Entry.VersionSeen seen when seen.before().isPresent() || seen.after().isEmpty() -> {
+        var former = of(seen.node());
+        seen.before().ifPresent(version -> former.putIfAbsent(WayBack.VERSION, version));
+      }
+      case Entry.Moment moment when moment.what() == Kind.NOTED && moment.text().startsWith(WayBack.NOTE) ->
+        noted(moment.text().split("[\t\n]", 4));
+      case Entry.Moment moment when moment.what() == Kind.CLOSED -> inherited.clear();
+      default -> {
+      }
+    }
+  }
+
+  private Map<String, String> of(String node) {
+    return parameters.computeIfAbsent(node, any -> new TreeMap<>());
+  }
+
+  /** The prefix, the node, the parameter and the value. */
+  private void noted(String... parts) {
+    if (parts[2].isEmpty()) {
+      obstacles.put(parts[1], parts[3]);
+    } else {
+      of(parts[1]).put(parts[2], parts[3]);
+    }
+  }
+
+  Optional<WayBack> wayBack(List<NodeState> nodes, List<ChangeAttempt> attempts) {
+    var changed = new LinkedHashMap<String, Map<String, String>>();
+    nodes.stream().filter(node -> node.status().state() != State.NOT_TOUCHED && !node.status().unchanged())
+        .filter(node -> !node.isGivenUp() && (node.status().state() == State.MAY_BE_DOWN || isWorkedOn(node)))
+        .sorted(Comparator.comparing(node -> node.status().state() != State.MAY_BE_DOWN))
+        .forEach(node -> changed.put(node.name(), Map.copyOf(parameters.getOrDefault(node.name(), Map.of()))));
+    var finalized = attempts.stream().filter(attempt -> attempt.wasSent() && attempt.outcome != Change.Outcome.FAILED
+        && attempt.intent.meaning().kind() == ChangeMeaning.Kind.FINALIZES).findFirst()
+        .map(attempt -> attempt.outcome == Change.Outcome.COMPLETED
+            ? "the run has finalized the upgrade"
+            : "the run may have finalized the upgrade");
+    var obstacle = finalized.or(() -> obstacles.entrySet().stream().filter(one -> changed.containsKey(one.getKey()))
+        .map(Map.Entry::getValue).findFirst());
+    return playbook.filter(any -> !changed.isEmpty()).map(name -> new WayBack(name, changed, obstacle));
+  }
+
+  /** If the playbook reports versions, a node without one has only served other work, such as a snapshot. */
+  private boolean isWorkedOn(NodeState node) {
+    return parameters.containsKey(node.name()) || (parameters.isEmpty()
+        && node.changes().stream().anyMatch(change -> change.intent().meaning().mayTakeDown()));
+  }
+}
