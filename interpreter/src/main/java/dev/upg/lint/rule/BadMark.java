@@ -23,9 +23,9 @@ import java.util.regex.Pattern;
 /** A mark that is misspelled, can't be read or stands where nobody reads it: the rules that go by it would find nothing, and nobody would know. */
 final class BadMark extends Rule {
   private static final Pattern COMMENT = Pattern.compile("(?:^|(?<=\\s))(##?)[ \\t]*(@([a-z-]+))(?=\\s|$)");
-  /** Where {@code @internal} counts, besides at a function. */
+  /** Where {@code @internal} counts, besides at a function. A record's field may become a parameter. */
   private static final Pattern INTERNAL = Pattern.compile("(?m)^\\h*## ?@internal\\h*\\R(?:\\h*##.*\\R)*+"
-      + "(?:\\s*(?:#.*\\s+)*+(?:module|playbook)|\\h*(?:param|type|(?:fun|probe|action|scope)(?=\\h+\\S+\\h*=)))\\b"
+      + "(?:\\s*(?:#.*\\s+)*+(?:module|playbook)|\\h*(?:param|type|\\w+(?=\\h*:)|(?:fun|probe|action|scope)(?=\\h+\\S+\\h*=)))\\b"
       + "|^\\h*param\\b.*## ?@internal\\h*$");
 
   private static final Pattern ROLLBACK = Pattern.compile("(?m)^\\h*## ?@rollback\\h+\\S");
