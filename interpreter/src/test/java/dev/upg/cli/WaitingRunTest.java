@@ -93,6 +93,16 @@ class WaitingRunTest extends CommandsInFolder {
   }
 
   @Test
+  void aNodeThatIsStoppedBeforeTheQuestionWaitsToo() throws IOException {
+    assertWaits(play("""
+        foreach node in kv batch 3 {
+          if node.name != "kv-1" { wait until false timeout 5m every 1s }
+          confirm go: "Install?"
+          install(node)
+        }"""), "upg resume --approve go ");
+  }
+
+  @Test
   void aLoopThatToleratesFailuresDoesNotPassTheQuestion() throws IOException {
     assertWaits(play(CANARY.replace("in kv {", "in kv stop after 2 failures {")), "upg resume --approve canary ");
     assertFalse(Files.exists(folder.resolve("kv-3")));

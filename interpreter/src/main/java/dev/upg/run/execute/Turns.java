@@ -64,18 +64,19 @@ final class Turns {
    * @param isWanted is asked at an item's turn
    * @param total how many items it goes through
    * @param finished how many others were finished before a resume or a retry
+   * @param asked whether an item has ended at a question that nobody could answer
    */
   record Work(Foreach loop, List<Item> all, long limit, Frame frame, Predicate<Item> isWanted, int total,
-      int finished, LoopPositions positions) {
+      int finished, LoopPositions positions, AtomicBoolean asked) {
     Work(Foreach loop, List<Item> all, long limit, Frame frame, Predicate<Item> isWanted) {
       this(loop, all, limit, frame, isWanted, 0,
           (int) all.stream().filter(item -> frame.context().run().ledger().isDone(frame.position().at(item.place())))
               .count(),
-          new LoopPositions(loop, frame, all));
+          new LoopPositions(loop, frame, all), new AtomicBoolean());
     }
 
     Work of(int count) {
-      return new Work(loop, all, limit, frame, isWanted, count, finished, positions);
+      return new Work(loop, all, limit, frame, isWanted, count, finished, positions, asked);
     }
   }
 
@@ -163,10 +164,14 @@ final class Turns {
       return returned;
     } catch (Stopped | Rerun stop) {
       stopped = true;
-      unanswered = stop instanceof Rerun rerun && rerun.isWaiting();
+      // A node that its batch stops before it has changed anything waits for the same answer.
+      unanswered = stop instanceof Rerun rerun
+          ? rerun.isWaiting()
+          : work.asked.get() && !ledger.state().hasSent(frame.place());
       throw stop;
     } catch (Failure failure) {
       unanswered = failure.unanswered().isPresent();
+      work.asked.compareAndSet(false, unanswered);
       boolean isGone = failure.goneNode().equals(Optional.of(node.name()));
       continues = isGone || isTolerated(failure, node.name(), work);
       if (isGone || !continues) {
