@@ -103,6 +103,7 @@ final class RollbackCommandTest {
         "This takes 2 runs, each with its own plan: kv-3 to 1.2; kv-1 to 1.0.",
         "Not rolled back: kv-2. To return them too: `upg rollback " + run + "`");
     assertEquals("1.0 2.0 1.2 on", store.state());
+    assertEquals(Set.of(), store.lockHolders());
     upg(0, session, "rollback --yes");
     assertEquals("kv-1=2.0 kv-2=2.0 kv-3=2.0 kv-3=1.2 kv-1=1.0 kv-2=1.1", store.changes());
   }

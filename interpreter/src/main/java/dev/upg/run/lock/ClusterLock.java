@@ -189,6 +189,16 @@ public final class ClusterLock implements AutoCloseable {
     return changes;
   }
 
+  /** Removes the locks that a run which has ended still has on these nodes. */
+  public static void release(String run, Collection<LockNode> nodes) {
+    everywhere(nodes.stream().map(LockFile::new).toList(), file -> {
+      var holder = file.peek().map(LockFailure.Held::holder).filter(one -> one.run().equals(run));
+      if (holder.isPresent()) {
+        file.release(holder.get());
+      }
+    });
+  }
+
   /** Fails like {@link #take} if none of the nodes can be reached. Changes nothing. */
   public static void requireOneReachable(List<LockNode> nodes) throws LockFailure.Unknown, InterruptedException {
     nodes.forEach(node -> node.host().approach());

@@ -12,6 +12,7 @@ import dev.upg.run.history.RunRecord;
 import dev.upg.run.history.WayBack;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
+import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.state.Recording;
 import dev.upg.run.store.StoreJournal;
@@ -92,7 +93,8 @@ public record RolledBack(Continuation run, Bound bound, Path playbook) {
   }
 
   /** See {@link RolledBackRun#close}. */
-  Optional<Diagnostic> close(BiFunction<Bound, Recording, Run> abort, Clock clock, AmbiguousEdits ambiguous)
+  Optional<Diagnostic> close(BiFunction<Bound, Recording, Run> abort, Clock clock, AmbiguousEdits ambiguous,
+      LockNodes nodes)
       throws IOException, InterruptedException {
     var now = run.readAgain();
     if (!now.record().state().canGoOn()) {
@@ -105,6 +107,10 @@ public record RolledBack(Continuation run, Bound bound, Path playbook) {
       journal.recording().journal().keep(execution.ended(execution.execute()));
       if (journal.file() instanceof StoreJournal stored && stored.flush() != StoreJournal.Saved.IN_STORE) {
         throw new IOException("the store is unavailable");
+      }
+      if (execution.failure().isEmpty()) {
+        // The rollback has taken over only the locks of the nodes that it has changed.
+        ClusterLock.release(name(), nodes.of(journal.changedNodes(), now.contents().opened().identity()));
       }
       return execution.failure();
     } catch (AmbiguousEdits.Unresolved e) {

@@ -259,7 +259,8 @@ public final class RunSession {
           status.on(event);
           observer.on(event);
         }, observer.operator(), journal.recording(), schedule(journal.recording().history().all(Entry.class).toList()));
-    request.rollsBack().ifPresent(undone -> run.rollsBack(abort -> undone.close(abort, clock, ambiguous)));
+    request.rollsBack().ifPresent(undone -> run.rollsBack(abort -> undone.close(abort, clock, ambiguous,
+        new LockNodes(request, cluster.connector(), request.givenUp()))));
     if (!front.attach(run)) {
       return RunResult.STOPPED;
     }
