@@ -11,6 +11,7 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Name;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
+import dev.upg.language.type.Type;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
@@ -73,7 +74,9 @@ final class MissingCheck extends Rule {
 
   private static boolean isCheck(Term call) {
     return call.called().filter(probe -> !Commands.isChange(call)
-        && (probe.marks().has(Mark.Kind.GATE) || Vocabulary.FINDINGS.names(call.calledName()))).isPresent();
+        && (probe.marks().has(Mark.Kind.GATE) || Vocabulary.FINDINGS.names(call.calledName())
+            || probe.signature().result() instanceof Type.ListOf(Type.RecordOf item) && item.name().equals("Finding")))
+        .isPresent();
   }
 
   private static boolean applies(Mark mark, Term step) {

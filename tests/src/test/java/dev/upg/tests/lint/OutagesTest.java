@@ -32,6 +32,20 @@ final class OutagesTest {
         Linted.all(playbook, Profile.STANDARD).stream().map(one -> one.code().id()).toList());
   }
 
+  @Test
+  void findingsThatNothingReadsAreKnownByTheirType() {
+    var playbook = Programs.compile("""
+        playbook "Unread"
+        use report
+        inventory { group db { nodes 3.. } }
+        probe inspect() -> list<report.Finding> { return [] }
+        let found = inspect()
+        remote db[0] timeout 1m "dbctl compact"
+        """, Programs.RESOURCES.resolve("lint/unread.upg"));
+    assertEquals(List.of("UPG7112"),
+        Linted.all(playbook, Profile.STANDARD).stream().map(one -> one.code().id()).toList());
+  }
+
   @TestFactory
   List<DynamicTest> cases() {
     var file = Programs.RESOURCES.resolve("lint/outages.txt");

@@ -97,7 +97,7 @@ final class Mutator {
       case "meta_level" -> new Setting("cluster.set_meta_level(\"%s\")", "steady", "lively");
       case "no_secondaries_on" -> new Setting("cluster.set_black_list(%s)", "leaving", "[]");
       case "assign_delay" -> new Setting("cluster.set_leader_setting(\"meta.lb.assign_delay_ms\", \"%s\")",
-          "${assign_delay.milliseconds()}", "DEFAULT");
+          "${pace.assign_delay.milliseconds()}", "DEFAULT");
       case "add_secondary_limit", "restart_window" -> new Setting(
           "cluster.set_leader_setting(\"meta.lb.add_secondary_max_count_for_one_node\", \"%s\")",
           scope.equals("restart_window") ? "0" : "100", "DEFAULT");
