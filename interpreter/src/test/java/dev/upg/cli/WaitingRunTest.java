@@ -94,12 +94,14 @@ class WaitingRunTest extends CommandsInFolder {
 
   @Test
   void aNodeThatIsStoppedBeforeTheQuestionWaitsToo() throws IOException {
-    assertWaits(play("""
-        foreach node in kv batch 3 {
-          if node.name != "kv-1" { wait until false timeout 5m every 1s }
+    var out = play("""
+        foreach node in kv batch 2 {
+          let test = if node.name == "kv-1" then "test -e DIR/begun" else "touch DIR/begun; false"
+          wait until (probe node accept [0, 1] timeout 1m "sh -c ${test}").code == 0 every 100ms timeout 5m
           confirm go: "Install?"
           install(node)
-        }"""), "upg resume --approve go ");
+        }""");
+    assertHas(out, "! kv-1  waiting", "! kv-2  waiting", "upg resume --approve go ");
   }
 
   @Test
