@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,9 +56,10 @@ final class RehearserTest {
     Files.writeString(toy.file("faults/disk-full"),
         "#!/bin/sh\nif [ \"$1\" = undo ]; then rm disk-full; else touch disk-full; fi\n");
     Files.writeString(toy.file("move-leader"), "#!/bin/sh\n");
-    var trials = toy.run(CAREFUL, Disaster.Kind.values().length).trials();
-    assertEquals(List.of(Disaster.Kind.values()),
-        trials.stream().map(trial -> trial.disaster().orElseThrow().kind()).toList());
+    // The playbook names no way back.
+    var kinds = Stream.of(Disaster.Kind.values()).filter(kind -> kind != Disaster.Kind.ROLLBACK).toList();
+    var trials = toy.run(CAREFUL, kinds.size()).trials();
+    assertEquals(kinds, trials.stream().map(trial -> trial.disaster().orElseThrow().kind()).toList());
     assertEquals(List.of(), trials.stream().filter(trial -> trial.verdict() != TrialResult.Verdict.PASSED).toList());
     assertFalse(Files.exists(directory.resolve(".upg")));
   }
