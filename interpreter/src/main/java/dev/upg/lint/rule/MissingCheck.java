@@ -75,7 +75,8 @@ final class MissingCheck extends Rule {
   private static boolean isCheck(Term call) {
     return call.called().filter(probe -> !Commands.isChange(call)
         && (probe.marks().has(Mark.Kind.GATE) || Vocabulary.FINDINGS.names(call.calledName())
-            || probe.signature().result() instanceof Type.ListOf(Type.RecordOf item) && item.name().equals("Finding")))
+            || (probe.signature().result() instanceof Type.ListOf(Type.RecordOf item)
+                && item.name().equals("Finding"))))
         .isPresent();
   }
 
