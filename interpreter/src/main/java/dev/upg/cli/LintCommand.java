@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,9 +47,6 @@ import java.util.stream.Stream;
         "Exit status: 0 no errors, 1 errors, 2 usage error."})
 final class LintCommand implements Callable<Integer> {
   private final Environment environment;
-  private final Playbooks playbooks;
-
-  private final Supplier<LocalDate> today;
   private final Supplier<Parts> parts;
 
   @Mixin
@@ -71,21 +69,8 @@ final class LintCommand implements Callable<Integer> {
   private boolean help;
 
   LintCommand(Environment environment, Supplier<Parts> parts) {
-    this(environment, library(), LocalDate::now, parts);
-  }
-
-  /** @param today by which an allowance is over or not */
-  LintCommand(Environment environment, Playbooks playbooks, Supplier<LocalDate> today, Supplier<Parts> parts) {
     this.environment = environment;
-    this.playbooks = playbooks;
-    this.today = today;
     this.parts = parts;
-  }
-
-  /** One library for all files: each of its modules is checked once. */
-  private static Playbooks library() {
-    var compiler = new Compiler(Library.standard());
-    return compiler::compile;
   }
 
   @Override
@@ -122,7 +107,9 @@ final class LintCommand implements Callable<Integer> {
     if (diagnostics.hasErrors()) {
       return refuse(diagnostics);
     }
-    var linting = new Linting(environment, playbooks, config, profile, inventories, groups.groups(), today.get());
+    var compiler = options.fix() ? new Compiler(Library.standard()) : Compiler.forUnchangingFiles(Library.standard());
+    var linting = new Linting(environment, compiler::compile, config, profile, inventories, groups.groups(),
+        LocalDate.now(ZoneId.systemDefault()));
     return lint(List.copyOf(files), linting, config);
   }
 

@@ -47,7 +47,7 @@ final class Linting {
   private final Optional<Profile> profile;
   private final Map<Path, Inventory> inventories;
   private final Map<String, List<String>> groups;
-  private final ThreadLocal<Linter> linter;
+  private final Linter linter;
   private final Map<String, List<Shellcheck.Remark>> shellRemarks = new ConcurrentHashMap<>();
 
   /**
@@ -63,7 +63,7 @@ final class Linting {
     this.profile = profile;
     this.inventories = Map.copyOf(inventories);
     this.groups = groups;
-    this.linter = ThreadLocal.withInitial(() -> new Linter(Rules.ALL, today, libraryFacts()));
+    this.linter = new Linter(Rules.ALL, today, libraryFacts());
   }
 
   private static LibraryFacts libraryFacts() {
@@ -159,7 +159,7 @@ final class Linting {
     compilation.program().flatMap(program -> Window.exceeded(program, bound)).ifPresent(more::add);
     var subject = new Subject(compilation.module().get(), compilation.program(), bound.map(Linting::fleet)
         .orElse(Fleet.UNKNOWN), more);
-    return linter.get().lint(subject, settings).stream().filter(finding -> isHere(finding, compilation)).toList();
+    return linter.lint(subject, settings).stream().filter(finding -> isHere(finding, compilation)).toList();
   }
 
   private static boolean isHere(Finding finding, Compilation compilation) {
@@ -187,7 +187,7 @@ final class Linting {
     all.stream().filter(one -> one.compilation.flatMap(Compilation::module).isPresent())
         .filter(one -> !config.settings(environment.resolve(one.path), profile).chosen()
             .getOrDefault(Code.SHELLCHECK, Optional.of(Severity.WARNING)).isEmpty())
-        .forEach(one -> checker.add(one.path, one.compilation.orElseThrow(), linter.get().functions()));
+        .forEach(one -> checker.add(one.path, one.compilation.orElseThrow(), linter.functions()));
     return checker.findings();
   }
 

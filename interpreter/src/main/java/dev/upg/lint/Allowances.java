@@ -7,6 +7,7 @@ import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Node;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 
@@ -177,12 +178,13 @@ final class Allowances {
   }
 
   /** Of the statements and declarations that begin in a line, the last one that any of them reaches. */
-  private static int lastLine(SourceUnit unit, SourceFile file, int line) {
+  private static int lastLine(Node parent, SourceFile file, int line) {
     int[] last = {line};
-    Children.walk(unit, node -> {
+    Children.each(parent, node -> {
       Span span = node.span();
-      if ((node instanceof Statement || node instanceof Declaration) && span.file() == file && span.line() == line) {
-        last[0] = Math.max(last[0], file.line(span.end()));
+      if (span.file() == file && span.line() <= line && line <= file.line(span.end())) {
+        boolean begins = (node instanceof Statement || node instanceof Declaration) && span.line() == line;
+        last[0] = Math.max(last[0], begins ? file.line(span.end()) : lastLine(node, file, line));
       }
     });
     return last[0];

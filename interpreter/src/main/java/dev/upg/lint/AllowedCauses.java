@@ -2,6 +2,7 @@ package dev.upg.lint;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.ModuleCache;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
@@ -24,11 +25,12 @@ import java.util.function.Predicate;
  * Not thread-safe.
  */
 final class AllowedCauses {
+  private static final ModuleCache<Code, Boolean> MENTIONS = new ModuleCache<>();
+
   private final Functions functions;
   private final Set<Code> rules;
   private final LocalDate today;
   private final Map<SourceFile, Allowances> byFile = new IdentityHashMap<>();
-  private final Map<Code, Map<CheckedModule, Boolean>> mentioned = new HashMap<>();
   private final Map<Question, Boolean> answers = new HashMap<>();
 
   private record Question(Code rule, Hazard hazard, CheckedFunction function) {}
@@ -57,7 +59,7 @@ final class AllowedCauses {
   }
 
   /** An interface calls the file that implements it without using it. That file is the caller, or one that the caller uses. */
-  private boolean mayAllow(CheckedModule called, CheckedModule caller, Code rule) {
+  private static boolean mayAllow(CheckedModule called, CheckedModule caller, Code rule) {
     return mentions(called, rule) || (isInterface(called) && (isInterface(caller) || mentions(caller, rule)));
   }
 
@@ -108,13 +110,10 @@ final class AllowedCauses {
   }
 
   /** Most modules never allow a given rule, and then their bodies need not be analyzed. */
-  private boolean mentions(CheckedModule module, Code rule) {
-    var known = mentioned.computeIfAbsent(rule, any -> new IdentityHashMap<>());
-    if (!known.containsKey(module)) {
-      known.put(module, module.unit().declarations().stream().map(declaration -> declaration.span().file()).distinct()
-          .anyMatch(file -> Allowances.mention(file, rule))
-          || module.uses().values().stream().anyMatch(used -> mentions(used, rule)));
-    }
-    return known.get(module);
+  private static boolean mentions(CheckedModule module, Code rule) {
+    return MENTIONS.get(module, rule,
+        () -> module.unit().declarations().stream().map(declaration -> declaration.span().file()).distinct()
+            .anyMatch(file -> Allowances.mention(file, rule))
+            || module.uses().values().stream().anyMatch(used -> mentions(used, rule)));
   }
 }

@@ -4,6 +4,7 @@ import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Mark;
 import dev.upg.language.check.Marks;
+import dev.upg.language.check.ModuleCache;
 import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandText;
 import dev.upg.language.meaning.Bodies;
@@ -33,12 +34,16 @@ import java.util.TreeSet;
 
 /** What is known of functions and commands: found out when first asked for, then kept. Not thread-safe. */
 public final class Functions implements FunctionFacts {
+  private static final ModuleCache<Question, Summary> SUMMARIES = new ModuleCache<>();
+
   private final LibraryFacts library;
-  private final Map<Declaration, Summary> summaries = new IdentityHashMap<>();
   private final Map<Node, List<Expression>> changes = new IdentityHashMap<>();
   private final Map<Expression, Effect> effects = new IdentityHashMap<>();
   private final Commands commands;
   private final Map<Expression.RemoteCommand, CommandText> texts = new IdentityHashMap<>();
+
+  /** All that a summary depends on. */
+  private record Question(CheckedFunction function, LibraryFacts library, CommandTable table) {}
 
   /** @param library what is known of its functions before they are looked at */
   public Functions(LibraryFacts library) {
@@ -94,14 +99,10 @@ public final class Functions implements FunctionFacts {
 
   @Override
   public Summary summary(CheckedFunction function) {
-    var known = summaries.get(function.declaration());
-    if (known == null) {
-      known = function.signature().kind().effect() == Effect.ACTION
-          ? library.of(function).orElseGet(() -> summarize(function))
-          : Summary.NOTHING;
-      summaries.put(function.declaration(), known);
-    }
-    return known;
+    return function.signature().kind().effect() == Effect.ACTION
+        ? SUMMARIES.get(function.module(), new Question(function, library, commands.table()),
+            () -> library.of(function).orElseGet(() -> summarize(function)))
+        : Summary.NOTHING;
   }
 
   private Summary summarize(CheckedFunction function) {

@@ -2,6 +2,7 @@ package dev.upg.lint;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.ModuleCache;
 import dev.upg.language.meaning.Gate;
 import dev.upg.language.source.SourceFile;
 import dev.upg.lint.flow.FunctionFacts;
@@ -11,7 +12,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Map;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * What the functions of the library do, as far as rules ask, written down so that their bodies needn't be followed for each playbook.
- * It counts only as long as the text of the module and of those it uses is the one that it was written from. Not thread-safe.
+ * It counts only as long as the text of the module and of those it uses is the one that it was written from. Thread-safe.
  *
  * <pre>
  * module NAME SUM           the sum of the texts
@@ -32,11 +33,11 @@ import java.util.stream.Stream;
  */
 public final class LibraryFacts {
   private static final String MODULE = "module ";
+  private static final ModuleCache<LibraryFacts, OfModule> FITTING = new ModuleCache<>();
 
   public static final LibraryFacts NONE = new LibraryFacts(Map.of());
 
   private final Map<String, OfModule> modules;
-  private final Map<CheckedModule, OfModule> fitting = new IdentityHashMap<>();
 
   /** @param functions the line of each */
   private record OfModule(String sum, Map<String, String> functions) {
@@ -97,12 +98,8 @@ public final class LibraryFacts {
 
   /** What is written down of a function; empty when nothing is, or not of this text. */
   Optional<Summary> of(CheckedFunction function) {
-    // Of a playbook's own module nothing may be kept here: a process may look at many.
-    if (function.isPrivate() || !modules.containsKey(function.module().name())) {
-      return Optional.empty();
-    }
-    var ofModule = fitting.computeIfAbsent(function.module(), this::fitting);
-    return ofModule == OfModule.NOTHING
+    var ofModule = FITTING.get(function.module(), this, () -> fitting(function.module()));
+    return function.isPrivate() || ofModule == OfModule.NOTHING
         ? Optional.empty()
         : Optional.of(Optional.ofNullable(ofModule.functions.get(function.signature().name()))
             .map(LibraryFacts::summary).orElse(Summary.NOTHING));
@@ -151,15 +148,17 @@ public final class LibraryFacts {
   /** Of the texts of a module and of all that it uses. */
   private static String sum(CheckedModule module) {
     int sum = 0;
-    for (var file : files(module, new LinkedHashSet<>())) {
+    for (var file : files(module, new HashSet<>(), new LinkedHashSet<>())) {
       sum = 31 * sum + file.text().hashCode();
     }
     return Integer.toHexString(sum);
   }
 
-  private static Set<SourceFile> files(CheckedModule module, Set<SourceFile> files) {
-    module.unit().declarations().forEach(declaration -> files.add(declaration.span().file()));
-    module.uses().values().forEach(used -> files(used, files));
+  private static Set<SourceFile> files(CheckedModule module, Set<CheckedModule> seen, Set<SourceFile> files) {
+    if (seen.add(module)) {
+      module.unit().declarations().forEach(declaration -> files.add(declaration.span().file()));
+      module.uses().values().forEach(used -> files(used, seen, files));
+    }
     return files;
   }
 }

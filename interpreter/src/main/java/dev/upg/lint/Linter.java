@@ -8,21 +8,21 @@ import dev.upg.language.tree.Node;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Looks at checked files by all rules that the settings have. Of a file it keeps nothing. Not thread-safe. */
+/** Looks at checked files by all rules that the settings have. Of a file it keeps nothing. Thread-safe. */
 public final class Linter {
   private final List<Rule> rules;
   private final LocalDate today;
   private final LibraryFacts library;
-  private final Map<Settings, Listeners> listeners = new HashMap<>();
+  private final Map<Settings, Listeners> listeners = new ConcurrentHashMap<>();
 
   /** @param today by which an allowance is over or not */
   public Linter(List<Rule> rules, LocalDate today) {

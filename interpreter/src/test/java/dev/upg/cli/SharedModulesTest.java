@@ -70,6 +70,15 @@ class SharedModulesTest extends CommandsInFolder {
   }
 
   @Test
+  void lintResolvesANameInEachFilesOwnProject() throws IOException {
+    Files.createDirectory(folder.resolve("other"));
+    write("other/.upg.yml", "");
+    Files.copy(folder.resolve("db/a.upg"), folder.resolve("other/a.upg"));
+    var seen = expect("lint --format concise db other", 1, "other/a.upg:2:1");
+    assertEquals(1, seen.lines().filter(line -> line.contains("`ops` is not defined")).count(), seen);
+  }
+
+  @Test
   void docShowsAFetchedModule() {
     expect("doc @ops/lb.upg", 0, "action greet()");
     expect("doc @ops/lb.upg greet", 0, "`use \"@ops/lb.upg\" as lb`");

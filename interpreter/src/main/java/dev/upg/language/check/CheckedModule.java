@@ -47,6 +47,7 @@ public final class CheckedModule {
   private final EffectUses effects = new EffectUses();
   private final Set<Span> neverFailed = new HashSet<>();
   private final Map<Expression, Expression> secretParts = new IdentityHashMap<>();
+  private final Map<ModuleCache<?, ?>, Map<?, ?>> caches = new ConcurrentHashMap<>();
   /** Null when all bodies are checked. */
   private LaterBodies later;
   private Object lock;
@@ -249,6 +250,10 @@ public final class CheckedModule {
 
   boolean isNeverFailed(Span name) {
     return neverFailed.contains(name);
+  }
+
+  Map<ModuleCache<?, ?>, Map<?, ?>> caches() {
+    return caches;
   }
 
   EffectUses effects() {

@@ -128,16 +128,19 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
         optional.add(member);
       }
     }
-    optional.forEach(this::warnOfMisspelling);
+    var uncalled = host.functions().values().stream()
+        .filter(own -> !own.isPrivate() && binding.function(own.signature().name()).isEmpty() && !host.passesOn(own))
+        .toList();
+    optional.forEach(member -> warnOfMisspelling(member, uncalled));
   }
 
   /** A misspelled optional member would silently leave the default in place. */
-  private void warnOfMisspelling(CheckedFunction member) {
+  private void warnOfMisspelling(CheckedFunction member, List<CheckedFunction> uncalled) {
     var name = member.signature().name();
-    var unused = host.functions().values().stream()
-        .filter(own -> !own.isPrivate() && !host.passesOn(own) && own.signature().kind() == member.signature().kind()
+    var unused = uncalled.stream()
+        .filter(own -> own.signature().kind() == member.signature().kind()
             && mismatch(member.signature(), own.signature(), sources(member.signature(), own.signature())).isEmpty())
-        .map(own -> own.signature().name()).filter(own -> binding.function(own).isEmpty()).toList();
+        .map(own -> own.signature().name()).toList();
     Spelling.nearest(name, unused).flatMap(host::function).ifPresent(own -> diagnostics.add(Diagnostic
         .warning(Code.BAD_MEMBER, "`" + template.name() + "` doesn't call `" + own.signature().name() + "`",
             own.declaration().name().span(),

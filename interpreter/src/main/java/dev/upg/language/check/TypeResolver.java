@@ -133,20 +133,25 @@ final class TypeResolver {
       return Simple.UNKNOWN;
     }
     var name = named.name();
-    var types = new LinkedHashMap<>(used.aliases());
-    used.functions().values().stream().map(CheckedFunction::signature)
-        .filter(signature -> signature.kind() == Signature.Kind.RECORD)
-        .forEach(record -> types.put(record.name(), record.result()));
-    if (!types.containsKey(name.text())) {
+    var type = typeOf(used, name.text());
+    if (type.isEmpty()) {
+      var known = Stream.concat(used.aliases().keySet().stream(), used.functions().keySet().stream())
+          .filter(other -> typeOf(used, other).isPresent()).toList();
       diagnostics
           .add(Diagnostic.error(Code.UNKNOWN_TYPE, "Module `" + prefix.text() + "` has no type `" + name.text() + "`",
-              name.span(), Spelling.label(name.text(), types.keySet(), "unknown type")));
+              name.span(), Spelling.label(name.text(), known, "unknown type")));
     } else if (name.text().startsWith("_")) {
       diagnostics.add(NameErrors.isPrivate(used, name.text(), name.span()));
     } else if (used.aliases().containsKey(name.text())) {
       arguments(named, 0, prefix.text() + "." + name.text());
     }
-    return types.getOrDefault(name.text(), Simple.UNKNOWN);
+    return type.orElse(Simple.UNKNOWN);
+  }
+
+  private static Optional<Type> typeOf(CheckedModule used, String name) {
+    return Optional.ofNullable(used.functions().get(name)).map(CheckedFunction::signature)
+        .filter(signature -> signature.kind() == Signature.Kind.RECORD).map(Signature::result)
+        .or(() -> Optional.ofNullable(used.aliases().get(name)));
   }
 
   private boolean arguments(TypeName.Named named, int wanted, String example) {

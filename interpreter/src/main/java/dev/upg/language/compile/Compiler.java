@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Text in, checked program or diagnostics out. */
 public final class Compiler {
@@ -27,7 +26,8 @@ public final class Compiler {
 
   private final Library library;
   private final Function<String, String> texts;
-  private final Supplier<Map<Path, CheckedModule>> cache;
+  /** For a file, the modules that it needn't check again. */
+  private final Function<Path, Map<Path, CheckedModule>> cache;
   private final boolean isForEditor;
   private final Map<Path, LibraryFolder> folders = new ConcurrentHashMap<>();
 
@@ -37,10 +37,10 @@ public final class Compiler {
 
   /** @param texts what the user's own modules said at another time, by the names that messages call them */
   public Compiler(Library library, Map<String, String> texts) {
-    this(library, Map.copyOf(texts)::get, HashMap::new, false);
+    this(library, Map.copyOf(texts)::get, file -> new HashMap<>(), false);
   }
 
-  private Compiler(Library library, Function<String, String> texts, Supplier<Map<Path, CheckedModule>> cache,
+  private Compiler(Library library, Function<String, String> texts, Function<Path, Map<Path, CheckedModule>> cache,
       boolean isForEditor) {
     this.isForEditor = isForEditor;
     this.library = library;
@@ -55,7 +55,14 @@ public final class Compiler {
    */
   public static Compiler incremental(Library library, Function<String, String> texts) {
     var cache = new HashMap<Path, CheckedModule>();
-    return new Compiler(library, texts, () -> cache, true);
+    return new Compiler(library, texts, file -> cache, true);
+  }
+
+  /** For many files, none of which changes meanwhile. The modules that they import are checked once for each project. Thread-safe. */
+  public static Compiler forUnchangingFiles(Library library) {
+    var byProject = new ConcurrentHashMap<Path, Map<Path, CheckedModule>>();
+    return new Compiler(library, name -> null,
+        file -> byProject.computeIfAbsent(new SharedModules(file).project(), any -> new HashMap<>()), false);
   }
 
   /** Resolves names and types as far as the errors in the file allow. */
@@ -64,11 +71,11 @@ public final class Compiler {
     var part = unit instanceof SourceUnit.Module module
         ? libraryFolder(file, path).flatMap(folder -> folder.inspect(module, path))
         : Optional.<Inspection>empty();
-    return part.orElseGet(() -> Checker.inspect(unit, modules(file, path)));
+    return part.orElseGet(() -> Checker.inspect(unit, modules(file, path, cache.apply(path))));
   }
 
-  private UserModules modules(SourceFile file, Path path) {
-    return new UserModules(library, path, Path.of(file.name()), texts, cache.get(), isForEditor);
+  private UserModules modules(SourceFile file, Path path, Map<Path, CheckedModule> known) {
+    return new UserModules(library, path, Path.of(file.name()), texts, known, isForEditor);
   }
 
   /**
@@ -79,25 +86,27 @@ public final class Compiler {
   public Compilation compile(SourceFile file, Path path) {
     var diagnostics = new Diagnostics();
     var unit = Parser.recover(file, diagnostics);
-    Optional<CheckedProgram> program = Optional.empty();
-    Optional<CheckedModule> checked = Optional.empty();
-    if (unit.isPresent() && !diagnostics.hasErrors()) {
-      var modules = modules(file, path);
-      switch (unit.get()) {
-        case SourceUnit.Playbook playbook -> {
-          program = Checker.program(playbook, modules, diagnostics);
-          checked = program.map(CheckedProgram::module);
-        }
-        case SourceUnit.Module module -> {
-          var part = part(file, path.toAbsolutePath().normalize());
-          if (part.isPresent()) {
-            return part.get();
-          }
-          checked = Optional.of(Checker.module(module, modules, diagnostics)).filter(any -> !diagnostics.hasErrors());
-        }
-      }
+    if (unit.isEmpty() || diagnostics.hasErrors()) {
+      return new Compilation(unit, Optional.empty(), Optional.empty(), diagnostics.sorted(), Optional.empty());
     }
-    return new Compilation(unit, program, checked, diagnostics.sorted(), Optional.empty());
+    boolean importsFiles = unit.get().uses().stream().anyMatch(use -> use.path().isPresent());
+    var known = importsFiles ? cache.apply(path) : new HashMap<Path, CheckedModule>();
+    // Two threads must not check the same module: the records of the two results would be different types.
+    synchronized (known) {
+      var modules = modules(file, path, known);
+      return switch (unit.get()) {
+        case SourceUnit.Playbook playbook -> {
+          var program = Checker.program(playbook, modules, diagnostics);
+          yield new Compilation(unit, program, program.map(CheckedProgram::module), diagnostics.sorted(),
+              Optional.empty());
+        }
+        case SourceUnit.Module module -> part(file, path.toAbsolutePath().normalize()).orElseGet(() -> {
+          var checked = Optional.of(Checker.module(module, modules, diagnostics))
+              .filter(any -> !diagnostics.hasErrors());
+          return new Compilation(unit, Optional.empty(), checked, diagnostics.sorted(), Optional.empty());
+        });
+      };
+    }
   }
 
   /** A file of the library's own folder is a part of a module, not one by itself. */

@@ -20,6 +20,16 @@ public final class SharedModules {
     this.directory = file.toAbsolutePath().resolveSibling(".").normalize();
   }
 
+  /** Files with the same result get the same module for each name. */
+  Path project() {
+    try {
+      var project = ProjectFile.nearest(directory);
+      return project.modules().isEmpty() ? Path.of("") : project.directory();
+    } catch (Invalid reportedAtTheImport) {
+      return directory;
+    }
+  }
+
   public static boolean isName(String path) {
     return path.matches("@[\\w-]+/.+");
   }

@@ -2,7 +2,9 @@ package dev.upg.language.meaning;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.ModuleCache;
 import dev.upg.language.command.Invocation;
+import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -33,6 +35,7 @@ public final class Term {
   /** Calls that are nested deeper stay closed, too. */
   private static final int DEEPEST = 4;
   private static final int LONGEST_TEXT = 4096;
+  private static final ModuleCache<Span, Node> DECLARATIONS = new ModuleCache<>();
 
   private final Node node;
   private final CheckedModule module;
@@ -108,11 +111,11 @@ public final class Term {
 
   /** What declares this name: a {@code let}, loop, lambda, parameter or group. Anything else stands for itself. */
   public Node declaration() {
-    var found = new Node[]{node};
-    if (node instanceof Expression.NameUse use) {
+    return !(node instanceof Expression.NameUse use) ? node : DECLARATIONS.get(module, use.span(), () -> {
+      var found = new Node[]{node};
       find(use, module.unit(), found);
-    }
-    return found[0];
+      return found[0];
+    });
   }
 
   private static void find(Expression.NameUse use, Node parent, Node[] found) {

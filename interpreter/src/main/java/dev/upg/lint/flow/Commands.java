@@ -32,6 +32,7 @@ public final class Commands {
   private final FunctionFacts functions;
   private final CommandTable table;
   private final IdentityHashMap<Node, List<Invocation>> read = new IdentityHashMap<>();
+  private final IdentityHashMap<Foreach, IdentityHashMap<Node, Boolean>> concerned = new IdentityHashMap<>();
 
   public Commands(FunctionFacts functions, CommandTable table) {
     this.functions = functions;
@@ -157,6 +158,13 @@ public final class Commands {
 
   /** Whether a change runs on the item of a loop, or names it. */
   public boolean concerns(Term change, Foreach loop) {
+    return change.hasArguments()
+        ? isAbout(change, loop)
+        : concerned.computeIfAbsent(loop, any -> new IdentityHashMap<>()).computeIfAbsent(change.node(),
+            any -> isAbout(change, loop));
+  }
+
+  private boolean isAbout(Term change, Foreach loop) {
     boolean ofNodes = isOverNodes(loop, change);
     if (change.node() instanceof Expression.RemoteCommand command) {
       // A loop over names may well stop several services of one node. Only an orchestrator's names stand for servers.
