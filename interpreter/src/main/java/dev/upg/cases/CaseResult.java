@@ -13,13 +13,17 @@ import java.util.stream.Collectors;
  *
  * @param problems empty if it passed
  * @param invalid whether it couldn't be run
+ * @param outdated whether it passes only if equal probes are sent again
  */
-public record CaseResult(String name, List<String> problems, boolean invalid) {
+public record CaseResult(String name, List<String> problems, boolean invalid, boolean outdated) {
   public static CaseResult of(String name, Path file) {
     try {
-      return new CaseResult(name, CaseRun.problems(CaseFile.read(file)), false);
+      var test = CaseFile.read(file);
+      var problems = CaseRun.problems(test);
+      boolean isOutdated = !problems.isEmpty() && CaseRun.passesWithoutSharing(test);
+      return new CaseResult(name, isOutdated ? List.of() : problems, false, isOutdated);
     } catch (InvalidCase e) {
-      return new CaseResult(name, List.of(String.valueOf(e.getMessage())), true);
+      return new CaseResult(name, List.of(String.valueOf(e.getMessage())), true, false);
     }
   }
 
@@ -37,6 +41,7 @@ public record CaseResult(String name, List<String> problems, boolean invalid) {
 
   public String text() {
     return (passed() ? "passed   " : invalid ? "INVALID  " : "FAILED   ") + name + "\n"
+        + (outdated ? "  It lists responses to probes that a run now sends once. Remove the repeats to test what a run does.\n" : "")
         + details().replaceAll("[\\p{Cc}&&[^\n\t]]", "?").indent(2);
   }
 

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,11 +32,11 @@ public final class CaseRun {
   private final List<String> questions = new CopyOnWriteArrayList<>();
   private final Run run;
 
-  CaseRun(CaseFile file, ScriptedHosts.Responder responder) {
+  CaseRun(CaseFile file, ScriptedHosts.Responder responder, UnaryOperator<Program> probing) {
     this.file = file;
     var clock = Clock.virtual(START);
     // Probes go to one node at a time, so that their order is the same in every run.
-    run = new Run(new Program(CaseProgram.bind(file), Natives.all(), 1),
+    run = new Run(probing.apply(new Program(CaseProgram.bind(file), Natives.all(), 1)),
         Cluster.of(new ScriptedHosts(responder, clock)),
         clock, this::on, Operator.answering(this::confirm),
         new Recording(new ListJournal(), History.none(), "test", false));
@@ -47,9 +48,18 @@ public final class CaseRun {
    * @throws InvalidCase if it can't be run
    */
   public static List<String> problems(CaseFile file) {
+    return problems(file, UnaryOperator.identity());
+  }
+
+  /** Whether it passes as in 0.2.0, which sent every probe that it evaluated. */
+  static boolean passesWithoutSharing(CaseFile file) {
+    return problems(file, Program::withoutSharing).isEmpty();
+  }
+
+  private static List<String> problems(CaseFile file, UnaryOperator<Program> probing) {
     validate(file);
     var script = new Script(file.expectations(), file.one("parallel").isPresent());
-    var test = new CaseRun(file, script::respond);
+    var test = new CaseRun(file, script::respond, probing);
     var result = test.execute();
     // After an unexpected request, the rest of the run says nothing about the playbook.
     var problems = script.unexpected().isEmpty()

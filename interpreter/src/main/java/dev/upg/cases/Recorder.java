@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,7 +34,7 @@ public record Recorder(RunRecord run, Evidence evidence) {
     var settings = "# Recorded from run " + run.folder().name() + ".\nplaybook " + playbook + "\ninventory " + inventory
         + "\n" + settings();
     var replay = new Replay(evidence.commands(), isParallel());
-    var differences = new CaseRun(CaseFile.parse(file, settings), replay).execute();
+    var differences = new CaseRun(CaseFile.parse(file, settings), replay, UnaryOperator.identity()).execute();
     var text = settings + replay.exchanges();
     var problem = replay.problem().or(() -> differences.stream().findFirst()).or(replay::missedChange)
         .or(() -> CaseRun.problems(CaseFile.parse(file, text)).stream().findFirst());

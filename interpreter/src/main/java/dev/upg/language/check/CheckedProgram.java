@@ -24,6 +24,7 @@ public final class CheckedProgram {
   private final Map<String, Parameter> parameters;
   private final Map<String, Type.RecordOf> sets;
   private final Map<String, Group> groups;
+  private final boolean hasOtherLibrary;
 
   /**
    * A {@code param}, or a field of a set.
@@ -63,7 +64,8 @@ public final class CheckedProgram {
   }
 
   CheckedProgram(SourceUnit.Playbook unit, CheckedModule module, Map<String, Parameter> parameters,
-      Map<String, Type.RecordOf> sets, Map<String, Group> groups) {
+      Map<String, Type.RecordOf> sets, Map<String, Group> groups, boolean hasOtherLibrary) {
+    this.hasOtherLibrary = hasOtherLibrary;
     this.sets = Map.copyOf(sets);
     this.unit = unit;
     this.module = module;
@@ -126,6 +128,11 @@ public final class CheckedProgram {
         node -> node instanceof Statement.Confirm || node instanceof Statement.With
             || node instanceof Expression.RemoteCommand command && command.changes()
             || node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION);
+  }
+
+  /** @see ModuleSource#hasOtherLibrary */
+  public boolean hasOtherLibrary() {
+    return hasOtherLibrary;
   }
 
   /** The library modules it uses, directly or not. */

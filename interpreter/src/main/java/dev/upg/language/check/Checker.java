@@ -79,7 +79,7 @@ public final class Checker {
     }
     return diagnostics.hasErrors()
         ? Optional.empty()
-        : Optional.of(new CheckedProgram(unit, declarations.module(), parameters.all(), parameters.sets(), groups));
+        : Optional.of(new CheckedProgram(unit, declarations.module(), parameters.all(), parameters.sets(), groups, modules.hasOtherLibrary()));
   }
 
   private static Span end(Span span) {

@@ -190,6 +190,11 @@ final class UserModules implements ModuleSource {
   }
 
   @Override
+  public boolean hasOtherLibrary() {
+    return library.hasOtherLibrary();
+  }
+
+  @Override
   public boolean isLibrary() {
     return false;
   }

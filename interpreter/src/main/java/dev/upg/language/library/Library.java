@@ -106,6 +106,14 @@ public final class Library implements ModuleSource {
   }
 
   @Override
+  public boolean hasOtherLibrary() {
+    return texts.entrySet().stream().anyMatch(file -> {
+      var path = file.getKey().substring(PREFIX.length());
+      return Library.class.getResource(FOLDER + path) == null || !read(path).equals(file.getValue());
+    });
+  }
+
+  @Override
   public CheckedModule builtIn(String name) {
     return load(name);
   }

@@ -35,6 +35,7 @@ final class CoreNatives {
     natives.put("time.seconds", call -> new Value.Int(call.duration(0).toSeconds()));
     natives.put("time.of_milliseconds", call -> new Value.Time(Duration.ofMillis(call.integer(0))));
     natives.put("time.now", call -> new Value.Time(Duration.ofMillis(call.now().toEpochMilli())));
+    natives.put("time.refresh", NativeCall::discardAnswers);
     natives.put("time.timestamp", call -> Value.text(Instant.ofEpochMilli(milliseconds(call).value()).toString()));
     natives.put("map.keys", call -> new Value.Items(entries(call).keySet().stream().toList()));
     natives.put("map.values", call -> new Value.Items(entries(call).values().stream().toList()));

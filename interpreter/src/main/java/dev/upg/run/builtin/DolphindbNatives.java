@@ -21,28 +21,16 @@ final class DolphindbNatives {
 
   static Map<String, NativeFunction> all() {
     var natives = new TreeMap<String, NativeFunction>();
-    natives.put("dolphindb.evaluate", call -> call.look(effect(call, (network, limit) -> run(call, network, limit))));
-    natives.put("dolphindb.reply", call -> call.look(effect(call, (network, limit) -> reply(call, network, limit))));
-    natives.put("dolphindb.execute", call -> call.change(effect(call, (network, limit) -> run(call, network, limit))));
-    natives.put("dolphindb.apply", call -> call.change(effect(call, (network, limit) -> run(call, network, limit))));
+    natives.put("dolphindb.evaluate", call -> call.look(effect(call)));
+    natives.put("dolphindb.reply", call -> HttpNatives.orNone(() -> call.look(effect(call))));
+    natives.put("dolphindb.execute", call -> call.change(effect(call)));
+    natives.put("dolphindb.apply", call -> call.change(effect(call)));
     return natives;
   }
 
-  private static NativeEffect effect(NativeCall call, NativeEffect.Work work) {
+  private static NativeEffect effect(NativeCall call) {
     return new NativeEffect(call.node(0),
-        "dolphindb " + call.text(1) + ":" + call.integer(2) + " " + call.text(4), call.duration(5), work);
-  }
-
-  private static Value reply(NativeCall call, NativeEffect.Network network, Duration limit)
-      throws NativeFailure, InterruptedException {
-    try {
-      return run(call, network, limit);
-    } catch (NativeFailure e) {
-      if (e.isTransport()) {
-        return Value.NONE;
-      }
-      throw e;
-    }
+        "dolphindb " + call.text(1) + ":" + call.integer(2) + " " + call.text(4), call.duration(5), (network, limit) -> run(call, network, limit));
   }
 
   private static Value run(NativeCall call, NativeEffect.Network network, Duration limit)

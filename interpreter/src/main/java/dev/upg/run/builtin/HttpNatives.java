@@ -44,9 +44,9 @@ final class HttpNatives {
     return natives;
   }
 
-  private interface Asking { Value ask() throws NativeFailure; }
+  interface Asking { Value ask() throws NativeFailure; }
 
-  private static Value orNone(Asking asking) throws NativeFailure {
+  static Value orNone(Asking asking) throws NativeFailure {
     try {
       return asking.ask();
     } catch (NativeFailure e) {

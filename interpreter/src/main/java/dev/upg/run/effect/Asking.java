@@ -1,6 +1,7 @@
 package dev.upg.run.effect;
 
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /** Where the questions to nodes go that come up for an item of a list. */
@@ -19,4 +20,21 @@ public interface Asking {
 
   /** The answers that all items of a planned loop share. */
   Optional<PlanAnswers> plan();
+
+  /** The evaluation is about to sleep, so the answers that were asked ahead will be out of date. */
+  default void beforeSleep() {}
+
+  /** Sends a probe as soon as one of the permits is free. */
+  static Object inTurn(Semaphore atOnce, Supplier<Object> live) {
+    try {
+      atOnce.acquire();
+    } catch (InterruptedException e) {
+      throw new Stopped();
+    }
+    try {
+      return live.get();
+    } finally {
+      atOnce.release();
+    }
+  }
 }

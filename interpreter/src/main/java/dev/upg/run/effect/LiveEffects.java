@@ -72,6 +72,14 @@ public final class LiveEffects implements Effects {
   @Override
   public <X extends Exception> Value change(Effect<X> effect, Site site, Span at, OnResume onResume) throws X {
     stopping.checkpoint(site);
+    try {
+      return changeOnce(effect, site, at, onResume);
+    } finally {
+      site.discardAnswers();
+    }
+  }
+
+  private <X extends Exception> Value changeOnce(Effect<X> effect, Site site, Span at, OnResume onResume) throws X {
     var key = ledger.key(site.position());
     var node = effect.node();
     var request = effect.request(run);
@@ -154,13 +162,15 @@ public final class LiveEffects implements Effects {
     }
   }
 
-  /** Another thread may have the answer ready. A failure is an answer, too. */
+  /** The observation or another thread may have the answer ready. A failure is an answer, too. */
   private <X extends Exception> Answer ask(Effect<X> effect, Site site, Span at) throws X {
     requirePresent(effect.node(), at);
-    if (site.asking().isEmpty()) {
-      return send(effect, Optional.empty(), site, at);
+    if (!site.observation().isOpen()) {
+      // It may be there to let time pass.
+      site.discardAnswers();
     }
-    var answer = site.asking().get().ask(effect.question(), () -> {
+    var question = effect.question();
+    var answer = site.observation().ask(question, () -> {
       try {
         return send(effect, Optional.empty(), site, at);
       } catch (Exception e) {
@@ -169,8 +179,8 @@ public final class LiveEffects implements Effects {
         }
         return e;
       }
-    });
-    if (effect instanceof CommandEffect) {
+    }, live -> site.asking().map(item -> item.ask(question, live)).orElseGet(live));
+    if (effect instanceof CommandEffect && site.asking().isPresent()) {
       boolean isUnreachable = answer instanceof Failure failure && failure.isTransport();
       ledger.jobs().reached(run.hosts().address(effect.node()), !isUnreachable);
     }

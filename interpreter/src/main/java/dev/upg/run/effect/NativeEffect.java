@@ -20,6 +20,7 @@ public final class NativeEffect extends Effect<NativeFailure> {
   private final String text;
   private final Duration timeout;
   private final Work work;
+  private final List<Value> arguments;
 
   /** Sends the request and reads the answer. */
   @FunctionalInterface
@@ -38,11 +39,21 @@ public final class NativeEffect extends Effect<NativeFailure> {
   }
 
   public NativeEffect(Value.NodeRef node, String text, Duration timeout, Work work) {
+    this(node, text, timeout, work, List.of());
+  }
+
+  private NativeEffect(Value.NodeRef node, String text, Duration timeout, Work work, List<Value> arguments) {
     super(NativeFailure.class);
+    this.arguments = arguments;
     this.node = node;
     this.text = text;
     this.timeout = timeout;
     this.work = work;
+  }
+
+  /** Two probes are equal only if these are: the text shows neither a login nor a header. */
+  public NativeEffect madeOf(List<Value> given) {
+    return new NativeEffect(node, text, timeout, work, given);
   }
 
   @Override
@@ -67,7 +78,7 @@ public final class NativeEffect extends Effect<NativeFailure> {
 
   @Override
   Object question() {
-    return List.of(node, text, timeout);
+    return List.of(node, text, timeout, arguments);
   }
 
   @Override

@@ -1,12 +1,9 @@
 package dev.upg.run.effect;
 
 import dev.upg.machines.clock.Clock;
-import dev.upg.machines.clock.WorkLatch;
-
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
@@ -15,17 +12,13 @@ import java.util.function.Supplier;
  * asked once for all of them. What the work on one node asks twice is asked twice. Thread-safe.
  */
 public final class PlanAnswers {
-  private final Clock clock;
   private final Semaphore atOnce;
-  private final Map<Asked, Answer> answers = new ConcurrentHashMap<>();
-
-  /** @param time 1 for the first time that it is asked for an item */
-  private record Asked(Object question, int time) {}
+  private final SharedAnswers answers;
 
   /** @param atOnce lets so many ask at the same time */
   public PlanAnswers(Clock clock, Semaphore atOnce) {
-    this.clock = clock;
     this.atOnce = atOnce;
+    this.answers = new SharedAnswers(clock, Limits.FOR_EVER);
   }
 
   /** For the work on one item, and one thread. */
@@ -38,24 +31,13 @@ public final class PlanAnswers {
 
     @Override
     public Object ask(Object question, Supplier<Object> live) {
-      var asked = new Asked(question, times.merge(question, 1, Integer::sum));
-      while (true) {
-        var own = new Answer();
-        var other = answers.putIfAbsent(asked, own);
-        if (other == null) {
-          return askNow(asked, own, live);
-        }
-        var answer = other.await();
-        if (answer.isPresent()) {
-          return answer.get();
-        }
-      }
+      return answers.ask(new SharedAnswers.Key(question, times.merge(question, 1, Integer::sum)),
+          () -> Asking.inTurn(atOnce, live));
     }
 
     @Override
     public Optional<Object> known(Object question) {
-      var answer = answers.get(new Asked(question, times.getOrDefault(question, 0) + 1));
-      var known = answer == null ? Optional.empty() : answer.value;
+      var known = answers.known(new SharedAnswers.Key(question, times.getOrDefault(question, 0) + 1));
       known.ifPresent(value -> heard(question, value));
       return known;
     }
@@ -68,41 +50,6 @@ public final class PlanAnswers {
     @Override
     public Optional<PlanAnswers> plan() {
       return Optional.of(PlanAnswers.this);
-    }
-  }
-
-  private Object askNow(Asked asked, Answer own, Supplier<Object> live) {
-    try {
-      atOnce.acquire();
-      try {
-        own.value = Optional.of(live.get());
-      } finally {
-        atOnce.release();
-      }
-      return own.value.orElseThrow();
-    } catch (InterruptedException e) {
-      throw new Stopped();
-    } finally {
-      if (own.value.isEmpty()) {
-        // Nobody wants to know here any more; who waits for it elsewhere asks again.
-        answers.remove(asked, own);
-      }
-      own.ended.countDown();
-    }
-  }
-
-  private final class Answer {
-    private final WorkLatch ended = new WorkLatch(clock, 1);
-    private volatile Optional<Object> value = Optional.empty();
-
-    /** Empty when who asked was stopped. */
-    private Optional<Object> await() {
-      try {
-        ended.await();
-      } catch (InterruptedException e) {
-        throw new Stopped();
-      }
-      return value;
     }
   }
 }

@@ -9,7 +9,7 @@ import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Recording;
 
 /** What the threads of a run share: its machines and clock, reporting, the journal's state and stopping. None of them knows the evaluator. */
-public record RunServices(Hosts hosts, Clock clock, Reporter reporter, Ledger ledger, Stopping stopping) {
+public record RunServices(Hosts hosts, Clock clock, Reporter reporter, Ledger ledger, Stopping stopping, RecentAnswers recent) {
   public static RunServices of(Hosts hosts, Clock clock, EventListener listener, Recording recording) {
     return of(hosts, clock, new Reporter(listener, clock), recording);
   }
@@ -21,14 +21,14 @@ public record RunServices(Hosts hosts, Clock clock, Reporter reporter, Ledger le
 
   private static RunServices of(Hosts hosts, Clock clock, Reporter reporter, Recording recording, boolean isAhead) {
     var ledger = new Ledger(recording, hosts.connector(), reporter, clock);
-    return new RunServices(hosts, clock, reporter, ledger, new Stopping(clock, isAhead));
+    return new RunServices(hosts, clock, reporter, ledger, new Stopping(clock, isAhead), new RecentAnswers(clock));
   }
 
   /** For a thread that probes ahead: nothing is journaled, and only its commands are reported. */
   public RunServices ahead() {
     var ahead = of(hosts, clock, reporter.commandsOnly(), Recording.none(), true);
     ahead.ledger.follow(ledger);
-    return ahead;
+    return new RunServices(hosts, clock, ahead.reporter, ahead.ledger, ahead.stopping, recent);
   }
 
   /** For a check after the run: nothing is journaled, and what stopped the run doesn't stop it. One that {@code follows} the run has its notes, and knows who was given up. */

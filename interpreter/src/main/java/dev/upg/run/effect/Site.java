@@ -60,6 +60,12 @@ public interface Site {
   /** Where probes go that come up for an item of a list; empty elsewhere. */
   Optional<Asking> asking();
 
+  /** What shares the answers of probes here. */
+  Observation observation();
+
+  /** The cluster may have changed, so no earlier answer is used again. */
+  void discardAnswers();
+
   /** The same, with nothing journaled: what is asked there is asked again on resume. */
   Site unrecorded();
 

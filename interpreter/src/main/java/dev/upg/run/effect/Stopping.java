@@ -161,6 +161,7 @@ public final class Stopping {
   /** Sleeps on the run's clock; a request to stop ends it. */
   public void sleep(Duration duration, Site site) {
     sleep(duration, () -> checkpoint(site));
+    site.discardAnswers();
   }
 
   /** The same where no statement runs. */

@@ -52,7 +52,7 @@ public final class AskedAhead implements AutoCloseable {
     this.frame = frame.shieldedIfRestoring();
   }
 
-  /** For a function of a list that is called with a lambda; empty where the lambda asks nothing, or waits. */
+  /** For a function of a list that is called with a lambda; empty where the lambda asks nothing. */
   static Optional<AskedAhead> of(Expression.Lambda lambda, List<Value> items, Frame frame) {
     return isWorthIt(items, lambda.body(), frame)
         ? Optional
@@ -61,7 +61,11 @@ public final class AskedAhead implements AutoCloseable {
   }
 
   /** What a clause of a loop is for each item. */
-  static List<Value> each(Expression clause, Foreach loop, List<Value> items, Frame frame) {
+  static List<Value> each(Expression clause, Foreach loop, List<Value> items, Frame header) {
+    return header.observing(frame -> observed(clause, loop, items, frame));
+  }
+
+  private static List<Value> observed(Expression clause, Foreach loop, List<Value> items, Frame frame) {
     if (!isWorthIt(items, clause, frame)) {
       return items.stream().map(item -> Evaluator.evaluate(clause, frame.forItem(loop, item)))
           .toList();
@@ -74,8 +78,8 @@ public final class AskedAhead implements AutoCloseable {
   }
 
   private static boolean isWorthIt(List<Value> items, Expression asked, Frame frame) {
-    var limit = frame.program().sideBySide();
-    return items.size() > 1 && limit.most() > 1 && limit.parts().onlyLooks(asked, frame.module(), frame.environment());
+    return items.size() > 1 && frame.program().sideBySide().most() > 1
+        && (LookingParts.looks(asked, frame.module()) || LookingParts.usesLambdas(asked, frame.environment()));
   }
 
   /** For the work on each item in a plan, in which nothing changes from one item to the next. */
@@ -151,6 +155,12 @@ public final class AskedAhead implements AutoCloseable {
     @Override
     public void heard(Object question, Object answer) {
       around.ifPresent(outer -> outer.heard(question, answer));
+    }
+
+    @Override
+    public void beforeSleep() {
+      over.set(true);
+      around.ifPresent(Asking::beforeSleep);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.upg.language.check.PositionCalls;
 import dev.upg.language.check.Resolution;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.library.Library;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -99,16 +100,21 @@ public final class Calls {
       case Declaration.RecordDeclaration record -> record(function, arguments.values());
       case Declaration.Function declared when declared.isNative() ->
         nativeCall(function, declared.onResume().orElse(OnResume.ASK), arguments.values(), call, frame);
-      case Declaration.Function declared -> {
+      case Declaration.Function declared when function.signature().kind() == Signature.Kind.PROBE
+          && declared.span().file().name().startsWith(Library.PREFIX) ->
+        frame.observing(observed -> interpreted(function, declared, arguments, call, observed));
+      case Declaration.Function declared -> interpreted(function, declared, arguments, call, frame);
+      case Declaration other -> throw new IllegalStateException("not callable: " + function.qualifiedName());
+    };
+  }
+
+  private static Value interpreted(CheckedFunction function, Declaration.Function declared, Arguments arguments, Expression.Call call, Frame frame) {
         var own = frame.called(function.module(), environment(function, arguments, frame)).at(place(function, frame));
         tellOrigins(function, call, own.environment(), frame);
         var inside = function.signature().kind() == Signature.Kind.ACTION ? own : own.looking();
         Supplier<Value> result = () -> frame.context().interpreter().call(function, arguments.values(), call, frame,
             () -> inside.run(declared.body().orElseThrow().statements()).orElse(Value.NOTHING));
-        yield frame.watched().map(watched -> watched.function(call, result)).orElseGet(result);
-      }
-      case Declaration other -> throw new IllegalStateException("not callable: " + function.qualifiedName());
-    };
+    return frame.watched().map(watched -> watched.function(call, result)).orElseGet(result);
   }
 
   private static void tellOrigins(CheckedFunction function, Expression.Call call, Environment own, Frame frame) {

@@ -32,7 +32,7 @@ public final class Evaluator {
       case Expression.NameUse(var span, var name) -> {
         frame.context().interpreter().used(name, frame.environment());
         var named = frame.environment().get(name);
-        yield named instanceof Closure closure ? closure.usedIn(frame) : named;
+        yield named instanceof Closure closure ? new Closure(closure.lambda(), closure.frame().usedIn(frame)) : named;
       }
       case Expression.Member member -> member(member, frame);
       case Expression.Call call ->
@@ -59,8 +59,13 @@ public final class Evaluator {
     return back.value().map(result -> evaluate(result, frame)).orElse(Value.NOTHING);
   }
 
-  public static boolean truth(Expression expression, Frame frame) {
+  private static boolean truth(Expression expression, Frame frame) {
     return ((Value.Bool) evaluate(expression, frame)).value();
+  }
+
+  /** Evaluates a condition as one observation. */
+  public static boolean holds(Expression condition, Frame frame) {
+    return frame.observing(observed -> truth(condition, observed));
   }
 
   public static String text(Expression expression, Frame frame) {
@@ -177,12 +182,6 @@ public final class Evaluator {
 
   /** @param frame where the lambda was written */
   private record Closure(Expression.Lambda lambda, Frame frame) implements Value.Function {
-    /** Its probes belong to the statement that uses it: they are journaled there, and limited by a wait or a guard around it. */
-    Closure usedIn(Frame user) {
-      var used = frame.shieldedIfRestoring().in(user.context()).at(user.position());
-      return new Closure(lambda, user.deadline().map(used::until).orElse(used));
-    }
-
     @Override
     public Value apply(List<Value> arguments) {
       // One that is given to a scope is also called while that is left.

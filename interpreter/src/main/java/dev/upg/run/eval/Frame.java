@@ -20,6 +20,7 @@ import dev.upg.language.type.Effect;
 import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.effect.Asking;
+import dev.upg.run.effect.Observation;
 import dev.upg.run.effect.Site;
 import dev.upg.run.effect.Stopping;
 import dev.upg.run.event.Reporter;
@@ -27,6 +28,7 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -48,22 +51,26 @@ public record Frame(Context context, CheckedModule module, Environment environme
     Section section,
     boolean shielded, BooleanSupplier cancelled, Optional<Watched> watched,
     Optional<Instant> deadline, List<Site.Guard> guards, Position position, boolean attended, boolean looks,
-    Optional<Asking> asking) implements Site {
+    Probing probing) implements Site {
 
   record Section(Optional<String> step, boolean isDetail, boolean followsSuccess) {}
+
+  record Probing(Optional<Asking> item, Observation observation) {
+    static final Probing NONE = new Probing(Optional.empty(), Observation.NONE);
+  }
 
   static Frame top(Context context, CheckedModule module, Environment environment) {
     return new Frame(context, module, environment, Optional.empty(), new Section(Optional.empty(), false, false), false,
         () -> false,
         Optional.empty(),
-        Optional.empty(), List.of(), Position.NOWHERE, true, false, Optional.empty());
+        Optional.empty(), List.of(), Position.NOWHERE, true, false, Probing.NONE);
   }
 
   public Frame at(Position position) {
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
         position,
         attended,
-        looks, asking);
+        looks, probing);
   }
 
   public Frame then(Step step) {
@@ -88,7 +95,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
   public Frame with(Environment inner) {
     return new Frame(context, module, inner, node, section, shielded, cancelled, watched, deadline, guards, position,
         attended, looks,
-        asking);
+        probing);
   }
 
   /** Inside a function: its module, its names; the node, the step and the shield stay. */
@@ -96,13 +103,13 @@ public record Frame(Context context, CheckedModule module, Environment environme
     return new Frame(context, callee, own, node, section, shielded, cancelled, watched, deadline, guards, position,
         attended,
         looks,
-        asking);
+        probing);
   }
 
   public Frame onNode(String name) {
     return new Frame(context, module, environment, Optional.of(name), section, shielded, cancelled, watched, deadline,
         guards,
-        position, attended, looks, asking);
+        position, attended, looks, probing);
   }
 
   @Override
@@ -145,12 +152,12 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   private Frame in(Section inner) {
     return new Frame(context, module, environment, node, inner, shielded, cancelled, watched, deadline, guards,
-        position, attended, looks, asking);
+        position, attended, looks, probing);
   }
 
   public Frame shield() {
     return new Frame(context, module, environment, node, section, true, () -> false, watched, Optional.empty(),
-        List.of(), position, attended, looks, asking);
+        List.of(), position, attended, looks, probing);
   }
 
   /** Shielded if this thread puts things back. A frame that is shielded already keeps the deadline of a wait that began since. */
@@ -162,20 +169,20 @@ public record Frame(Context context, CheckedModule module, Environment environme
     return new Frame(context, module, environment, node, section, shielded,
         () -> flag.get() || cancelled.getAsBoolean(),
         watched,
-        deadline, guards, position, attended, looks, asking);
+        deadline, guards, position, attended, looks, probing);
   }
 
   Frame watching(Watched condition) {
     return new Frame(context, module, environment, node, section, shielded, cancelled, Optional.of(condition), deadline,
         guards,
-        position, attended, looks, asking);
+        position, attended, looks, probing);
   }
 
   /** Inside a condition that is asked until then; a wait around this one may end sooner. */
   public Frame until(Instant end) {
     var sooner = deadline.filter(known -> known.isBefore(end)).orElse(end);
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, Optional.of(sooner),
-        guards, position, attended, looks, asking);
+        guards, position, attended, looks, probing);
   }
 
   /** Where the playbook itself says what becomes of a failure. */
@@ -183,7 +190,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
         position,
         false,
-        looks, asking);
+        looks, probing);
   }
 
   /** Inside a function that may only look. */
@@ -191,7 +198,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
         position,
         attended,
-        true, asking);
+        true, probing);
   }
 
   public Frame guardedBy(Site.Guard guarding) {
@@ -199,21 +206,83 @@ public record Frame(Context context, CheckedModule module, Environment environme
     more.add(guarding);
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline,
         List.copyOf(more), position,
-        attended, looks, asking);
+        attended, looks, probing);
   }
 
   /** Where a guard asks: what it finds isn't for another guard to stop. */
   public Frame unguarded() {
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, List.of(),
-        Position.NOWHERE, false, looks, asking);
+        Position.NOWHERE, false, looks, Probing.NONE);
   }
 
   /** Where everything for an item of a list is evaluated. */
   Frame asking(Asking item) {
+    return with(new Probing(Optional.of(item), observation()));
+  }
+
+  @Override
+  public Optional<Asking> asking() {
+    return probing.item();
+  }
+
+  @Override
+  public Observation observation() {
+    return probing.observation();
+  }
+
+  public Frame in(Observation observation) {
+    return with(new Probing(asking(), observation));
+  }
+
+  private Frame with(Probing other) {
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
-        position,
-        attended,
-        looks, Optional.of(item));
+        position, attended, looks, other);
+  }
+
+  /** For a check that must see the cluster as it is now. */
+  public Observation freshObservation() {
+    return program().sideBySide().shares() ? context.run().recent().fresh(observation()) : Observation.NONE;
+  }
+
+  /** Evaluates something in the observation that is open, or else in one of its own. Only the library's starts with recent answers. */
+  public <T> T observing(Function<Frame, T> work) {
+    if (observation().isOpen() || !program().sideBySide().shares()) {
+      return work.apply(this);
+    }
+    try (var observation = isInLibrary() ? context.run().recent().continued() : freshObservation()) {
+      return work.apply(in(observation));
+    }
+  }
+
+  @Override
+  public void discardAnswers() {
+    observation().discard();
+    context.run().recent().discard();
+  }
+
+  /** For the statements of a block. Outside the library, they may compare two samples of one probe. */
+  public Frame sampling() {
+    return observation().isOpen() && !isInLibrary() ? in(observation().block()) : this;
+  }
+
+  /** A statement of that block has ended. It has taken a sample if it keeps a value, or only lets time pass. */
+  public void sampled(Statement statement) {
+    if (!isInLibrary() && (statement instanceof Statement.Let || statement instanceof Statement.Evaluate)) {
+      observation().nextSample();
+    }
+  }
+
+  /** Waits. No answer from before is used afterwards. */
+  public void sleep(Duration duration) {
+    asking().ifPresent(Asking::beforeSleep);
+    stopping().sleep(duration, this);
+  }
+
+  /** The frame of a lambda whose probes belong to the statement that uses it: they are journaled and shared there, and limited by a wait around it. */
+  Frame usedIn(Frame user) {
+    var used = shieldedIfRestoring().in(user.context).at(user.position).with(user.probing);
+    var own = context == user.context || user.asking().isEmpty() ? used : used.ahead(user.asking().get(), user.cancelled);
+    return user.deadline.map(own::until).orElse(own);
   }
 
   /** The same for a thread that only asks ahead: what it finds out is told by the one that goes through the items. */
@@ -221,14 +290,14 @@ public record Frame(Context context, CheckedModule module, Environment environme
     return new Frame(context, module, environment, node, section, shielded,
         () -> unwanted.getAsBoolean() || cancelled.getAsBoolean(), Optional
             .empty(),
-        deadline, List.of(), Position.NOWHERE, false, looks, Optional.of(item));
+        deadline, List.of(), Position.NOWHERE, false, looks, new Probing(Optional.of(item), observation()));
   }
 
   /** The same names in another context: for probes ahead of the run, or after it. */
   public Frame in(Context other) {
     return new Frame(other, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
         position,
-        attended, looks, asking);
+        attended, looks, probing);
   }
 
   /** Inside a loop, with its variable set. */

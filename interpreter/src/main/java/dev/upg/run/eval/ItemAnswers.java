@@ -34,22 +34,15 @@ final class ItemAnswers implements Asking {
 
   @Override
   public Object ask(Object question, Supplier<Object> live) {
-    var answer = planned.map(known -> known.ask(question, live)).orElseGet(() -> inTurn(live));
+    var answer = planned.map(known -> known.ask(question, live)).orElseGet(() -> Asking.inTurn(atOnce, live));
     heard(question, answer);
     return answer;
   }
 
-  private Object inTurn(Supplier<Object> live) {
-    try {
-      atOnce.acquire();
-    } catch (InterruptedException e) {
-      throw new Stopped();
-    }
-    try {
-      return live.get();
-    } finally {
-      atOnce.release();
-    }
+  /** Only the thread that goes through the items waits. */
+  @Override
+  public void beforeSleep() {
+    throw new Stopped();
   }
 
   @Override

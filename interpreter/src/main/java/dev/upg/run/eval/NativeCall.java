@@ -145,6 +145,11 @@ public final class NativeCall {
     return frame.ledger().state().hasSent(Place.ROOT);
   }
 
+  public Value discardAnswers() {
+    frame.discardAnswers();
+    return Value.NOTHING;
+  }
+
   public Instant now() {
     return frame.clock().now();
   }
@@ -163,7 +168,7 @@ public final class NativeCall {
 
   /** Reads from a node. The journal keeps the value of the whole function, not this answer. */
   public Value look(NativeEffect effect) throws NativeFailure {
-    return frame.context().effects().look(effect, frame.unrecorded(), at);
+    return frame.context().effects().look(effect.madeOf(arguments), frame.unrecorded(), at);
   }
 
   /** Changes a node; if that is interrupted, the function's {@code on resume} says what happens. */

@@ -11,6 +11,7 @@ import dev.upg.language.value.Value;
 import dev.upg.machines.clock.Clock;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Limits;
+import dev.upg.run.effect.Observation;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.event.RunEvent;
 import java.time.Duration;
@@ -35,6 +36,7 @@ public final class Polling {
   private final Duration nudgeEvery;
   private final long times;
   private final Watch watch;
+  private Observation observation = Observation.NONE;
   private int polls;
   private Optional<Value> returned = Optional.empty();
   private long inARow;
@@ -140,7 +142,7 @@ public final class Polling {
         }
       }
       var rest = timeout.minus(elapsed());
-      frame.stopping().sleep(rest.compareTo(every) < 0 ? rest : every, frame);
+      frame.sleep(rest.compareTo(every) < 0 ? rest : every);
     }
   }
 
@@ -148,8 +150,12 @@ public final class Polling {
   public boolean look() {
     polls++;
     watch.forget();
+    observation = frame.freshObservation();
     try {
-      boolean held = Evaluator.truth(wait.condition(), watch.frame());
+      boolean held = Evaluator.holds(wait.condition(), watch.frame().in(observation));
+      if (held) {
+        observation.close();
+      }
       lastFailure = Optional.empty();
       values = times == 1 || !held ? watch.shown() : inARow(watch.shown());
       return held;
@@ -157,6 +163,7 @@ public final class Polling {
       if (!failure.isTransport()) {
         throw failure;
       }
+      observation.discard();
       lastFailure = Optional.of(failure);
       values = new LinkedHashMap<>(Map.of(RunEvent.WaitPolled.NOT_KNOWN, failure.getMessage()));
       return false;
@@ -189,6 +196,11 @@ public final class Polling {
   /** What its {@code as} clause says after the last check; empty without one. */
   public String text() {
     return Caption.text(wait.text(), watch.frame());
+  }
+
+  /** That of the last check, for the {@code else}. */
+  public Observation observation() {
+    return observation;
   }
 
   public long times() {

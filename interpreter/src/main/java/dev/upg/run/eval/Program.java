@@ -29,7 +29,7 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
   }
 
   public Program(Bound bound, Map<String, NativeFunction> natives, int atOnce) {
-    this(bound, natives, new Environment(), new HomeFolders(bound.program()), new SideBySide(atOnce),
+    this(bound, natives, new Environment(), new HomeFolders(bound.program()), new SideBySide(atOnce, !bound.program().hasOtherLibrary()),
         new Changes(bound.program().module()), new ConcurrentHashMap<>(), node -> Stream.empty());
   }
 
@@ -38,7 +38,12 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
   }
 
   public Program oneAtATime() {
-    return new Program(bound, natives, globals, homes, new SideBySide(1), changes, checks, earlier);
+    return new Program(bound, natives, globals, homes, new SideBySide(1, sideBySide.shares()), changes, checks, earlier);
+  }
+
+  /** Sends every probe that is evaluated, one at a time, as the tests of 0.2.0 list them. */
+  public Program withoutSharing() {
+    return new Program(bound, natives, globals, homes, new SideBySide(1, false), changes, checks, earlier);
   }
 
   /** Where a failure of the whole run points. */
@@ -46,29 +51,16 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
     return bound.program().unit().title().orElseThrow().span();
   }
 
-  /** How many nodes a run asks at the same time for the items of lists. Thread-safe. */
-  static final class SideBySide {
-    private final int most;
-    private final Semaphore free;
-    private final LookingParts parts = new LookingParts();
-
-    SideBySide(int most) {
-      this.most = most;
-      this.free = new Semaphore(most);
-    }
-
-    int most() {
-      return most;
-    }
-
-    /** Held by who asks a node. */
-    Semaphore free() {
-      return free;
-    }
-
-    /** What can be asked side by side. */
-    LookingParts parts() {
-      return parts;
+  /**
+   * How a run sends its probes.
+   *
+   * @param most how many nodes it probes at the same time for the items of lists
+   * @param free held by each thread that does so
+   * @param shares whether an observation sends an equal probe once; an older library relies on the order of its probes
+   */
+  record SideBySide(int most, Semaphore free, boolean shares) {
+    SideBySide(int most, boolean shares) {
+      this(most, new Semaphore(most), shares);
     }
   }
 }

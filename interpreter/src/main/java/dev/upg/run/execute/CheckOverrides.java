@@ -45,7 +45,7 @@ final class CheckOverrides {
       return Optional.empty();
     }
     try {
-      return Optional.of(Evaluator.truth(condition, check));
+      return Optional.of(Evaluator.holds(condition, check));
     } catch (Failure failure) {
       if (failure.isGuard() || failure.goneNode().isPresent()) {
         throw failure;

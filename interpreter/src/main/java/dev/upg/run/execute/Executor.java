@@ -139,7 +139,8 @@ final class Executor implements Interpreter {
   }
 
   @Override
-  public Optional<Value> run(List<Statement> statements, Frame frame) {
+  public Optional<Value> run(List<Statement> statements, Frame block) {
+    var frame = block.sampling();
     for (int i = 0; i < statements.size(); i++) {
       decisions.awaitDecision(frame);
       stopping.checkpoint(frame);
@@ -151,6 +152,7 @@ final class Executor implements Interpreter {
         if (returned.isPresent()) {
           return returned;
         }
+        frame.sampled(statement);
       } catch (Rerun rerun) {
         i = goBack(rerun, frame.position(), i, statements.size()) - 1;
       } catch (Failure failure) {
@@ -221,7 +223,14 @@ final class Executor implements Interpreter {
       }
       return Optional.empty();
     }
-    var returned = run(statement, frame);
+    Optional<Value> returned;
+    try {
+      returned = run(statement, frame);
+    } catch (Failure failure) {
+      // A retry or a `rescue` must see what is there now.
+      frame.discardAnswers();
+      throw failure;
+    }
     if (hasEnd && returned.isEmpty()) {
       ledger.done(frame.position());
     } else if (polls && ledger.isComplete(frame.position())) {
@@ -243,7 +252,7 @@ final class Executor implements Interpreter {
       }
       case Foreach loop -> loops.run(loop, frame);
       case WaitUntil wait -> waits.run(wait, frame);
-      case Statement.Require require -> require(require, frame);
+      case Statement.Require require -> frame.observing(observed -> require(require, observed));
       case Statement.Ensure ensure -> ensure(ensure, frame);
       case Statement.Guard guard -> guards.run(guard, frame);
       case Statement.With with -> scopes.run(with, frame);
@@ -259,7 +268,7 @@ final class Executor implements Interpreter {
         var length = Evaluator.duration(pause.duration(), frame);
         reporter.report(now -> new RunEvent.Sleeping(now, frame.node(), length,
             frame.isDetail() || frame.isInLibrary()));
-        stopping.sleep(length, frame);
+        frame.sleep(length);
         yield Optional.empty();
       }
       case Statement.Say say -> {
@@ -280,7 +289,7 @@ final class Executor implements Interpreter {
   private Optional<Value> branch(Statement.If branch, Frame frame) {
     boolean failsIfTrue = Purposes.endsInFailure(Optional.of(branch.then()), frame.module());
     if (!failsIfTrue && !Purposes.endsInFailure(branch.otherwise(), frame.module())) {
-      return take(branch, Evaluator.truth(branch.condition(), frame), frame);
+      return take(branch, Evaluator.holds(branch.condition(), frame), frame);
     }
     var holds = overrides.evaluate(branch.condition(), frame);
     if (holds.isEmpty()) {
@@ -345,7 +354,7 @@ final class Executor implements Interpreter {
       // Its block was carried out in vain: it begins anew.
       ledger.forget(frame.position());
     }
-    if (Evaluator.truth(ensure.condition(), frame)) {
+    if (Evaluator.holds(ensure.condition(), frame)) {
       gates.asked(ensure.condition(), true, frame);
       frame.verdict(ensure.condition(), Entry.Gate.Verdict.HELD);
       return Optional.empty();
@@ -359,8 +368,9 @@ final class Executor implements Interpreter {
     var limit = ensure.timeout().map(timeout -> Evaluator.duration(timeout, frame))
         .orElse(Duration.ZERO);
     var end = clock.awake().plus(limit);
+    frame.discardAnswers();
     var watched = Watch.of(ensure.condition(), frame);
-    while (!Evaluator.truth(ensure.condition(), watched.frame().unrecorded())) {
+    while (!Evaluator.holds(ensure.condition(), watched.frame().unrecorded())) {
       var left = Duration.between(clock.awake(), end);
       if (!left.isPositive()) {
         gates.asked(ensure.condition(), false, frame);
@@ -368,7 +378,7 @@ final class Executor implements Interpreter {
             "The `ensure` block ran, but its condition is still false", ensure.condition().span(),
             "condition is false")), frame));
       }
-      stopping.sleep(left.compareTo(ENSURE_INTERVAL) < 0 ? left : ENSURE_INTERVAL, frame);
+      frame.sleep(left.compareTo(ENSURE_INTERVAL) < 0 ? left : ENSURE_INTERVAL);
     }
     frame.verdict(ensure.condition(), Entry.Gate.Verdict.HELD);
     gates.asked(ensure.condition(), true, frame);
@@ -422,6 +432,7 @@ final class Executor implements Interpreter {
     } catch (InterruptedException e) {
       throw new Stopped();
     }
+    frame.discardAnswers();
     return Optional.empty();
   }
 }

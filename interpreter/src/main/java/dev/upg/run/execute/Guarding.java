@@ -120,10 +120,16 @@ final class Guarding implements Site.Guard {
 
   /** A probe has until the next look; a host that takes longer leaves it open whether the guard holds. */
   private void look(Frame from) {
+    try (var observation = from.freshObservation()) {
+      check(from.in(observation));
+    }
+  }
+
+  private void check(Frame from) {
     var asked = clock.now();
     var watch = Watch.of(guard.condition(), from.until(clock.awake().plus(every)));
     try {
-      if (Evaluator.truth(guard.condition(), watch.frame())) {
+      if (Evaluator.holds(guard.condition(), watch.frame())) {
         held(asked);
       } else {
         var why = why(from);

@@ -49,7 +49,7 @@ interface HealthCheck {
     @Override
     public Finding ask(Frame readOnly) {
       var watch = Watch.of(condition, readOnly);
-      if (Evaluator.truth(condition, watch.frame())) {
+      if (Evaluator.holds(condition, watch.frame())) {
         // A quorum check holds in spite of the nodes that it names.
         return new Finding(Optional.empty(),
             probed(readOnly).stream().filter(node -> !watch.named().contains(node)).collect(Collectors.toSet()));

@@ -64,7 +64,7 @@ final class LapsedChecks {
   private boolean hasLapsed(Retrace.Check check) {
     var watch = Watch.of(check.condition(), check.frame().unrecorded());
     try {
-      return !Evaluator.truth(check.condition(), watch.frame())
+      return !Evaluator.holds(check.condition(), watch.frame())
           && check.frame().node().filter(watch::isAboutOthers).isEmpty();
     } catch (Failure | NotKnown unknown) {
       return false;
@@ -75,7 +75,7 @@ final class LapsedChecks {
     try {
       return run.clock().awake().isBefore(end) && retrace(history).check(place)
           .filter(check -> run.stopping()
-              .undisturbed(() -> Evaluator.truth(check.condition(), check.frame().unrecorded().until(end))))
+              .undisturbed(() -> Evaluator.holds(check.condition(), check.frame().unrecorded().until(end))))
           .isPresent();
     } catch (Failure | Stopped | NotKnown unknown) {
       return false;

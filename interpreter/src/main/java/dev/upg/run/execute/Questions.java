@@ -1,5 +1,6 @@
 package dev.upg.run.execute;
 
+import dev.upg.run.effect.RecentAnswers;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.effect.Stopping;
@@ -19,6 +20,7 @@ final class Questions {
   private final Reporter reporter;
   private final Ledger ledger;
   private final Stopping stopping;
+  private final RecentAnswers recent;
   private final Operator operator;
   private final ReentrantLock oneAtATime = new ReentrantLock();
   private final HarmfulScopes harmful;
@@ -31,6 +33,7 @@ final class Questions {
     this.reporter = run.reporter();
     this.ledger = run.ledger();
     this.stopping = run.stopping();
+    this.recent = run.recent();
     this.operator = operator;
   }
 
@@ -123,6 +126,7 @@ final class Questions {
     try {
       return person.answer();
     } finally {
+      recent.discard();
       ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.ANSWER, shown));
     }
   }

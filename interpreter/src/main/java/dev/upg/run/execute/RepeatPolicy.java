@@ -128,7 +128,7 @@ final class RepeatPolicy {
     }
     var watch = Watch.of(condition.get(), gate.unrecorded());
     try {
-      return Evaluator.truth(condition.get(), watch.frame())
+      return Evaluator.holds(condition.get(), watch.frame())
           ? Finding.NONE
           : new Finding(Optional.of(watch), Optional.empty());
     } catch (Failure failure) {

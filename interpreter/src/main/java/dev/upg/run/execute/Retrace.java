@@ -178,7 +178,7 @@ final class Retrace implements Interpreter, Effects {
     var otherwise = frame.then(Step.Part.ELSE);
     boolean holds;
     try {
-      holds = Evaluator.truth(branch.condition(), frame);
+      holds = Evaluator.holds(branch.condition(), frame);
     } catch (NotKnown | Failure unknown) {
       ifReached(Optional.of(branch.then()), frame);
       ifReached(branch.otherwise(), otherwise);

@@ -134,7 +134,7 @@ final class Scopes {
     try {
       // It may have expired since an earlier process entered it.
       if (wasEntered && reentry
-          .filter(again -> again.unless().filter(held -> Evaluator.truth(held, scope.inside().unrecorded())).isEmpty())
+          .filter(again -> again.unless().filter(held -> Evaluator.holds(held, scope.inside().unrecorded())).isEmpty())
           .isPresent()) {
         ledger.forget(entering.position());
         // That process may have left it, and died before it could record that.

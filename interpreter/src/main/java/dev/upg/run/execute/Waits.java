@@ -46,12 +46,14 @@ final class Waits {
     if (wait.otherwise().isEmpty()) {
       throw polling.timedOut();
     }
-    var otherwise = frame.then(Step.Part.ELSE).with(frame.environment().handler());
+    var otherwise = frame.then(Step.Part.ELSE).with(frame.environment().handler()).in(polling.observation());
     try {
       return otherwise.run(wait.otherwise().get());
     } catch (Failure | Rerun ended) {
       ledger.rollbacks().ended(frame.position(), otherwise.position());
       throw ended;
+    } finally {
+      polling.observation().close();
     }
   }
 

@@ -95,13 +95,15 @@ final class Planner implements Interpreter {
   }
 
   @Override
-  public Optional<Value> run(List<Statement> statements, Frame frame) {
+  public Optional<Value> run(List<Statement> statements, Frame block) {
+    var frame = block.sampling();
     for (int i = 0; i < statements.size(); i++) {
       run.stopping().checkpoint(frame);
       var returned = run(statements.get(i), frame.at(frame.position().statement(i)));
       if (returned.isPresent()) {
         return returned;
       }
+      frame.sampled(statements.get(i));
     }
     return Optional.empty();
   }
@@ -178,7 +180,7 @@ final class Planner implements Interpreter {
   }
 
   private Traced<Boolean> truth(Expression condition, Frame frame) {
-    return foresight.traced(() -> Evaluator.truth(condition, frame));
+    return foresight.traced(() -> Evaluator.holds(condition, frame));
   }
 
   /** What depends on something that isn't known is told as it is written. */

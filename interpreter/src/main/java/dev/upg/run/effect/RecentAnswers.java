@@ -1,0 +1,47 @@
+package dev.upg.run.effect;
+
+import dev.upg.machines.clock.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The answers of a run's probes since it last changed something, slept or failed. The library may use them again. Thread-safe. */
+public final class RecentAnswers {
+  /** A prompt, a slow node or a suspended process may hold a run up for any time. */
+  private static final Duration LIFETIME = Duration.ofSeconds(30);
+
+  private final Clock clock;
+  private final SharedAnswers answers;
+  private long epoch;
+
+  RecentAnswers(Clock clock) {
+    this.clock = clock;
+    this.answers = new SharedAnswers(clock, LIFETIME);
+  }
+
+  /** An observation that starts with these answers. */
+  public Observation continued() {
+    return new Observation(answers, new AtomicBoolean(true), Optional.empty(), () -> {});
+  }
+
+  /** An observation that starts without answers. At its end, its own replace the older ones, here or in the one {@code around} it. */
+  public synchronized Observation fresh(Observation around) {
+    var own = new SharedAnswers(clock, LIFETIME);
+    long start = epoch;
+    return new Observation(own, new AtomicBoolean(true), Optional.of(around).filter(Observation::isOpen), () -> keep(own, around, start));
+  }
+
+  private synchronized void keep(SharedAnswers own, Observation around, long start) {
+    if (epoch == start) {
+      answers.addAll(own);
+    }
+    if (around.isOpen() && (epoch == start || !around.uses(answers))) {
+      around.addAll(own);
+    }
+  }
+
+  public synchronized void discard() {
+    epoch++;
+    answers.clear();
+  }
+}

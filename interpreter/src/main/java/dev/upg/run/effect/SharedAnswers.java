@@ -1,0 +1,77 @@
+package dev.upg.run.effect;
+
+import dev.upg.machines.clock.Clock;
+import dev.upg.machines.clock.WorkLatch;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Sends each probe once, and gives its answer to every thread that needs it. A failure is an answer, too. Thread-safe. */
+final class SharedAnswers {
+  private final Clock clock;
+  private final Duration lifetime;
+  private final Map<Key, Slot> slots = new ConcurrentHashMap<>();
+
+  /** @param sample distinguishes equal probes that are meant to be sent again */
+  record Key(Object question, int sample) {}
+
+  private record Arrived(Object answer, Instant at) {}
+
+  private final class Slot {
+    private final WorkLatch ended = new WorkLatch(clock, 1);
+    private volatile Optional<Arrived> arrived = Optional.empty();
+
+    private Optional<Object> answer() {
+      return arrived.filter(one -> clock.since(one.at()).compareTo(lifetime) <= 0).map(Arrived::answer);
+    }
+  }
+
+  /** @param lifetime how long an answer is used after it has arrived */
+  SharedAnswers(Clock clock, Duration lifetime) {
+    this.clock = clock;
+    this.lifetime = lifetime;
+  }
+
+  /** Doesn't wait for a probe that is under way. */
+  Optional<Object> known(Key key) {
+    return Optional.ofNullable(slots.get(key)).flatMap(Slot::answer);
+  }
+
+  Object ask(Key key, Supplier<Object> live) {
+    while (true) {
+      var own = new Slot();
+      var other = slots.putIfAbsent(key, own);
+      if (other == null) {
+        try {
+          var answer = live.get();
+          own.arrived = Optional.of(new Arrived(answer, clock.now()));
+          return answer;
+        } finally {
+          own.ended.countDown();
+        }
+      }
+      try {
+        other.ended.await();
+      } catch (InterruptedException e) {
+        throw new Stopped();
+      }
+      var answer = other.answer();
+      if (answer.isPresent()) {
+        return answer.get();
+      }
+      // It has expired, or its thread was stopped.
+      slots.remove(key, other);
+    }
+  }
+
+  void addAll(SharedAnswers newer) {
+    slots.putAll(newer.slots);
+  }
+
+  void clear() {
+    slots.clear();
+  }
+}
