@@ -209,6 +209,45 @@
       </build>
     </profile>
     <profile>
+      <!-- What the library's checks cost: against bare scripts on real servers, and by the size of a cluster. -->
+      <id>benchmark-checks</id>
+      <properties>
+        <start.delays>0,10</start.delays>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>scripts</id>
+                <phase>test-compile</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments><argument>-classpath</argument><classpath/><argument>dev.upg.tests.benchmark.BareScripts</argument>
+                    <argument>${maven.multiModuleProjectDirectory}</argument><argument>${start.delays}</argument></arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>preflight</id>
+                <phase>test-compile</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments><argument>-classpath</argument><classpath/><argument>dev.upg.tests.benchmark.PreflightScale</argument>
+                    <argument>${maven.multiModuleProjectDirectory}</argument></arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- The cost of one command, of large runs and of many connections. -->
       <id>benchmark-scale</id>
       <properties>

@@ -41,7 +41,9 @@ public record CaseResult(String name, List<String> problems, boolean invalid, bo
 
   public String text() {
     return (passed() ? "passed   " : invalid ? "INVALID  " : "FAILED   ") + name + "\n"
-        + (outdated ? "  It lists responses to probes that a run now sends once. Remove the repeats to test what a run does.\n" : "")
+        + (outdated
+            ? "  It lists responses to probes that a run now sends once. Remove the repeats to test what a run does.\n"
+            : "")
         + details().replaceAll("[\\p{Cc}&&[^\n\t]]", "?").indent(2);
   }
 

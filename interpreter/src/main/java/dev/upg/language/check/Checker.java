@@ -79,7 +79,8 @@ public final class Checker {
     }
     return diagnostics.hasErrors()
         ? Optional.empty()
-        : Optional.of(new CheckedProgram(unit, declarations.module(), parameters.all(), parameters.sets(), groups, modules.hasOtherLibrary()));
+        : Optional.of(new CheckedProgram(unit, declarations.module(), parameters.all(), parameters.sets(), groups,
+            modules.hasOtherLibrary()));
   }
 
   private static Span end(Span span) {

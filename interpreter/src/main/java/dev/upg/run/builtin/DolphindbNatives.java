@@ -30,7 +30,8 @@ final class DolphindbNatives {
 
   private static NativeEffect effect(NativeCall call) {
     return new NativeEffect(call.node(0),
-        "dolphindb " + call.text(1) + ":" + call.integer(2) + " " + call.text(4), call.duration(5), (network, limit) -> run(call, network, limit));
+        "dolphindb " + call.text(1) + ":" + call.integer(2) + " " + call.text(4), call.duration(5),
+        (network, limit) -> run(call, network, limit));
   }
 
   private static Value run(NativeCall call, NativeEffect.Network network, Duration limit)

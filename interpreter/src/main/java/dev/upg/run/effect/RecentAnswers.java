@@ -28,7 +28,8 @@ public final class RecentAnswers {
   public synchronized Observation fresh(Observation around) {
     var own = new SharedAnswers(clock, LIFETIME);
     long start = epoch;
-    return new Observation(own, new AtomicBoolean(true), Optional.of(around).filter(Observation::isOpen), () -> keep(own, around, start));
+    return new Observation(own, new AtomicBoolean(true), Optional.of(around).filter(Observation::isOpen),
+        () -> keep(own, around, start));
   }
 
   private synchronized void keep(SharedAnswers own, Observation around, long start) {

@@ -9,7 +9,8 @@ import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Recording;
 
 /** What the threads of a run share: its machines and clock, reporting, the journal's state and stopping. None of them knows the evaluator. */
-public record RunServices(Hosts hosts, Clock clock, Reporter reporter, Ledger ledger, Stopping stopping, RecentAnswers recent) {
+public record RunServices(Hosts hosts, Clock clock, Reporter reporter, Ledger ledger, Stopping stopping,
+    RecentAnswers recent) {
   public static RunServices of(Hosts hosts, Clock clock, EventListener listener, Recording recording) {
     return of(hosts, clock, new Reporter(listener, clock), recording);
   }

@@ -28,6 +28,10 @@ public final class Stopping {
     this.isAhead = isAhead;
   }
 
+  public boolean isAhead() {
+    return isAhead;
+  }
+
   /** Something that takes until a person answers. */
   public interface Waiting<T, X extends Exception> {
     T answer() throws X, InterruptedException;

@@ -108,12 +108,13 @@ public final class Calls {
     };
   }
 
-  private static Value interpreted(CheckedFunction function, Declaration.Function declared, Arguments arguments, Expression.Call call, Frame frame) {
-        var own = frame.called(function.module(), environment(function, arguments, frame)).at(place(function, frame));
-        tellOrigins(function, call, own.environment(), frame);
-        var inside = function.signature().kind() == Signature.Kind.ACTION ? own : own.looking();
-        Supplier<Value> result = () -> frame.context().interpreter().call(function, arguments.values(), call, frame,
-            () -> inside.run(declared.body().orElseThrow().statements()).orElse(Value.NOTHING));
+  private static Value interpreted(CheckedFunction function, Declaration.Function declared, Arguments arguments,
+      Expression.Call call, Frame frame) {
+    var own = frame.called(function.module(), environment(function, arguments, frame)).at(place(function, frame));
+    tellOrigins(function, call, own.environment(), frame);
+    var inside = function.signature().kind() == Signature.Kind.ACTION ? own : own.looking();
+    Supplier<Value> result = () -> frame.context().interpreter().call(function, arguments.values(), call, frame,
+        () -> inside.run(declared.body().orElseThrow().statements()).orElse(Value.NOTHING));
     return frame.watched().map(watched -> watched.function(call, result)).orElseGet(result);
   }
 

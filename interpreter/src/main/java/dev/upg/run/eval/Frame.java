@@ -281,7 +281,9 @@ public record Frame(Context context, CheckedModule module, Environment environme
   /** The frame of a lambda whose probes belong to the statement that uses it: they are journaled and shared there, and limited by a wait around it. */
   Frame usedIn(Frame user) {
     var used = shieldedIfRestoring().in(user.context).at(user.position).with(user.probing);
-    var own = context == user.context || user.asking().isEmpty() ? used : used.ahead(user.asking().get(), user.cancelled);
+    var own = context == user.context || user.asking().isEmpty()
+        ? used
+        : used.ahead(user.asking().get(), user.cancelled);
     return user.deadline.map(own::until).orElse(own);
   }
 

@@ -29,7 +29,8 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
   }
 
   public Program(Bound bound, Map<String, NativeFunction> natives, int atOnce) {
-    this(bound, natives, new Environment(), new HomeFolders(bound.program()), new SideBySide(atOnce, !bound.program().hasOtherLibrary()),
+    this(bound, natives, new Environment(), new HomeFolders(bound.program()),
+        new SideBySide(atOnce, !bound.program().hasOtherLibrary()),
         new Changes(bound.program().module()), new ConcurrentHashMap<>(), node -> Stream.empty());
   }
 
@@ -38,7 +39,8 @@ public record Program(Bound bound, Map<String, NativeFunction> natives, Environm
   }
 
   public Program oneAtATime() {
-    return new Program(bound, natives, globals, homes, new SideBySide(1, sideBySide.shares()), changes, checks, earlier);
+    return new Program(bound, natives, globals, homes, new SideBySide(1, sideBySide.shares()), changes, checks,
+        earlier);
   }
 
   /** Sends every probe that is evaluated, one at a time, as the tests of 0.2.0 list them. */

@@ -271,6 +271,8 @@ final class Executor implements Interpreter {
         frame.sleep(length);
         yield Optional.empty();
       }
+      // The thread that uses the answers prints it.
+      case Statement.Say say when stopping.isAhead() -> Optional.empty();
       case Statement.Say say -> {
         var text = Evaluator.text(say.message(), frame);
         reporter.report(now -> new RunEvent.Said(now, frame.node(), text));
@@ -432,7 +434,6 @@ final class Executor implements Interpreter {
     } catch (InterruptedException e) {
       throw new Stopped();
     }
-    frame.discardAnswers();
     return Optional.empty();
   }
 }

@@ -39,7 +39,8 @@ final class KafkaRacks {
   /** The arguments are the project's folder, and the seconds that each start is delayed by: these brokers have no logs to load. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     var root = Path.of(arguments[0]);
-    try (var work = new WorkFolder(); var cluster = start(root, work.path())) {
+    try (var work = new WorkFolder();
+        var cluster = start(root.resolve("playbooks/kafka/practice/racks.yml"), work.path())) {
       for (var home : cluster.homes().values()) {
         Files.writeString(home.resolve("start-delay"), arguments[1]);
       }
@@ -58,10 +59,10 @@ final class KafkaRacks {
     }
   }
 
-  private static ScriptedCluster start(Path root, Path work) throws IOException {
+  static ScriptedCluster start(Path description, Path work) throws IOException {
     var context = new PracticeFolders.Context(work, name -> Optional.ofNullable(System.getenv(name)),
         System.out::println);
-    return (ScriptedCluster) PracticeClusters.in(root.resolve("playbooks/kafka/practice/racks.yml"), context)
+    return (ScriptedCluster) PracticeClusters.in(description, context)
         .plan(new PracticeOptions(Clock.system(), List.of(), PracticeShape.USUAL)).start();
   }
 

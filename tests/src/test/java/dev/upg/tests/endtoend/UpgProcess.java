@@ -45,14 +45,27 @@ public final class UpgProcess implements AutoCloseable {
     return start(folder, System.getProperty("java.class.path"), "dev.upg.cli.WarmUp", arguments);
   }
 
+  /** The same under {@code strace}, which writes a line for each program that upg or its practice cluster starts. */
+  static UpgProcess startTraced(Path folder, Path trace, String... arguments) throws IOException {
+    var line = new ArrayList<>(
+        List.of("strace", "-f", "--seccomp-bpf", "-qq", "-e", "trace=execve", "-e", "signal=none",
+            "-e", "status=successful", "-o", trace.toString()));
+    line.addAll(commandLine(System.getProperty("java.class.path"), "dev.upg.cli.Main", arguments));
+    return new UpgProcess(new ProcessBuilder(line).directory(folder.toFile()));
+  }
+
   private static UpgProcess start(Path folder, String classPath, String program, String... arguments)
       throws IOException {
+    return new UpgProcess(new ProcessBuilder(commandLine(classPath, program, arguments)).directory(folder.toFile()));
+  }
+
+  private static List<String> commandLine(String classPath, String program, String... arguments) {
     var line = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
     line.addAll(OPTIONS);
     Stream.of(arguments).filter(UpgProcess::isForJava).forEach(line::add);
     line.addAll(List.of("-cp", classPath, program));
     Stream.of(arguments).filter(argument -> !isForJava(argument)).forEach(line::add);
-    return new UpgProcess(new ProcessBuilder(Signals.reset(line)).directory(folder.toFile()));
+    return Signals.reset(line);
   }
 
   private static boolean isForJava(String argument) {

@@ -45,6 +45,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes are asked side by side for the items of a list, and nothing but the time it takes is different. */
 final class AskedAheadTest {
@@ -155,9 +157,24 @@ final class AskedAheadTest {
   }
 
   @Test
-  void thirtyTwoNodesAreAskedAtOnce() {
+  void threadsThatNeedTheSameAnswerSendOneProbe() {
     var crowd = new Crowd();
-    assertEquals(Outcome.SUCCEEDED, run(bound("all.upg"), 32, List.of(), (node, command) -> crowd.answer()).outcome());
+    var sent = new AtomicInteger();
+    assertEquals(Outcome.SUCCEEDED, run(bound("leader.upg"), 32, List.of(), (node, command) -> {
+      if (!command.equals("leader")) {
+        return crowd.answer();
+      }
+      sent.incrementAndGet();
+      return "yes";
+    }).outcome());
+    assertEquals(1, sent.get());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"all.upg", "indirect.upg"})
+  void thirtyTwoNodesAreAskedAtOnce(String playbook) {
+    var crowd = new Crowd();
+    assertEquals(Outcome.SUCCEEDED, run(bound(playbook), 32, List.of(), (node, command) -> crowd.answer()).outcome());
     assertEquals(32, crowd.most.get());
   }
 

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 public record PegasusLayout(Release from, Release to, Release tools, List<Node> nodes) {
   private static final int USUAL_REPLICA_SERVERS = 5;
-  private static final int MOST_REPLICA_SERVERS = 9;
+  private static final int MOST_REPLICA_SERVERS = 30;
   private static final int PARTITIONS = 8;
   static final int REPLICAS = 3;
   private static final List<String> TABLES = List.of("temp", "usertable", "thin");
