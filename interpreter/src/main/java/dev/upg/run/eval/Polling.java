@@ -136,6 +136,8 @@ public final class Polling {
       }
       if (wait.repeating().isPresent() && inARow == 0 && !clock.awake().isBefore(nextNudge)) {
         nextNudge = clock.awake().plus(nudgeEvery);
+        // The block must not use answers that are older than the check's.
+        observation.close();
         returned = frame.at(frame.position().settling()).run(wait.repeating().get().body());
         if (returned.isPresent()) {
           return false;
@@ -163,7 +165,7 @@ public final class Polling {
       if (!failure.isTransport()) {
         throw failure;
       }
-      observation.discard();
+      frame.in(observation).discardAnswers();
       lastFailure = Optional.of(failure);
       values = new LinkedHashMap<>(Map.of(RunEvent.WaitPolled.NOT_KNOWN, failure.getMessage()));
       return false;
