@@ -12,6 +12,7 @@ import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.lint.flow.Hazard;
+import dev.upg.lint.flow.Trace;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class Place {
   private final List<Node> around = new ArrayList<>();
   private final Map<Node, Map<String, Expression>> lets = new IdentityHashMap<>();
   private Declaration declaration;
+  private Trace trace;
 
   Place(CheckedModule module, Optional<CheckedProgram> program, Functions functions, AllowedCauses causes, Fleet fleet,
       List<Finding> findings) {
@@ -56,6 +58,14 @@ public final class Place {
 
   public Term term(Node node) {
     return Term.of(node, module);
+  }
+
+  /** What the playbook does, in order. Empty in a module. */
+  public Trace trace() {
+    if (trace == null) {
+      trace = new Trace(functions.commands(), term(module.unit()));
+    }
+    return trace;
   }
 
   public Fleet fleet() {

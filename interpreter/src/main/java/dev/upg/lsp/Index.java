@@ -13,7 +13,6 @@ import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.TypeName;
 import dev.upg.language.type.Type;
-
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +25,7 @@ import java.util.regex.Pattern;
 final class Index {
   private static final Pattern MARK = Pattern
       .compile(
-          "\\s*## *@(?:(?:undo|scope|leader-last|deprecated +use) +(\\S+)|(?:after|needs) +(.+)|(?:least|keeps|versions) +(\\S+))");
+          "\\s*## *@(?:(?:undo|scope|leader-last|deprecated +use) +(\\S+)|(?:after|needs) +(.+)|(?:least|keeps|versions|excuses) +(\\S+))");
   private static final Pattern MARK_NAME = Pattern.compile("[^\\s,]+");
 
   private final SourceUnit unit;

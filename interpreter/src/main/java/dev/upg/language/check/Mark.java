@@ -12,10 +12,23 @@ import java.util.stream.Stream;
  */
 public record Mark(Kind kind, String rest) {
   public enum Kind {
-    DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, GATE, STATUS, ROLLBACK, COVERS, UNDO, SCOPE, TAKES, LEAST, KEEPS, LEADER_LAST, AFTER, NEEDS, VERSIONS, DEPRECATED, INTERNAL;
+    DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, GATE, STATUS, ROLLBACK, COVERS, EXCUSES, STEP, SHARDED, ORDER, UNDO, SCOPE, TAKES, LEAST, KEEPS, LEADER_LAST, AFTER, NEEDS, VERSIONS, DEPRECATED, INTERNAL;
 
     public static Optional<Kind> named(String name) {
       return Stream.of(values()).filter(kind -> kind.word().equals(name)).findFirst();
+    }
+
+    public String word() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** The argument of {@code @step}: a part of a rolling change, in their order. */
+  public enum Step {
+    PREFLIGHT, BACKUP, HAND_OVER, DRAIN, STOP, INSTALL, START, CHECK, VERIFY, CONCLUDE;
+
+    public static Optional<Step> named(String name) {
+      return Stream.of(values()).filter(step -> step.word().equals(name)).findFirst();
     }
 
     public String word() {
@@ -29,9 +42,10 @@ public record Mark(Kind kind, String rest) {
     return groups().isEmpty() ? all : all.subList(0, all.indexOf("for"));
   }
 
-  /** The inventory groups that {@code @needs … for} names. Empty if the mark applies to every node. */
+  /** The inventory groups after the {@code for} of {@code @needs} or {@code @leader-last}. Empty if the mark applies to every node. */
   public List<String> groups() {
-    return split().stream().dropWhile(word -> !(kind == Kind.NEEDS && word.equals("for"))).skip(1).toList();
+    return split().stream().dropWhile(word -> !((kind == Kind.NEEDS || kind == Kind.LEADER_LAST) && word.equals("for")))
+        .skip(1).toList();
   }
 
   private List<String> split() {

@@ -18,24 +18,28 @@ import java.util.stream.Stream;
 record MarkArguments(CheckedFunction function, Marks written) {
   private static final int MANY = Integer.MAX_VALUE;
 
-  private enum Type { NODE, FUNCTION, DURATION, PARAMETER, FIELD, VERSION, TEXT }
+  private enum Type { NODE, FUNCTION, STEP, NEED, DURATION, PARAMETER, FIELD, VERSION, TEXT }
 
   /** @param rest the type of every argument after the first */
   private record Form(String usage, int least, int most, Type first, Type rest) {}
 
   private static Form form(Mark.Kind kind) {
     return switch (kind) {
-      case DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, STATUS, INTERNAL ->
+      case DISRUPTS, STARTS, DRAINS, FINALIZES, DESTROYS, CLUSTER, HARMFUL, DUE, SHARDED, STATUS, INTERNAL ->
         new Form("", 0, 0, Type.TEXT, Type.TEXT);
       case ROLLBACK -> new Form(" PLAYBOOK", 0, MANY, Type.TEXT, Type.TEXT);
       case GATE -> new Form(" [node]", 0, 1, Type.NODE, Type.NODE);
       case COVERS -> new Form(" PARAMETER[.FIELD], …", 1, MANY, Type.FIELD, Type.FIELD);
-      case UNDO, SCOPE, LEADER_LAST -> new Form(" NAME", 1, 1, Type.FUNCTION, Type.FUNCTION);
+      case EXCUSES -> new Form(" PARAMETER, …", 1, MANY, Type.PARAMETER, Type.PARAMETER);
+      case STEP -> new Form(" STEP", 1, 1, Type.STEP, Type.STEP);
+      case ORDER -> new Form(" GROUP, GROUP, …", 2, MANY, Type.TEXT, Type.TEXT);
+      case LEADER_LAST -> new Form(" NAME [for GROUP, …]", 1, 1, Type.FUNCTION, Type.FUNCTION);
+      case UNDO, SCOPE -> new Form(" NAME", 1, 1, Type.FUNCTION, Type.FUNCTION);
       case TAKES -> new Form(" DURATION", 1, 1, Type.DURATION, Type.DURATION);
       case LEAST -> new Form(" PARAMETER DURATION", 2, 2, Type.PARAMETER, Type.DURATION);
       case KEEPS -> new Form(" PARAMETER", 1, 1, Type.PARAMETER, Type.PARAMETER);
       case AFTER -> new Form(" NAME, …", 1, MANY, Type.FUNCTION, Type.FUNCTION);
-      case NEEDS -> new Form(" NAME, … [for GROUP, …]", 1, MANY, Type.FUNCTION, Type.FUNCTION);
+      case NEEDS -> new Form(" NAME, … [for GROUP, …]", 1, MANY, Type.NEED, Type.NEED);
       case VERSIONS -> new Form(" PARAMETER FROM [TO]", 2, 3, Type.PARAMETER, Type.VERSION);
       case DEPRECATED -> new Form(" [use NAME] WHY", 1, MANY, Type.TEXT, Type.TEXT);
     };
@@ -87,6 +91,8 @@ record MarkArguments(CheckedFunction function, Marks written) {
       case FIELD -> written.isClusterGate() || written.isNodeGate()
           ? among(coverable(), word, "expected `none`, or for a cluster's gate a parameter or its field")
           : Optional.of("needs `@gate` on the same function");
+      case STEP -> among(Stream.of(Mark.Step.values()).map(Mark.Step::word), word, "not a step of a rolling change");
+      case NEED -> Mark.Step.named(word).isPresent() ? Optional.empty() : problem(Type.FUNCTION, word);
       case FUNCTION -> among(Stream.concat(Stream.of(function.module()), function.module().uses().values().stream())
           .flatMap(module -> Stream.concat(module.functions().keySet().stream(), module.exports().keySet().stream())),
           word,

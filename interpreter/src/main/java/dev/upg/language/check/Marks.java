@@ -13,6 +13,8 @@ import java.util.stream.Stream;
  * @param mistakes the others. They are errors only for lint, because releases have run such files
  */
 public record Marks(List<Mark> all, List<Mistake> mistakes) {
+  public static final Marks NONE = new Marks(List.of(), List.of());
+
   /**
    * A line that starts with {@code @} and is no valid mark.
    *
@@ -46,6 +48,15 @@ public record Marks(List<Mark> all, List<Mistake> mistakes) {
 
   public boolean has(Mark.Kind kind) {
     return get(kind).isPresent();
+  }
+
+  public Optional<Mark.Step> step() {
+    return get(Mark.Kind.STEP).map(Mark::rest).flatMap(Mark.Step::named);
+  }
+
+  /** Whether lint takes the function for a health check. */
+  public boolean checksHealth() {
+    return has(Mark.Kind.GATE) || step().equals(Optional.of(Mark.Step.CHECK));
   }
 
   public boolean isClusterGate() {

@@ -52,30 +52,32 @@ public enum Code {
                                   "UPG7302"), OVER_WINDOW("UPG7303"), POLL_OUTLASTS_TIMEOUT("UPG7304"), BATCH_TOO_LARGE(
                                       "UPG7401"), LEADER_NOT_LAST("UPG7402"), ROLES_UNORDERED("UPG7403"), MIXED_ROLES(
                                           "UPG7404"), GOES_ON_AFTER_FAILURE("UPG7405"), NODES_SHARE_HOST(
-                                              "UPG7406"), FINALIZED_EARLY("UPG7407"), RAW_INTERPOLATION(
-                                                  "UPG7501"), RESULT_IGNORED(
-                                                      "UPG7502"), ERROR_SWALLOWED("UPG7503"), KILL_9(
-                                                          "UPG7504"), RM_MAYBE_EMPTY("UPG7505"), SLEEP_IN_COMMAND(
-                                                              "UPG7506"), NO_TIMEOUT("UPG7507"), SUDO_IN_COMMAND(
-                                                                  "UPG7508"), INTERACTIVE_COMMAND("UPG7509"), BASHISM(
-                                                                      "UPG7510"), SHELLCHECK(
-                                                                          "UPG7511"), LINES_WITHOUT_SET_E(
-                                                                              "UPG7512"), BROAD_KILL(
-                                                                                  "UPG7513"), BACKGROUND_OUTPUT(
-                                                                                      "UPG7514"), SSH_IN_COMMAND(
-                                                                                          "UPG7515"), NOT_REPLACED(
-                                                                                              "UPG7516"), SECOND_SHELL(
-                                                                                                  "UPG7517"), NO_BACKUP(
-                                                                                                      "UPG7601"), NOT_REPEATABLE(
-                                                                                                          "UPG7602"), RERUN_NOT_REPEATABLE(
-                                                                                                              "UPG7603"), STALE_PROBE(
-                                                                                                                  "UPG7604"), PROBE_CHANGES(
-                                                                                                                      "UPG7605"), SECRET_IN_CLEAR(
-                                                                                                                          "UPG7701"), HOST_IN_PLAYBOOK(
-                                                                                                                              "UPG7702"), UNUSED_NAME(
-                                                                                                                                  "UPG7703"), DEPRECATED(
-                                                                                                                                      "UPG7704"), VERSION_UNSUPPORTED(
-                                                                                                                                          "UPG7705"),
+                                              "UPG7406"), FINALIZED_EARLY("UPG7407"), NO_HAND_OVER(
+                                                  "UPG7409"), STEP_OUT_OF_ORDER("UPG7410"), RAW_INTERPOLATION(
+                                                      "UPG7501"), RESULT_IGNORED(
+                                                          "UPG7502"), ERROR_SWALLOWED("UPG7503"), KILL_9(
+                                                              "UPG7504"), RM_MAYBE_EMPTY("UPG7505"), SLEEP_IN_COMMAND(
+                                                                  "UPG7506"), NO_TIMEOUT("UPG7507"), SUDO_IN_COMMAND(
+                                                                      "UPG7508"), INTERACTIVE_COMMAND(
+                                                                          "UPG7509"), BASHISM(
+                                                                              "UPG7510"), SHELLCHECK(
+                                                                                  "UPG7511"), LINES_WITHOUT_SET_E(
+                                                                                      "UPG7512"), BROAD_KILL(
+                                                                                          "UPG7513"), BACKGROUND_OUTPUT(
+                                                                                              "UPG7514"), SSH_IN_COMMAND(
+                                                                                                  "UPG7515"), NOT_REPLACED(
+                                                                                                      "UPG7516"), SECOND_SHELL(
+                                                                                                          "UPG7517"), NO_BACKUP(
+                                                                                                              "UPG7601"), NOT_REPEATABLE(
+                                                                                                                  "UPG7602"), RERUN_NOT_REPEATABLE(
+                                                                                                                      "UPG7603"), STALE_PROBE(
+                                                                                                                          "UPG7604"), PROBE_CHANGES(
+                                                                                                                              "UPG7605"), SECRET_IN_CLEAR(
+                                                                                                                                  "UPG7701"), HOST_IN_PLAYBOOK(
+                                                                                                                                      "UPG7702"), UNUSED_NAME(
+                                                                                                                                          "UPG7703"), DEPRECATED(
+                                                                                                                                              "UPG7704"), VERSION_UNSUPPORTED(
+                                                                                                                                                  "UPG7705"),
 
   // 9: runs
   COMMAND_FAILED("UPG9001"), COMMAND_TIMED_OUT("UPG9002"), WAIT_TIMED_OUT("UPG9003"), NOT_MET(

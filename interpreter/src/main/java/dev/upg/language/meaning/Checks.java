@@ -196,7 +196,7 @@ public final class Checks {
     }
     boolean ofNode = signature.parameters().stream().anyMatch(parameter -> parameter.type() instanceof Type.NodeWith);
     var check = signature.kind().effect() != Effect.PROBE || function.module().marks(Mark.Kind.GATE)
-        ? new Check(CheckMeaning.RESPONDS, Gate.NONE)
+        ? new Check(CheckMeaning.RESPONDS, marks.checksHealth() ? Gate.CLUSTER : Gate.NONE)
         : new Check(CheckMeaning.UNKNOWN, ofNode && !ofAll ? Gate.NODE : Gate.CLUSTER);
     if (wanted && signature.result() != Type.Simple.BOOL) {
       return check;

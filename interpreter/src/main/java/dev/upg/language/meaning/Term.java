@@ -2,6 +2,7 @@ package dev.upg.language.meaning;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Marks;
 import dev.upg.language.check.ModuleCache;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.source.Span;
@@ -92,6 +93,18 @@ public final class Term {
     return node instanceof Expression.Call call
         ? module.resolution(call).arguments().stream().flatMap(Optional::stream).map(this::at).toList()
         : List.of();
+  }
+
+  /** What a call gives for this parameter. */
+  public Optional<Term> argument(String name) {
+    return called().map(function -> function.parameters().stream().map(one -> one.name().text()).toList().indexOf(name))
+        .filter(index -> index >= 0).flatMap(index -> module.resolution((Expression.Call) node).arguments().get(index))
+        .map(this::at);
+  }
+
+  /** The marks of the function that this calls. */
+  public Marks marks() {
+    return called().map(CheckedFunction::marks).orElse(Marks.NONE);
   }
 
   /** The declaration of the user's function or scope that this calls. */

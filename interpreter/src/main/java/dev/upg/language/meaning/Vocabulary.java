@@ -23,6 +23,11 @@ public enum Vocabulary {
           + "|(recover|load|sync|resync|start|join|relocat|initializ|rebalanc|backfill|catch|pend|stream|heal|bootstrapp|replay)ing|recovery"),
   /** The reasons not to go on. */
   FINDINGS("findings|problems|blockers|preflight"),
+  /** Leadership moves to another server. */
+  HAND_OVER(
+      "(fail|switch|hand|take)[-_ ]?over|step[-_ ]?down|(move|transfer)[-_ ]?leader(ship)?|promote|demote|replicaof|slaveof"),
+  /** Servers copy a primary's data. */
+  REPLICATION("replication|sentinels?|patronictl|rs\\.\\w+|leads|leaders?|primary|masters?|ismaster"),
   /** The server leads. */
   LEADER("leads|leaders?|primary|primaries|masters?"),
   /** The server follows. */

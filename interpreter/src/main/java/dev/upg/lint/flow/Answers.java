@@ -3,6 +3,7 @@ package dev.upg.lint.flow;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Tolerance;
 import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
@@ -48,11 +49,21 @@ final class Answers {
     var requests = parts.stream().filter(Conditions::isRequest).toList();
     boolean readsOutput = parts.stream().anyMatch(part -> part.node() instanceof Expression.Member member
         && member.name().text().matches("stdout|stderr|lines"));
-    return Flaw.ofAny(Stream.of(
+    return Flaw.ofAny(Stream.of(tolerance(check, wanted),
         check.node() instanceof Expression.Binary test
             ? comparison(check, test, wanted, requests)
             : Optional.<Flaw>empty(),
         Flaw.ofAll(requests.stream().map(request -> request(request, readsOutput)))));
+  }
+
+  private static Optional<Flaw> tolerance(Term check, boolean wanted) {
+    var help = "Wait until the list of problems `is_empty()`.";
+    return switch (Tolerance.of(check, wanted)) {
+      case NONE -> Optional.empty();
+      case FILTERS -> Flaw.of(check, "ignores some of the problems", help, false);
+      case SOME -> Flaw.of(check, "passes with a problem, such as this node being down", help, Rounds.Doubt.MARKS);
+      case INVERTED -> Flaw.of(check, "passes only while there are problems", help, Rounds.Doubt.MARKS);
+    };
   }
 
   private Optional<Flaw> comparison(Term check, Expression.Binary test, boolean wanted, List<Term> requests) {

@@ -120,25 +120,25 @@ public final class Commands {
 
   /** The changes that take a server down, whether or not it is healthy afterwards. */
   public List<Term> disruptions(Term term) {
-    return changes(term).stream().filter(change -> has(Trait.DISRUPTS, change)
-        || change.called().filter(function -> functions.summary(function).disruptsWithin()).isPresent()).toList();
+    return changes(term).stream().filter(this::disrupts).toList();
+  }
+
+  boolean disrupts(Term change) {
+    return has(Trait.DISRUPTS, change)
+        || change.called().filter(function -> functions.summary(function).disruptsWithin()).isPresent();
   }
 
   /** Whether the {@code enter} of a scope takes a server out of service while it runs. */
   public boolean drains(CheckedFunction scope) {
     return scope.declaration() instanceof Declaration.Scope declared && (scope.marks().has(Mark.Kind.DRAINS)
         || changes(Term.of(declared.enter(), scope.module())).stream()
-            .anyMatch(change -> isMarked(change, Mark.Kind.DRAINS)
+            .anyMatch(change -> change.marks().has(Mark.Kind.DRAINS)
                 || of(change).stream().anyMatch(program -> Changes.drains(program, table))));
   }
 
   /** Whether a change commits the cluster to its new version. */
   public boolean finalizes(Term change) {
-    return isMarked(change, Mark.Kind.FINALIZES) || has(Trait.FINALIZES, change);
-  }
-
-  private static boolean isMarked(Term call, Mark.Kind kind) {
-    return call.called().filter(function -> function.marks().has(kind)).isPresent();
+    return change.marks().has(Mark.Kind.FINALIZES) || has(Trait.FINALIZES, change);
   }
 
   /** Whether nothing says what a command does. A setting with a known way back is a matter for other rules. */
@@ -153,7 +153,16 @@ public final class Commands {
     return change.node() instanceof Expression.RemoteCommand command
         ? Optional.of(change.at(command.node()).value())
         : change.arguments().stream().map(Term::value)
-            .filter(value -> Nodes.around(value).isPresent() || value.declaration() instanceof Foreach).findFirst();
+            .filter(value -> Nodes.around(value).isPresent() || value.declaration() instanceof Foreach).findFirst()
+            .or(() -> server(change).flatMap(Commands::node));
+  }
+
+  /** The call that describes the server which a call is given, as in {@code service.stop(redis.server(node))}. */
+  static Optional<Term> server(Term call) {
+    return call.arguments().stream().map(Term::byDefault)
+        .filter(value -> value.called().filter(function -> function.signature().result() instanceof Type.RecordOf record
+            && record.name().matches("Service|HostState")).isPresent())
+        .findFirst();
   }
 
   /** Whether a change runs on the item of a loop, or names it. */
@@ -185,7 +194,7 @@ public final class Commands {
         .filter(Commands::holdsNode).isPresent();
   }
 
-  private static boolean holdsNode(Type type) {
+  static boolean holdsNode(Type type) {
     return Types.holds(type, Type.NodeWith.class::isInstance);
   }
 }

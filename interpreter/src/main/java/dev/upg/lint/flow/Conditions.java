@@ -86,7 +86,7 @@ final class Conditions {
     } else {
       inside = answers.flaw(term, wanted);
     }
-    return Flaw.ofAny(Stream.of(elsewhere, inside));
+    return Flaw.ofAny(Stream.of(elsewhere, coverage.byMarks(term), inside));
   }
 
   private Optional<Flaw> body(Term function, boolean wanted, boolean covered, int depth) {

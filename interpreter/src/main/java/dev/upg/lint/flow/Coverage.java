@@ -1,6 +1,7 @@
 package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Mark;
 import dev.upg.language.check.Marks;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.Invocation;
@@ -20,7 +21,10 @@ import java.util.stream.Stream;
 
 /** Whether a check asks about the node that a loop has changed. */
 final class Coverage {
+  private static final String LEAVES_OUT = "leaves out the node that was changed";
+
   private final FunctionFacts functions;
+  private final CheckedModule module;
   private final Foreach loop;
   private final Optional<Declaration.Group> group;
   private final boolean previous;
@@ -28,6 +32,7 @@ final class Coverage {
   /** {@code previous} says whether the changed node is that of the round before, not the loop's current item. */
   Coverage(FunctionFacts functions, Foreach loop, CheckedModule module, boolean previous) {
     this.functions = functions;
+    this.module = module;
     this.loop = loop;
     this.group = Nodes.of(loop, Term.of(loop, module)).map(Nodes::group);
     this.previous = previous;
@@ -57,7 +62,7 @@ final class Coverage {
       return unlessClusterWide(check, "the other nodes are enough to make this pass", least.get() <= 1);
     }
     if (!previous && skipsItem(check)) {
-      return unlessClusterWide(check, "leaves out the node that was changed", true);
+      return unlessClusterWide(check, LEAVES_OUT, true);
     }
     var parts = ownParts(check);
     var lists = parts.stream().map(Term::declaration).filter(Declaration.Group.class::isInstance).toList();
@@ -76,6 +81,62 @@ final class Coverage {
     return (!lists.isEmpty() || !picked.isEmpty()) && seesOneServer(check)
         ? unlessClusterWide(check, "doesn't check the node that was changed", false)
         : Optional.empty();
+  }
+
+  /** What the marks of its probes say against a check. One sound probe is enough, unless a function around it excuses the node. */
+  Optional<Flaw> byMarks(Term check) {
+    var parts = check.parts(part -> !isClosed(part) && Nodes.around(part).isEmpty()
+        && !(part.node() instanceof Expression.NameUse && part.declaration() instanceof Foreach));
+    return Flaw.ofAny(Stream.concat(parts.stream().filter(part -> !isClosed(part)).map(this::excuses),
+        Stream.of(Flaw.ofAll(parts.stream().filter(Coverage::isClosed).map(this::probe)))));
+  }
+
+  /** A probe that takes only a lambda and limits, such as {@code service.lasting}, is judged by the lambda. */
+  private static boolean isClosed(Term part) {
+    return Conditions.isRequest(part) && !part.calls("all", "any", "count", "where", "map", "flat_map")
+        && part.arguments().stream().limit(1).noneMatch(first -> first.node() instanceof Expression.Lambda);
+  }
+
+  private Optional<Flaw> excuses(Term call) {
+    boolean excuses = !previous && call.marks().get(Mark.Kind.EXCUSES).stream().flatMap(mark -> mark.words().stream())
+        .flatMap(name -> call.argument(name).stream())
+        .anyMatch(given -> given.isAbout(loop)
+            || (given.value().declaration() instanceof Declaration.Group all && group.equals(Optional.of(all))));
+    return excuses
+        ? Flaw.of(call, LEAVES_OUT, "After the change, leave no node out.", Rounds.Doubt.MARKS)
+        : Optional.empty();
+  }
+
+  private Optional<Flaw> probe(Term call) {
+    var function = call.called()
+        .filter(called -> called.module().isLibrary() && functions.commands().of(call).isEmpty());
+    if (function.isEmpty()) {
+      return Optional.empty();
+    }
+    var marks = call.marks();
+    var help = "After the change, check the health of `" + loop.variable().text() + "` or of all nodes.";
+    if (!marks.checksHealth() && !Commands.isChange(call)) {
+      return Flaw.of(call, "can pass before the server has caught up", "Wait for a health check, such as `problems`.",
+          false);
+    }
+    var given = call.arguments().stream().limit(1).filter(any -> !marks.isNodeGate()).toList();
+    if (!previous && given.stream().anyMatch(this::skipsItem)) {
+      return Flaw.of(call, LEAVES_OUT, help, Rounds.Doubt.MARKS);
+    }
+    // A monitor's gate covers no node either, but its query may well be about the node.
+    boolean hasBetter = function.get().module().functions().values().stream()
+        .anyMatch(other -> other.marks().isClusterGate() && other.marks().covered().isEmpty());
+    var covered = marks.covered()
+        .map(names -> names.stream().flatMap(name -> Nodes.argument(call, name).stream()).toList())
+        .orElse(given).stream().flatMap(list -> list.parts().stream()).map(Term::declaration)
+        .filter(Declaration.Group.class::isInstance).toList();
+    boolean elsewhere = covered.isEmpty()
+        ? marks.covered().filter(List::isEmpty).isPresent() && new Trace(functions.commands(), Term.of(loop, module))
+            .events().stream().anyMatch(event -> event.is(Mark.Step.START))
+        : !covered.contains(group.orElse(null)) && group.isPresent();
+    return excuses(call).or(() -> hasBetter && elsewhere && !call.isAbout(loop)
+        ? Flaw.of(call, "doesn't check the node that was changed", help, false)
+        : Optional.empty());
   }
 
   /** Without the lists that single nodes come from. */

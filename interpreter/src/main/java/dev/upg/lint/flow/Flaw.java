@@ -9,24 +9,28 @@ import java.util.stream.Stream;
 /**
  * Why a health check can pass although a server isn't healthy.
  *
- * @param certain false if that depends on something that lint can't see
+ * @param doubt the least with which it counts
  */
-public record Flaw(Span span, String reason, String help, boolean certain) {
+public record Flaw(Span span, String reason, String help, Rounds.Doubt doubt) {
+  private static final Comparator<Optional<Flaw>> WEIGHT = Comparator.comparing(
+      flaw -> flaw.map(Flaw::doubt).orElse(Rounds.Doubt.COMMANDS), Comparator.reverseOrder());
+
+  /** {@code certain} is false if the flaw depends on something that lint can't see. */
   static Optional<Flaw> of(Term at, String reason, String help, boolean certain) {
-    return Optional.of(new Flaw(at.node().span(), reason, help, certain));
+    return of(at, reason, help, certain ? Rounds.Doubt.NONE : Rounds.Doubt.CHECKS);
+  }
+
+  static Optional<Flaw> of(Term at, String reason, String help, Rounds.Doubt doubt) {
+    return Optional.of(new Flaw(at.node().span(), reason, help, doubt));
   }
 
   /** For checks that must all pass: one sound check is enough. */
   static Optional<Flaw> ofAll(Stream<Optional<Flaw>> checks) {
-    return checks.min(Comparator.comparingInt(Flaw::weight)).flatMap(flaw -> flaw);
+    return checks.min(WEIGHT).flatMap(flaw -> flaw);
   }
 
   /** For checks of which one must pass: the weakest decides. */
   static Optional<Flaw> ofAny(Stream<Optional<Flaw>> checks) {
-    return checks.max(Comparator.comparingInt(Flaw::weight)).flatMap(flaw -> flaw);
-  }
-
-  private static int weight(Optional<Flaw> flaw) {
-    return flaw.map(one -> one.certain ? 2 : 1).orElse(0);
+    return checks.max(WEIGHT).flatMap(flaw -> flaw);
   }
 }

@@ -1,6 +1,7 @@
 package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.meaning.Bodies;
@@ -11,6 +12,7 @@ import dev.upg.language.source.Span;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
@@ -139,6 +141,11 @@ public final class HealthPaths implements Paths.Meaning<Health> {
 
   Health checked(Expression condition, boolean wanted, Health before) {
     var check = function.at(condition);
+    // A flawed check of the cluster lends nothing to a sound one of the node.
+    if (readsMarks() && wanted && condition instanceof Expression.Binary both
+        && both.operator() == BinaryOperator.AND) {
+      return checked(both.right(), true, checked(both.left(), true, before));
+    }
     return before.equals(Health.WHOLE) ? before : passed(Checks.gate(check, wanted), check, wanted, before);
   }
 
@@ -163,19 +170,43 @@ public final class HealthPaths implements Paths.Meaning<Health> {
       return script(term, programs, site, before);
     }
     var summary = term.called().map(functions::summary).orElse(Summary.NOTHING);
-    var now = before.passed(summary.firstGate());
-    if (summary.disruptsWithin() && counts(term, site)) {
+    var step = term.marks().step().filter(any -> readsMarks());
+    var now = step.isPresent() ? before : before.passed(summary.firstGate());
+    // What the library allows within a step says nothing about the playbook's loop.
+    if (summary.disruptsWithin()
+        && ((step.isPresent() && outerCall.isEmpty()) ? rounds.orElseThrow().concerns(term) : counts(term, site))) {
       var down = disrupted(site, now);
       now = summary.disrupts() ? down : now;
+      if (summary.disrupts()) {
+        starts.putIfAbsent(Mark.Step.START.word(), site);
+      }
     }
-    if (!summary.disrupts()) {
+    if (step.isPresent() && step.get() != Mark.Step.CHECK) {
+      now = stepped(step.get(), term, now);
+    } else if (!summary.disrupts()) {
       boolean completes = !Commands.isChange(term)
           && term.called().filter(called -> called.declaration() instanceof Declaration.Function probe
               && probe.result().isEmpty()).isPresent();
-      now = now.passed(completes ? Checks.gate(term, true) : summary.gate());
+      var gate = completes ? Checks.gate(term, true) : summary.gate();
+      now = readsMarks() ? passed(gate, term, true, now) : now.passed(gate);
     }
     onFailure = now;
     return now;
+  }
+
+  /** A start needs a check after it. A verification relies on the check that it {@code @needs}, and other steps check nothing. */
+  private Health stepped(Mark.Step step, Term call, Health before) {
+    var stop = starts.get(step.word());
+    if (stop != null && rounds.orElseThrow().concerns(call)) {
+      return before.disrupted(stop);
+    }
+    return step == Mark.Step.VERIFY && rounds.flatMap(loop -> loop.flawAfter(before.down())).isEmpty()
+        ? before.passed(Gate.CLUSTER)
+        : before;
+  }
+
+  private boolean readsMarks() {
+    return rounds.filter(Rounds::readsMarks).isPresent();
   }
 
   private Health inside(Term callee, Expression site, Health before) {

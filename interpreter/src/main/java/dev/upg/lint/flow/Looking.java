@@ -2,6 +2,7 @@ package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Mark;
 import dev.upg.language.meaning.Gate;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Vocabulary;
@@ -15,9 +16,14 @@ import dev.upg.language.type.Effect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** Whether the cluster was looked at before anything goes down. */
 public final class Looking implements Paths.Meaning<Boolean> {
+  /** These steps check only their own result. */
+  private static final Set<Mark.Step> UNRELATED = Set.of(Mark.Step.BACKUP, Mark.Step.HAND_OVER);
+
   private final FunctionFacts functions;
   private final CheckedModule module;
   private final Map<String, Expression> lets;
@@ -80,7 +86,10 @@ public final class Looking implements Paths.Meaning<Boolean> {
         if (!looked && summary.disruptsUnlooked() && disrupts(call)) {
           unlooked.add(call);
         }
-        return looked || (summary.looks() && module.called(call).filter(this::checksOnlyItsSetting).isEmpty());
+        var step = Term.of(call, module).marks().step();
+        return looked || (!module.isLibrary() && step.equals(Optional.of(Mark.Step.PREFLIGHT)))
+            || (summary.looks() && module.called(call).filter(this::checksOnlyItsSetting).isEmpty()
+                && (module.isLibrary() || step.filter(UNRELATED::contains).isEmpty()));
       }
       case Expression.RemoteCommand command -> {
         if (!looked && disrupts(command)) {

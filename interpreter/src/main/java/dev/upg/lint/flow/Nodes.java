@@ -8,6 +8,7 @@ import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Foreach;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -44,6 +45,52 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
   /** {@code context} is any part of the function that has the loop. */
   public static Optional<Nodes> of(Foreach loop, Term context) {
     return of(context.at(loop.items())).map(nodes -> loop.where().map(context::at).map(nodes::where).orElse(nodes));
+  }
+
+  /** Like {@link #of}, and also through a cluster's record, and through functions that list its nodes or their servers. */
+  public static Optional<Nodes> traced(Foreach loop, Term context) {
+    return traced(context.at(loop.items())).map(nodes -> loop.where().map(context::at).map(nodes::where).orElse(nodes));
+  }
+
+  private static Optional<Nodes> traced(Term list) {
+    var value = list.byDefault();
+    if (value.node() instanceof Expression.Member field) {
+      return value.at(field.target()).byDefault().argument(field.name().text()).flatMap(Nodes::traced);
+    }
+    if (value.calls("where", "map", "sort_by")) {
+      return traced(value.arguments().getFirst())
+          .map(nodes -> value.calls("where") ? nodes.where(value.arguments().getLast().lambdaBody()) : nodes);
+    }
+    var groups = value.parts().stream().map(Term::declaration).filter(Declaration.Group.class::isInstance).distinct()
+        .toList();
+    return of(value).or(() -> groups.size() == 1 && value.called().filter(function -> function.module().isLibrary()
+        && Commands.holdsNode(function.signature().result())).isPresent()
+            ? Optional.of(new Nodes((Declaration.Group) groups.getFirst(), List.of(value)))
+            : Optional.empty());
+  }
+
+  /** What a call gives for {@code PARAMETER[.FIELD]}, if the record was made by a call with a parameter of the field's name. */
+  static Optional<Term> argument(Term call, String name) {
+    var path = List.of(name.split("\\.", 2));
+    return call.argument(path.getFirst())
+        .flatMap(given -> path.size() == 1 ? Optional.of(given) : given.byDefault().argument(path.getLast()));
+  }
+
+  /** The nodes that a node is one of. */
+  public static Optional<Nodes> having(Term node) {
+    return node.declaration() instanceof Foreach loop ? traced(loop, node) : around(node);
+  }
+
+  /** Whether the group has this role, by its name here or in the inventory. */
+  public boolean are(String role) {
+    return group.name().text().contains(role) || group.inventoryName().contains(role);
+  }
+
+  /** Whether the filters only leave some nodes out, as opposed to picking some. */
+  public boolean areMost() {
+    return filters.stream().allMatch(filter -> filter.node() instanceof Expression.Binary test
+        ? Set.of(BinaryOperator.NOT_EQUAL, BinaryOperator.NOT_IN, BinaryOperator.LESS).contains(test.operator())
+        : filter.calledName().equals("due"));
   }
 
   /** The list that one node is picked from, as in {@code db[0]}. */

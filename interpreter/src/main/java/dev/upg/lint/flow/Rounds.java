@@ -23,6 +23,8 @@ public final class Rounds {
   public enum Doubt {
     /** Only commands that are known to disrupt, and checks that are known to be blind. */
     NONE,
+    /** Also what marks say about steps and checks, and which way a list of problems is tested. */
+    MARKS,
     /** Also checks that are probably too weak. */
     CHECKS,
     /** Also commands that lint doesn't know. */
@@ -37,6 +39,7 @@ public final class Rounds {
   private final Set<Span> read = new HashSet<>();
   private final Set<Span> stale = new HashSet<>();
   private boolean changed;
+  private Health left = Health.WHOLE;
 
   public Rounds(FunctionFacts functions, CheckedModule module, Foreach loop, Doubt doubt) {
     this.functions = functions;
@@ -50,15 +53,25 @@ public final class Rounds {
     var paths = new HealthPaths(functions, module, counts, Optional.of(this));
     around.forEach(outer -> Children.each(outer, this::passes));
     var body = loop.body().statements();
-    new Paths<>(paths).follow(body, Health.WHOLE).normal().map(Health::nextRound).ifPresent(left -> {
+    new Paths<>(paths).follow(body, Health.WHOLE).normal().ifPresent(end -> {
       changed = false;
-      var start = left;
+      left = end;
+      var start = end.nextRound();
       for (var outer : around) {
         start = outer instanceof Statement.Guard guard ? paths.checked(guard.condition(), true, start) : start;
       }
       new Paths<>(paths).follow(body, start);
     });
     return paths;
+  }
+
+  /** The change that no check has cleared when a round ends. */
+  public Optional<Expression> unchecked() {
+    return Optional.ofNullable(left.down());
+  }
+
+  boolean readsMarks() {
+    return doubt != Doubt.NONE;
   }
 
   /** What is wrong with the check that follows a change, if one does. */
@@ -93,7 +106,8 @@ public final class Rounds {
     }
     var flaw = new Conditions(new Coverage(functions, loop, module, previous), new Answers(functions.commands()),
         let -> stale.contains(let.span()))
-        .flaw(check, wanted).filter(found -> found.certain() || doubt == Doubt.CHECKS);
+        .flaw(check, wanted)
+        .filter(found -> found.doubt() == Doubt.CHECKS ? doubt == Doubt.CHECKS : found.doubt().compareTo(doubt) <= 0);
     // In the second round, a check that follows a change is meant for that one.
     flaw.filter(any -> !previous || !changed)
         .ifPresent(found -> flaws.merge(change, found, (first, later) -> previous ? first : later));

@@ -1,5 +1,6 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.diagnostic.Code;
@@ -8,7 +9,6 @@ import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
-import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
@@ -18,15 +18,20 @@ import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Nodes;
+import dev.upg.lint.flow.Trace;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** More nodes are down at once than their group can lose. */
 final class BatchTooLarge extends Rule {
   /** Nodes that agree in one of these stand in for each other, unlike those of one rack. */
   private static final Pattern SHARES_DATA = Pattern.compile(".*\\.(role|shard|replica_?set|cluster)");
+
+  private static final Pattern DOMAIN = Pattern
+      .compile("(?i)(?<![a-z])(rack|zone|az|domain|dc|datacenter|region)(?![a-z])");
+  /** A group of this size stands for any in which a percentage is several nodes. */
+  private static final long LARGE = 20;
 
   BatchTooLarge() {
     super(Code.BATCH_TOO_LARGE, Profile.STANDARD, Severity.ERROR);
@@ -54,11 +59,13 @@ final class BatchTooLarge extends Rule {
   private void check(Term term, Optional<Span> call, Place at) {
     var loop = (Foreach) term.node();
     if (loop.sizes().isEmpty()
-        || loop.apartBy().filter(list -> !list.span().text().matches("\\[\\w+\\.name]")).isPresent()
+        || loop.apartBy().filter(list -> !list.span().text().matches("\\[(\\w+\\.(name|host))?]") && !isDomain(list))
+            .isPresent()
         || loop.groupBy().filter(key -> !SHARES_DATA.matcher(key.span().text()).matches()).isPresent()) {
       return;
     }
-    var nodes = Nodes.of(loop, term).filter(some -> !some.shareFailureDomain() && !some.areDown() && !some.isSingle());
+    var nodes = Nodes.traced(loop, term)
+        .filter(some -> !some.shareFailureDomain() && !some.areDown() && !some.isSingle());
     var commands = at.functions().commands();
     var disruptions = Loops.disruptions(code(), term, at);
     // Whoever waits for health after an unknown command expects it to take the server down.
@@ -81,7 +88,7 @@ final class BatchTooLarge extends Rule {
         if (atOnce > 1 && atOnce * (stateless ? 1 : 2) >= count) {
           boolean certain = count == least && !disruptions.isEmpty() && !loop.isRestricted()
               && !Loops.onlyStages(term, at)
-              && nodes.get().filters().stream().allMatch(BatchTooLarge::keepsMost);
+              && nodes.get().areMost() && Nodes.of(loop, term).isPresent();
           var found = finding("This batch " + (certain ? "takes" : "can take") + " down half of the nodes or more",
               call.orElse(size.span()),
               (nodes.get().filters().isEmpty() ? "" : "up to ") + atOnce + " of " + count
@@ -96,12 +103,30 @@ final class BatchTooLarge extends Rule {
         }
       }
     }
+    if (!stateless && !disruptions.isEmpty() && loop.sizes().stream().anyMatch(size -> nodes.get()
+        .number(term.at(size), known.or(group::max).orElse(Math.max(least, LARGE))).orElse(0L) > 1)) {
+      together(term, call, at);
+    }
   }
 
-  /** A filter that leaves some nodes out, as opposed to one that picks some. */
-  private static boolean keepsMost(Term filter) {
-    return filter.node() instanceof Expression.Binary test
-        ? Set.of(BinaryOperator.NOT_EQUAL, BinaryOperator.NOT_IN, BinaryOperator.LESS).contains(test.operator())
-        : filter.calledName().equals("due");
+  /** A batch that leaves a majority of the nodes up may still hold most replicas of some data. */
+  private void together(Term term, Optional<Span> call, Place at) {
+    var loop = (Foreach) term.node();
+    var trace = new Trace(at.functions().commands(), term);
+    var spread = loop.spreadBy().or(loop::apartBy).filter(BatchTooLarge::isDomain);
+    if (spread.isPresent()) {
+      at.report(finding("This batch takes down nodes of several racks at once", call.orElse(spread.get().span()),
+          "picks each node from another one")
+          .help("Replicas are in different racks or zones. Take one of them at a time: `parallel N group by …`.")
+          .asWarning());
+    } else if (trace.events().stream().anyMatch(event -> trace.marks(event, Mark.Kind.SHARDED).findAny().isPresent())) {
+      at.report(finding("This batch can take down several replicas of the same data",
+          call.orElse(loop.sizes().getLast().span()), "any nodes may go together")
+          .help("Take one node at a time, or say which may go together with `apart by` or `group by`.").asWarning());
+    }
+  }
+
+  private static boolean isDomain(Expression key) {
+    return DOMAIN.matcher(key.span().text()).find();
   }
 }

@@ -28,7 +28,8 @@ final class FailureSwallowed extends Rule {
       return;
     }
     var rescue = attempt.rescue().get();
-    boolean onlyTells = rescue.body().statements().stream().allMatch(Statement.Say.class::isInstance);
+    boolean onlyTells = rescue.body().statements().stream()
+        .allMatch(one -> one instanceof Statement.Say || one instanceof Statement.Pause);
     if (onlyTells && matters(attempt.body(), at)) {
       at.report(finding("A failure is only logged, and the run continues", rescue.error().span(),
           "caught here and only logged")
@@ -42,7 +43,8 @@ final class FailureSwallowed extends Rule {
   private static boolean matters(Block body, Place at) {
     return Children.any(body, node -> node instanceof WaitUntil || node instanceof Statement.Require
         || node instanceof Expression.RemoteCommand command && command.changes()
-        || node instanceof Expression.Call call && at.resolution(call).effect() == Effect.ACTION);
+        || node instanceof Expression.Call call
+            && (at.resolution(call).effect() == Effect.ACTION || at.term(call).marks().step().isPresent()));
   }
 
   /** In the {@code repeating} of a wait the condition of the wait decides. */

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** What loops do to the nodes they go through. */
@@ -64,20 +65,18 @@ final class Loops {
       return List.of();
     }
     var counts = at.counts(rule, new Hazard.LeavesDown()).and(at.counts(Code.NO_GATE, new Hazard.LeavesDown()));
-    for (var level : EnumSet.range(Rounds.Doubt.NONE, doubt)) {
+    Function<Rounds.Doubt, List<Gap>> gaps = level -> {
       var rounds = new Rounds(at.functions(), at.module(), loop, level);
-      var changes = rounds.follow(at.around(), counts).clashes().values();
-      if (!changes.isEmpty()) {
-        return level == doubt
-            ? changes.stream().distinct().map(change -> new Gap(change, rounds.flawAfter(change))).toList()
-            : List.of();
-      }
-    }
-    return List.of();
+      return rounds.follow(at.around(), counts).clashes().values().stream().distinct()
+          .map(change -> new Gap(change, rounds.flawAfter(change))).toList();
+    };
+    var found = gaps.apply(doubt);
+    return found.isEmpty() || EnumSet.range(Rounds.Doubt.NONE, doubt).stream()
+        .anyMatch(level -> level != doubt && !gaps.apply(level).isEmpty()) ? List.of() : found;
   }
 
   /** Whether the nodes need no check between them. An outer loop still needs one between its rounds. */
-  private static boolean goDownTogether(Foreach loop, Place at) {
+  static boolean goDownTogether(Foreach loop, Place at) {
     var outer = at.innermost(Foreach.class);
     return Nodes.of(loop, at.term(loop))
         .map(nodes -> nodes.isSingle() || nodes.areDown()

@@ -4,10 +4,8 @@ import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Vocabulary;
-import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
-import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Name;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
@@ -17,12 +15,10 @@ import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Commands;
-import dev.upg.lint.flow.Nodes;
+import dev.upg.lint.flow.Trace;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /** A step that runs without the check that its {@code @needs} mark names, or after a check that nothing enforces. */
 final class MissingCheck extends Rule {
@@ -36,24 +32,37 @@ final class MissingCheck extends Rule {
       unenforced(playbook, at).forEach(name -> at.report(
           finding("Nothing enforces the result of this check", name.span(), "never read, so the changes run anyway")
               .help("Add a `require` on `" + name.text() + "` before the next change.")));
-      var earlier = new ArrayList<Term>();
       var reported = new HashSet<String>();
-      playbook.statements().forEach(statement -> calls(at.term(statement), Optional.empty(), (call, site) -> {
-        for (var mark : call.called().orElseThrow().marks().all()) {
-          if (mark.kind() == Mark.Kind.NEEDS && applies(mark, call)
-              && earlier.stream().noneMatch(check -> mark.words().contains(check.calledName()) && fits(check, call))
-              && reported.add(mark.rest())) {
-            var name = mark.words().getFirst();
-            boolean elsewhere = earlier.stream().anyMatch(check -> check.calledName().equals(name));
-            at.report(
-                finding("`" + call.called().orElseThrow().qualifiedName() + "` runs without a step that it needs", site,
-                    "no `" + name + "`" + (elsewhere ? " for this node" : "") + " comes before it")
-                    .help("Call `" + String.join("` or `", mark.words()) + "` first."));
-          }
-        }
-        earlier.add(call);
-      }));
+      at.trace().events().forEach(event -> at.trace().marks(event, Mark.Kind.NEEDS)
+          .filter(mark -> !mark.rest().equals(Mark.Step.HAND_OVER.word()) && !isMet(mark, event, at.trace())
+              && reported.add(mark.rest()))
+          .forEach(mark -> report(mark, event, at)));
     });
+  }
+
+  private void report(Mark mark, Trace.Event event, Place at) {
+    var name = mark.words().getFirst();
+    var elsewhere = at.trace().before(event).filter(other -> other.term().calledName().equals(name)).findFirst();
+    var label = elsewhere.filter(Trace.Event::isScope).isPresent()
+        ? "`" + name + "` isn't in effect here"
+        : "no `" + name + "`" + (elsewhere.filter(other -> !event.fits(other)).isPresent() ? " for this node" : "")
+            + (elsewhere.filter(event::fits).isPresent() ? " comes between the start and this" : " comes before it");
+    at.report(finding(event.name() + " runs without a step that it needs", event.site(), label)
+        .help("Call `" + String.join("` or `", mark.words()) + "` first."));
+  }
+
+  /** A scope must be around the step. A verification needs a check of the new process. */
+  private static boolean isMet(Mark mark, Trace.Event event, Trace trace) {
+    return trace.before(event)
+        .takeWhile(other -> !(event.is(Mark.Step.VERIFY)
+            && (other.is(Mark.Step.START) || other.term().marks().has(Mark.Kind.DISRUPTS))))
+        .filter(other -> mark.words().stream().anyMatch(name -> name.equals(other.term().calledName())
+            || Mark.Step.named(name).filter(step -> trace.mayBe(other, step)).isPresent()))
+        .anyMatch(other -> other.isScope()
+            ? event.inside(Statement.With.class).stream()
+                .anyMatch(with -> with.node().span().contains(other.term().node().span()))
+                && (other.step().isEmpty() || event.fits(other))
+            : event.fits(other));
   }
 
   /** The names that hold the result of a check and are never read, although a change follows. */
@@ -78,30 +87,5 @@ final class MissingCheck extends Rule {
             || (probe.signature().result() instanceof Type.ListOf(Type.RecordOf item)
                 && item.name().equals("Finding"))))
         .isPresent();
-  }
-
-  private static boolean applies(Mark mark, Term step) {
-    return mark.groups().isEmpty() || Commands.node(step)
-        .flatMap(node -> node.declaration() instanceof Foreach loop ? Nodes.of(loop, node) : Nodes.around(node))
-        .filter(nodes -> mark.groups().contains(nodes.group().name().text())).isPresent();
-  }
-
-  /** Passes on each call in the order written, with the playbook's call that leads to it. A message checks nothing. */
-  private static void calls(Term term, Optional<Span> outer, BiConsumer<Term, Span> each) {
-    if (!(term.node() instanceof Expression.Template || term.node() instanceof Statement.Fail)) {
-      Children.each(term.node(), child -> calls(term.at(child), outer, each));
-    }
-    if (term.called().isPresent()) {
-      var site = outer.orElse(term.node().span());
-      each.accept(term, site);
-      term.callee().ifPresent(callee -> calls(callee, Optional.of(site), each));
-    }
-  }
-
-  /** If both are about one node, it must be the same. */
-  private static boolean fits(Term check, Term step) {
-    var checked = Commands.node(check).map(node -> node.declaration().span().text());
-    var changed = Commands.node(step).map(node -> node.declaration().span().text());
-    return checked.isEmpty() || changed.isEmpty() || checked.equals(changed);
   }
 }

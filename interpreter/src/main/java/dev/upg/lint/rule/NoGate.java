@@ -46,6 +46,11 @@ final class NoGate extends Rule {
           ? found.asWarning().note("This applies only if the package restarts its server, as many do.")
           : found);
     }
+    // The library's stop may wait for the others itself, so the next node need not go down early.
+    Loops.gaps(code(), loop, Rounds.Doubt.MARKS, at).forEach(gap -> at.report(gap.explain(
+        finding("No check shows that this node is healthy again", gap.change().span(),
+            "the loop continues with the next node"),
+        loop, help(loop.variable().text())).asWarning()));
   }
 
   /** A node that is restarted by itself, such as a canary. Lint can't be sure that the next one is another, so it only warns. */

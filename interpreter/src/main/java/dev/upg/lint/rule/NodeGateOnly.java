@@ -29,7 +29,7 @@ final class NodeGateOnly extends Rule {
       return;
     }
     Optional
-        .of(new Rounds(at.functions(), at.module(), loop, Rounds.Doubt.NONE).follow(at.around(),
+        .of(new Rounds(at.functions(), at.module(), loop, Rounds.Doubt.MARKS).follow(at.around(),
             at.counts(code(), new Hazard.LeavesDown())))
         .filter(paths -> paths.clashes().isEmpty() && !paths.nodeClashes().isEmpty())
         .ifPresent(paths -> clusterGate(at).ifPresent(wider -> paths.nodeClashes().values().stream().distinct()

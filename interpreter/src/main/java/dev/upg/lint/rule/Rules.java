@@ -4,7 +4,6 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-
 import java.util.List;
 
 /** All rules, by number. */
@@ -17,7 +16,8 @@ public final class Rules {
       new ScopeEndsEarly(), new UseScope(), new FailureSwallowed(), new BackWhileDown(), new TimeoutGoesOn(),
       new TimeoutTooShort(),
       new OverWindow(), new PollOutlastsTimeout(), new BatchTooLarge(), new LeaderNotLast(), new RolesUnordered(),
-      new MixedRoles(), new GoesOnAfterFailure(), new NodesShareHost(), new FinalizedEarly(), new RawInterpolation(),
+      new MixedRoles(), new GoesOnAfterFailure(), new NodesShareHost(), new FinalizedEarly(), new NoHandOver(),
+      new StepOutOfOrder(), new RawInterpolation(),
       new ResultIgnored(),
       new ErrorSwallowed(), new KillNine(), new RmMaybeEmpty(), new SleepInCommand(), new NoTimeout(),
       new SudoInCommand(), new InteractiveCommand(), new Bashism(), new Shellcheck(), new LinesWithoutSetE(),

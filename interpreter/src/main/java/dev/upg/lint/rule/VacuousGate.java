@@ -2,8 +2,10 @@ package dev.upg.lint.rule;
 
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Tolerance;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
@@ -11,7 +13,6 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-
 import java.util.Map;
 import java.util.Set;
 
@@ -29,6 +30,28 @@ final class VacuousGate extends Rule {
     on.each(Statement.Guard.class, (guard, at) -> check(guard.condition(), at));
     on.each(Statement.Ensure.class, (ensure, at) -> check(ensure.condition(), at));
     on.each(Statement.Require.class, (require, at) -> check(require.condition(), at));
+    on.each(Statement.Require.class, (require, at) -> tolerates(require.condition(), true, at));
+    on.each(Statement.Guard.class, (guard, at) -> tolerates(guard.condition(), true, at));
+    on.each(Statement.If.class, (branch, at) -> {
+      if (branch.then().statements().stream().anyMatch(Statement.Fail.class::isInstance)) {
+        tolerates(branch.condition(), false, at);
+      }
+    });
+    // In a loop, a wait is judged with the change before it.
+    on.each(WaitUntil.class, (wait, at) -> {
+      if (!at.isInside(Foreach.class::isInstance)) {
+        tolerates(wait.condition(), true, at);
+      }
+    });
+  }
+
+  private void tolerates(Expression condition, boolean wanted, Place at) {
+    var tolerance = Tolerance.of(at.term(condition), wanted);
+    if (tolerance == Tolerance.SOME || tolerance == Tolerance.INVERTED) {
+      at.report(finding("This check lets the run continue with problems", condition.span(),
+          tolerance == Tolerance.SOME ? "accepts any one problem" : "accepts only a list that has problems")
+          .help("Continue only if the list of problems `is_empty()`."));
+    }
   }
 
   private void check(Expression condition, Place at) {

@@ -10,14 +10,17 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TemplatePart;
 import dev.upg.language.tree.WaitUntil;
+import dev.upg.language.type.Effect;
 import dev.upg.language.type.Signature;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Commands;
+import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Nodes;
 import dev.upg.lint.flow.Rounds;
+import dev.upg.lint.flow.Trace;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,6 +33,7 @@ final class WeakGate extends Rule {
   @Override
   public void listen(Listeners on) {
     on.each(Foreach.class, this::loop);
+    on.each(Foreach.class, this::lastNode);
     on.each(Foreach.class, this::sameNode);
     on.each(Foreach.class, this::delayed);
     on.each(Statement.Guard.class, (guard, at) -> otherNode(guard.condition(), at));
@@ -42,6 +46,28 @@ final class WeakGate extends Rule {
             finding("The health check may pass before this node is healthy", gap.change().span(),
                 "the next node may follow too early"),
             loop, "")));
+  }
+
+  /** A check at the start of each round covers every node but the last. */
+  private void lastNode(Foreach loop, Place at) {
+    var events = at.trace().of(loop);
+    if (events.isEmpty() || Loops.goDownTogether(loop, at) || !Loops.disrupts(code(), loop, at)) {
+      return;
+    }
+    var rounds = new Rounds(at.functions(), at.module(), loop, Rounds.Doubt.CHECKS);
+    var counts = at.counts(code(), new Hazard.LeavesDown()).and(at.counts(Code.NO_GATE, new Hazard.LeavesDown()));
+    boolean isCheckedLater = at.trace().after(events.getLast()).map(Trace.Event::term)
+        .anyMatch(later -> later.node() instanceof Statement.Confirm
+            || later.node() instanceof Expression.RemoteCommand
+            || later.called().filter(function -> function.signature().kind().effect() != Effect.PURE).isPresent());
+    if (rounds.follow(at.around(), counts).clashes().isEmpty()) {
+      rounds.unchecked().map(change -> new Loops.Gap(change, rounds.flawAfter(change)))
+          .filter(gap -> !isCheckedLater || gap.flaw().filter(flaw -> flaw.doubt() != Rounds.Doubt.CHECKS).isPresent())
+          .ifPresent(gap -> at.report(gap.explain(
+              finding("A round can end before its node is healthy", gap.change().span(),
+                  "only the next round checks this node, and the last has none"),
+              loop, "Add a `wait until` health check after the change.")));
+    }
   }
 
   private void sameNode(Foreach loop, Place at) {
@@ -63,7 +89,8 @@ final class WeakGate extends Rule {
             loop -> !at.module().isLibrary() && !at.term(condition).isAbout(loop) && Loops.disrupts(code(), loop, at))
         .ifPresent(loop -> Children.walk(condition, part -> Optional.of(at.term(part))
             .filter(call -> call.arguments().size() > 1 && call.called().filter(probe -> probe.module().isLibrary()
-                && probe.signature().kind() == Signature.Kind.PROBE && !probe.marks().has(Mark.Kind.GATE))
+                && probe.signature().kind() == Signature.Kind.PROBE
+                && (!probe.marks().has(Mark.Kind.GATE) || probe.marks().step().isPresent()))
                 .isPresent())
             .filter(call -> !isNeeded(call, loop, at))
             .flatMap(Commands::node).filter(node -> isPickedFrom(loop, node, at))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** The mistakes in {@code lint/outages.txt} are found, and their correct neighbors pass. That file describes its format. */
+/** The mistakes in {@code lint/outages.txt} and {@code library-calls.txt} are found, and their correct neighbors pass. The first describes the format. */
 @Gate
 final class OutagesTest {
   @Test
@@ -47,8 +47,17 @@ final class OutagesTest {
   }
 
   @TestFactory
-  List<DynamicTest> cases() {
-    var file = Programs.RESOURCES.resolve("lint/outages.txt");
+  List<DynamicTest> commands() {
+    return cases("lint/outages.txt");
+  }
+
+  @TestFactory
+  List<DynamicTest> libraryCalls() {
+    return cases("lint/library-calls.txt");
+  }
+
+  private static List<DynamicTest> cases(String name) {
+    var file = Programs.RESOURCES.resolve(name);
     var sections = List.of(Golden.read(file).split("\n== "));
     var tests = new ArrayList<DynamicTest>();
     for (var section : sections.subList(1, sections.size())) {

@@ -1,0 +1,221 @@
+package dev.upg.lint.flow;
+
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.Mark;
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.meaning.Bodies;
+import dev.upg.language.meaning.Changes;
+import dev.upg.language.meaning.CheckMeaning;
+import dev.upg.language.meaning.Checks;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Vocabulary;
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.TypeName;
+import dev.upg.language.type.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** The statements, calls and commands of a part of a program in the order in which they end, through the user's functions. */
+public final class Trace {
+  private final Commands commands;
+  private final List<Event> events = new ArrayList<>();
+
+  /**
+   * One statement, call or command.
+   *
+   * @param site where to report it: the outermost call that leads to it
+   * @param around the loops, {@code if}s, scopes and {@code try}s that it is in, the innermost last
+   */
+  public record Event(int index, Term term, Span site, List<Term> around) {
+    public Optional<Mark.Step> step() {
+      return term.marks().step();
+    }
+
+    public boolean is(Mark.Step wanted) {
+      return step().equals(Optional.of(wanted));
+    }
+
+    public Optional<Term> node() {
+      return Commands.node(term);
+    }
+
+    public Optional<Nodes> nodes() {
+      return node().flatMap(Nodes::having);
+    }
+
+    public boolean isScope() {
+      return term.called().filter(function -> function.declaration() instanceof Declaration.Scope).isPresent();
+    }
+
+    /** The function's name, for a message. */
+    public String name() {
+      return term.called().map(function -> "`" + function.qualifiedName() + "`").orElse("This command");
+    }
+
+    public List<Term> inside(Class<? extends Node> kind) {
+      return around.stream().filter(outer -> kind.isInstance(outer.node())).toList();
+    }
+
+    /** The conditions that hold for it. */
+    public Stream<Term> conditions() {
+      return inside(Statement.If.class).stream().map(branch -> branch.at(((Statement.If) branch.node()).condition()));
+    }
+
+    /** Whether its node is picked for being down. */
+    public boolean isDown() {
+      return nodes().filter(Nodes::areDown).isPresent() || conditions()
+          .anyMatch(
+              test -> Vocabulary.DOWN.names(test.calledName()) || Checks.meaning(test, true) == CheckMeaning.STOPPED);
+    }
+
+    /** Whether the other may be about this one's node. */
+    public boolean fits(Event other) {
+      return node().filter(any -> other.node().isPresent()).map(node -> node.declaration().span().text())
+          .map(own -> other.term.parts().stream().anyMatch(part -> part.declaration().span().text().equals(own)))
+          .orElse(true);
+    }
+  }
+
+  public Trace(Commands commands, Term root) {
+    this.commands = commands;
+    if (root.node() instanceof Foreach) {
+      add(root, Optional.empty(), List.of());
+    } else {
+      Bodies.statements(root.node()).forEach(statement -> add(root.at(statement), Optional.empty(), List.of()));
+    }
+  }
+
+  /** A message checks nothing. A branch of an {@code if} is noted as its condition, negated for {@code else}. */
+  private void add(Term term, Optional<Span> outer, List<Term> around) {
+    var site = outer.orElse(term.node().span());
+    BiConsumer<Node, Term> within = (part, context) -> add(term.at(part), outer,
+        Stream.concat(around.stream(), Stream.of(context)).toList());
+    switch (term.node()) {
+      case Expression.Template ignored -> {
+      }
+      case Statement.Fail ignored -> {
+      }
+      case Statement.If branch -> {
+        var test = branch.condition();
+        var truth = term.at(test).truth();
+        add(term.at(test), outer, around);
+        Optional.of(branch.then()).filter(any -> truth.orElse(true)).ifPresent(block -> within.accept(block, term));
+        branch.otherwise().filter(any -> !truth.orElse(false))
+            .ifPresent(block -> within.accept(block, term.at(new Statement.If(
+                branch.span(), new Expression.Unary(test.span(), Expression.UnaryOperator.NOT, test), block,
+                Optional.empty()))));
+      }
+      case Statement.With with -> {
+        with.scopes().forEach(scope -> add(term.at(scope), outer, around));
+        within.accept(with.body(), term);
+        with.scopes().reversed().forEach(scope -> term.at(scope).callee().ifPresent(callee -> add(
+            callee.at(((Declaration.Scope) callee.node()).leave()), outer.or(() -> Optional.of(scope.span())),
+            around)));
+      }
+      case Foreach loop -> Children.each(loop, part -> within.accept(part, term));
+      case Statement.Try attempt -> Children.each(attempt, part -> within.accept(part, term));
+      default -> Children.each(term.node(), part -> add(term.at(part), outer, around));
+    }
+    if (term.node() instanceof Statement || term.node() instanceof Expression.RemoteCommand
+        || term.called().isPresent()) {
+      events.add(new Event(events.size(), term, site, around));
+      term.callee().ifPresent(callee -> Bodies.statements(callee.node())
+          .forEach(statement -> add(callee.at(statement), Optional.of(site), around)));
+    }
+  }
+
+  public List<Event> events() {
+    return events;
+  }
+
+  /** Each time that a loop runs. */
+  public List<Event> of(Foreach loop) {
+    return events.stream().filter(event -> event.term.node() instanceof Foreach one && one.span().equals(loop.span()))
+        .toList();
+  }
+
+  /** The nearest first. */
+  public Stream<Event> before(Event event) {
+    return events.subList(0, event.index).reversed().stream();
+  }
+
+  public Stream<Event> after(Event event) {
+    return events.subList(event.index + 1, events.size()).stream();
+  }
+
+  /** Whether it takes a server down. The user's unmarked functions don't count themselves, because their changes follow. */
+  public boolean disrupts(Event event) {
+    return Commands.isChange(event.term) && commands.unmarkedCallee(event.term).isEmpty()
+        && !event.is(Mark.Step.HAND_OVER) && commands.disrupts(event.term);
+  }
+
+  /** Its marks, and those that a server has for whatever takes it down. */
+  public Stream<Mark> marks(Event event, Mark.Kind kind) {
+    boolean isGeneric = (event.step().isEmpty() || event.is(Mark.Step.STOP)) && disrupts(event);
+    var server = isGeneric
+        ? Commands.server(event.term).flatMap(Term::called).or(() -> serverByType(event))
+        : Optional.<CheckedFunction>empty();
+    return Stream.concat(event.term.marks().all().stream().filter(any -> !describesServer(event.term.called())),
+        server.stream().flatMap(function -> function.marks().all().stream())).filter(
+            mark -> mark.kind() == kind
+                && (mark.groups().isEmpty()
+                    || event.nodes().filter(nodes -> mark.groups().stream().anyMatch(nodes::are)).isPresent()));
+  }
+
+  private static boolean describesServer(Optional<CheckedFunction> function) {
+    return function
+        .filter(one -> one.signature().result() instanceof Type.RecordOf record && record.name().equals("Service"))
+        .isPresent();
+  }
+
+  /** For a reboot, or a command that names the database, on a group that has the type of a database's nodes. */
+  private Optional<CheckedFunction> serverByType(Event event) {
+    if (!(event.nodes().flatMap(nodes -> nodes.group().alias()).orElse(null) instanceof TypeName.Named type)) {
+      return Optional.empty();
+    }
+    return type.module().map(name -> event.term.module().uses().get(name.text()))
+        .filter(module -> event.term.called()
+            .map(function -> function.module() != module && function.marks().has(Mark.Kind.DISRUPTS)
+                && event.step().isEmpty() && function.module().isLibrary())
+            .orElseGet(() -> commands.has(Trait.DELAYED, event.term)
+                || commands.of(event.term).stream().flatMap(program -> program.words().stream())
+                    .anyMatch(word -> word.matches(module.name() + "(-server|\\.service)?|<\\w+\\.unit>"))))
+        .stream().flatMap(module -> module.functions().values().stream())
+        .filter(function -> describesServer(Optional.of(function)) && !function.marks().all().isEmpty()
+            && function.parameters().stream().anyMatch(one -> one.type().span().text().equals(type.name().text())))
+        .findFirst();
+  }
+
+  /** Whether it is this step, or may be as far as lint knows. */
+  public boolean mayBe(Event event, Mark.Step step) {
+    var term = event.term;
+    if (event.step().isPresent() || !Commands.isChange(term)) {
+      return event.is(step);
+    }
+    var table = commands.table();
+    var programs = commands.of(term);
+    boolean isUnknown = programs.isEmpty()
+        ? term.callee().isEmpty()
+            && term.called().filter(function -> function.declaration() instanceof Declaration.Function).isPresent()
+        : programs.stream().anyMatch(commands::isUnknown);
+    return switch (step) {
+      case STOP -> programs.isEmpty() ? disrupts(event) : isUnknown || commands.has(Trait.STOPS, term);
+      case START -> isUnknown || term.marks().has(Mark.Kind.STARTS) || programs.stream()
+          .anyMatch(
+              one -> table.is(Trait.STARTS, one) || (table.is(Trait.DISRUPTS, one) && !table.is(Trait.STOPS, one)));
+      case DRAIN -> term.marks().has(Mark.Kind.DRAINS) || programs.stream().anyMatch(one -> Changes.drains(one, table));
+      case HAND_OVER -> Vocabulary.HAND_OVER.names(term.calledName())
+          || programs.stream().anyMatch(one -> Vocabulary.HAND_OVER.names(one.text()));
+      default -> false;
+    };
+  }
+}

@@ -1,0 +1,103 @@
+package dev.upg.lint.rule;
+
+import dev.upg.language.check.Mark;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.WaitUntil;
+import dev.upg.lint.Listeners;
+import dev.upg.lint.Profile;
+import dev.upg.lint.Rule;
+import dev.upg.lint.flow.Nodes;
+import dev.upg.lint.flow.Trace;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A step of a rolling change that comes at the wrong point, lacks the step that completes it, or is for the wrong node. */
+final class StepOutOfOrder extends Rule {
+  private static final Set<Mark.Step> FOR_ITS_NODE = Set.of(Mark.Step.HAND_OVER, Mark.Step.DRAIN, Mark.Step.INSTALL,
+      Mark.Step.START, Mark.Step.VERIFY);
+
+  StepOutOfOrder() {
+    super(Code.STEP_OUT_OF_ORDER, Profile.STANDARD);
+  }
+
+  @Override
+  public void listen(Listeners on) {
+    on.file(at -> at.trace().events().forEach(event -> event.step().ifPresent(step -> new Placed(event, at.trace())
+        .mistake(step)
+        .ifPresent(mistake -> at.report(finding(event.name() + " " + mistake, event.site(),
+            "the `" + step.word() + "` step")
+            .help(
+                "The order is: preflight, backup; for each node drain, stop, install, start, check, verify; then conclude."))))));
+  }
+
+  private record Placed(Trace.Event event, Trace trace) {
+    Optional<String> mistake(Mark.Step step) {
+      if (FOR_ITS_NODE.contains(step) && isForOtherNode()) {
+        return Optional.of("isn't for the node of this round");
+      }
+      return switch (step) {
+        case PREFLIGHT, BACKUP -> Optional.of("comes only after the change").filter(any -> isLate(step));
+        case DRAIN ->
+          Optional.of("comes only after the stop").filter(any -> !event.isScope() && lastChange().isPresent()
+              && later().noneMatch(other -> trace.disrupts(other) && !other.is(Mark.Step.DRAIN)));
+        // A server that is removed stays stopped.
+        case STOP -> unstarted()
+            .filter(any -> !event.inside(Foreach.class).isEmpty() && event.nodes().filter(Nodes::areMost).isPresent()
+                && trace.events().stream().anyMatch(other -> other.is(Mark.Step.START)
+                    || (other.term().marks().checksHealth() && other.index() > event.index())));
+        // Files that belong to no server need no restart.
+        case INSTALL -> Optional.of("runs while the server is up")
+            .filter(any -> lastChange().filter(stop -> trace.mayBe(stop, Mark.Step.STOP)).isEmpty() && !event.isDown())
+            .or(this::unstarted)
+            .filter(any -> trace.events().stream()
+                .anyMatch(other -> trace.disrupts(other) || other.term().node() instanceof WaitUntil));
+        case VERIFY -> Optional.of("comes before the start")
+            .filter(any -> later().anyMatch(other -> other.is(Mark.Step.START)
+                && other.inside(Foreach.class).equals(event.inside(Foreach.class))
+                && other.inside(Statement.Try.class).isEmpty()));
+        case HAND_OVER, START, CHECK, CONCLUDE -> Optional.empty();
+      };
+    }
+
+    /** A server may be backed up while it is stopped. */
+    private boolean isLate(Mark.Step step) {
+      return trace.before(event).noneMatch(other -> other.is(step))
+          && trace.before(event).anyMatch(other -> other.is(Mark.Step.INSTALL)
+              || (trace.disrupts(other) && (step == Mark.Step.PREFLIGHT || unstarted().isPresent())));
+    }
+
+    private Optional<String> unstarted() {
+      return Optional.of("is never followed by a start")
+          .filter(any -> later().noneMatch(other -> trace.mayBe(other, Mark.Step.START)));
+    }
+
+    private Stream<Trace.Event> later() {
+      return trace.after(event).filter(this::isRelated);
+    }
+
+    /** The latest stop, start or restart of its node. */
+    private Optional<Trace.Event> lastChange() {
+      return trace.before(event).filter(other -> !other.is(Mark.Step.INSTALL) && !other.is(Mark.Step.DRAIN)
+          && (other.is(Mark.Step.START) || trace.mayBe(other, Mark.Step.STOP) || trace.disrupts(other)))
+          .filter(this::isRelated).findFirst();
+    }
+
+    /** Steps in different loops may be for the same nodes, as in an offline upgrade. */
+    private boolean isRelated(Trace.Event other) {
+      var loops = event.inside(Foreach.class);
+      return event.fits(other) || (!loops.isEmpty() && !other.around().contains(loops.getLast())
+          && event.nodes().map(Nodes::group).equals(other.nodes().map(Nodes::group)));
+    }
+
+    /** In a loop that takes its node down. Under an {@code if}, the other node may be that very one. */
+    private boolean isForOtherNode() {
+      var loops = event.inside(Foreach.class).stream().map(outer -> (Foreach) outer.node()).toList();
+      return !loops.isEmpty() && event.conditions().findAny().isEmpty()
+          && loops.stream().noneMatch(event.term()::isAbout)
+          && trace.events().stream().anyMatch(other -> trace.disrupts(other) && other.term().isAbout(loops.getLast()));
+    }
+  }
+}
