@@ -102,7 +102,7 @@ final class Answers {
       var missing = left.at(fallback.right()).text();
       if (operator == BinaryOperator.EQUAL
           ? missing.equals(right.text())
-          : operator.symbol().startsWith("<") && missing.matches("0|<0m?s>")) {
+          : operator.symbol().startsWith("<") && missing.matches("0|<0(m?s|\\.0)>")) {
         return missingPasses(left);
       }
     }

@@ -123,6 +123,12 @@ public final class Commands {
     return changes(term).stream().filter(this::disrupts).toList();
   }
 
+  /** Whether the server may still be down afterwards, apart from a restart by a command. */
+  boolean leavesDown(Term change) {
+    return (has(Trait.DISRUPTS, change) && has(Trait.STOPS, change)) || (unmarkedCallee(change).isEmpty()
+        && change.called().filter(function -> functions.summary(function).disrupts()).isPresent());
+  }
+
   boolean disrupts(Term change) {
     return has(Trait.DISRUPTS, change)
         || change.called().filter(function -> functions.summary(function).disruptsWithin()).isPresent();
@@ -160,9 +166,15 @@ public final class Commands {
   /** The call that describes the server which a call is given, as in {@code service.stop(redis.server(node))}. */
   static Optional<Term> server(Term call) {
     return call.arguments().stream().map(Term::byDefault)
-        .filter(value -> value.called().filter(function -> function.signature().result() instanceof Type.RecordOf record
-            && record.name().matches("Service|HostState")).isPresent())
-        .findFirst();
+        .map(value -> value.declaration() instanceof Foreach loop ? value.at(loop.items()).byDefault() : value)
+        .filter(value -> value.called().filter(Commands::describesServer).isPresent()).findFirst();
+  }
+
+  /** Whether a function returns the library's record of a server or a host, or a list of them. */
+  static boolean describesServer(CheckedFunction function) {
+    var result = function.signature().result();
+    return (result instanceof Type.ListOf list ? list.item() : result) instanceof Type.RecordOf record
+        && record.name().matches("Service|HostState");
   }
 
   /** Whether a change runs on the item of a loop, or names it. */

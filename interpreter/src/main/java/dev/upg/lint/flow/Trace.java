@@ -1,8 +1,10 @@
 package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.Invocation;
 import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.Changes;
 import dev.upg.language.meaning.CheckMeaning;
@@ -17,7 +19,6 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TypeName;
-import dev.upg.language.type.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 /** The statements, calls and commands of a part of a program in the order in which they end, through the user's functions. */
 public final class Trace {
   private final Commands commands;
+  private final CheckedModule playbook;
   private final List<Event> events = new ArrayList<>();
 
   /**
@@ -79,14 +81,19 @@ public final class Trace {
 
     /** Whether the other may be about this one's node. */
     public boolean fits(Event other) {
-      return node().filter(any -> other.node().isPresent()).map(node -> node.declaration().span().text())
-          .map(own -> other.term.parts().stream().anyMatch(part -> part.declaration().span().text().equals(own)))
-          .orElse(true);
+      return other.node().isEmpty() || isNamedIn(other.term);
+    }
+
+    /** Whether this is computed from its node. True if it has none. */
+    public boolean isNamedIn(Term other) {
+      return node().map(node -> node.declaration().span().text())
+          .map(own -> other.parts().stream().anyMatch(part -> part.declaration().span().text().equals(own))).orElse(true);
     }
   }
 
   public Trace(Commands commands, Term root) {
     this.commands = commands;
+    this.playbook = root.module();
     if (root.node() instanceof Foreach) {
       add(root, Optional.empty(), List.of());
     } else {
@@ -158,40 +165,33 @@ public final class Trace {
         && !event.is(Mark.Step.HAND_OVER) && commands.disrupts(event.term);
   }
 
-  /** Its marks, and those that a server has for whatever takes it down. */
+  /** Its marks of this kind that apply to its node, with those of the server that it takes down. */
   public Stream<Mark> marks(Event event, Mark.Kind kind) {
-    boolean isGeneric = (event.step().isEmpty() || event.is(Mark.Step.STOP)) && disrupts(event);
-    var server = isGeneric
-        ? Commands.server(event.term).flatMap(Term::called).or(() -> serverByType(event))
-        : Optional.<CheckedFunction>empty();
-    return Stream.concat(event.term.marks().all().stream().filter(any -> !describesServer(event.term.called())),
-        server.stream().flatMap(function -> function.marks().all().stream())).filter(
-            mark -> mark.kind() == kind
-                && (mark.groups().isEmpty()
-                    || event.nodes().filter(nodes -> mark.groups().stream().anyMatch(nodes::are)).isPresent()));
+    return Stream.concat(event.term.called().filter(function -> !Commands.describesServer(function)).stream(), server(event).stream())
+        .flatMap(function -> function.marks().all().stream()).filter(mark -> mark.kind() == kind
+            && (mark.groups().isEmpty() || event.nodes().filter(nodes -> mark.groups().stream().anyMatch(nodes::are)).isPresent()));
   }
 
-  private static boolean describesServer(Optional<CheckedFunction> function) {
-    return function
-        .filter(one -> one.signature().result() instanceof Type.RecordOf record && record.name().equals("Service"))
-        .isPresent();
+  /** The function that describes the server which a stop or restart takes down. */
+  public Optional<CheckedFunction> server(Event event) {
+    return (event.step().isEmpty() || event.is(Mark.Step.STOP)) && disrupts(event)
+        ? Commands.server(event.term).flatMap(Term::called).or(() -> serverByType(event))
+        : Optional.empty();
   }
 
   /** For a reboot, or a command that names the database, on a group that has the type of a database's nodes. */
   private Optional<CheckedFunction> serverByType(Event event) {
+    var term = event.term;
     if (!(event.nodes().flatMap(nodes -> nodes.group().alias()).orElse(null) instanceof TypeName.Named type)) {
       return Optional.empty();
     }
-    return type.module().map(name -> event.term.module().uses().get(name.text()))
-        .filter(module -> event.term.called()
-            .map(function -> function.module() != module && function.marks().has(Mark.Kind.DISRUPTS)
-                && event.step().isEmpty() && function.module().isLibrary())
-            .orElseGet(() -> commands.has(Trait.DELAYED, event.term)
-                || commands.of(event.term).stream().flatMap(program -> program.words().stream())
-                    .anyMatch(word -> word.matches(module.name() + "(-server|\\.service)?|<\\w+\\.unit>"))))
-        .stream().flatMap(module -> module.functions().values().stream())
-        .filter(function -> describesServer(Optional.of(function)) && !function.marks().all().isEmpty()
-            && function.parameters().stream().anyMatch(one -> one.type().span().text().equals(type.name().text())))
+    return type.module().map(name -> playbook.uses().get(name.text()))
+        .filter(module -> commands.has(Trait.DELAYED, term)
+            || (term.marks().has(Mark.Kind.DISRUPTS) && event.step().isEmpty() && term.callee().isEmpty() && term.called().orElseThrow().module() != module)
+            || commands.of(term).stream().flatMap(program -> program.words().stream())
+                .anyMatch(word -> word.matches(module.name() + "(d|-server)?(\\.service)?|<\\w+\\.unit>")))
+        .stream().flatMap(module -> module.functions().values().stream()).filter(Commands::describesServer)
+        .filter(function -> function.parameters().stream().anyMatch(one -> one.type().span().text().equals(type.name().text())))
         .findFirst();
   }
 
@@ -203,18 +203,14 @@ public final class Trace {
     }
     var table = commands.table();
     var programs = commands.of(term);
-    boolean isUnknown = programs.isEmpty()
-        ? term.callee().isEmpty()
-            && term.called().filter(function -> function.declaration() instanceof Declaration.Function).isPresent()
-        : programs.stream().anyMatch(commands::isUnknown);
     return switch (step) {
-      case STOP -> programs.isEmpty() ? disrupts(event) : isUnknown || commands.has(Trait.STOPS, term);
-      case START -> isUnknown || term.marks().has(Mark.Kind.STARTS) || programs.stream()
-          .anyMatch(
-              one -> table.is(Trait.STARTS, one) || (table.is(Trait.DISRUPTS, one) && !table.is(Trait.STOPS, one)));
+      case STOP -> commands.leavesDown(term) || programs.stream().anyMatch(commands::isUnknown);
+      case START -> programs.isEmpty()
+          ? (term.marks().has(Mark.Kind.DISRUPTS) && term.callee().isEmpty()) || term.reaches(function -> function.marks().has(Mark.Kind.STARTS))
+          : programs.stream().anyMatch(one -> commands.isUnknown(one) || table.is(Trait.STARTS, one)
+              || (table.is(Trait.DISRUPTS, one) && !table.is(Trait.STOPS, one)));
       case DRAIN -> term.marks().has(Mark.Kind.DRAINS) || programs.stream().anyMatch(one -> Changes.drains(one, table));
-      case HAND_OVER -> Vocabulary.HAND_OVER.names(term.calledName())
-          || programs.stream().anyMatch(one -> Vocabulary.HAND_OVER.names(one.text()));
+      case HAND_OVER -> Vocabulary.HAND_OVER.names(term.calledName() + programs.stream().map(Invocation::text).toList());
       default -> false;
     };
   }

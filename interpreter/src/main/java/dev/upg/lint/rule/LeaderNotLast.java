@@ -3,15 +3,12 @@ package dev.upg.lint.rule;
 import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.meaning.Term;
-import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
-import dev.upg.language.tree.SourceUnit;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.Trace;
 import java.util.List;
 import java.util.Optional;
@@ -28,12 +25,12 @@ final class LeaderNotLast extends Rule {
   @Override
   public void listen(Listeners on) {
     on.each(Foreach.class, this::loop);
-    on.each(SourceUnit.Playbook.class, this::playbook);
+    on.file(this::playbook);
   }
 
   private void loop(Foreach loop, Place at) {
     var items = at.term(loop.items()).byDefault();
-    var key = loop.orderBy().map(at::term)
+    var key = loop.orderBy().map(at::term).filter(one -> one.isAbout(loop))
         .or(() -> items.calls("sort_by") ? Optional.of(items.arguments().getLast().lambdaBody()) : Optional.empty());
     int order = key.map(Leadership::of).orElseGet(() -> items.node() instanceof Expression.Binary sum
         ? Leadership.of(items.at(sum.right())) - Leadership.of(items.at(sum.left()))
@@ -53,7 +50,7 @@ final class LeaderNotLast extends Rule {
     for (var event : trace.events()) {
       trace.marks(event, Mark.Kind.LEADER_LAST).map(mark -> mark.words().getFirst())
           .filter(leads -> Leadership.of(turn) == 0 && Stream
-              .of(Optional.of(loop.items()), loop.where(), loop.orderBy()).flatMap(Optional::stream)
+              .of(Optional.of(loop.items()), loop.where(), loop.orderBy().filter(key -> turn.at(key).isAbout(loop))).flatMap(Optional::stream)
               .flatMap(clause -> turn.at(clause).parts().stream()).noneMatch(part -> part.calledName().equals(leads)))
           .filter(any -> at.functions().commands().concerns(event.term(), loop)
               && event.conditions().allMatch(branch -> Leadership.of(branch) == 0))
@@ -64,20 +61,12 @@ final class LeaderNotLast extends Rule {
   }
 
   /** The leader is restarted by itself or in a loop of its own, and its followers later. */
-  private void playbook(SourceUnit.Playbook playbook, Place at) {
-    Optional<Span> leader = Optional.empty();
-    for (var statement : playbook.statements()) {
-      for (var change : at.functions().commands().disruptions(at.term(statement))) {
-        var node = Commands.node(change).filter(one -> one.module().equals(at.module()));
-        int role = node.map(Leadership::of).orElse(0);
-        if (role < 0) {
-          leader.ifPresent(first -> at.report(finding(TITLE, first, "the leader goes down first")
-              .related(node.orElseThrow().node().span(), "its followers come later")
-              .help("Restart the followers, move the leadership, then restart the old leader.")));
-          return;
-        }
-        leader = leader.or(() -> node.filter(any -> role > 0).map(one -> one.node().span()));
-      }
-    }
+  private void playbook(Place at) {
+    var nodes = at.trace().events().stream().filter(at.trace()::disrupts).flatMap(event -> event.node().stream())
+        .filter(node -> node.module().equals(at.module()) && Leadership.of(node) != 0).toList();
+    nodes.stream().filter(node -> Leadership.of(node) < 0 && Leadership.of(nodes.getFirst()) > 0).findFirst()
+        .ifPresent(follower -> at.report(finding(TITLE, nodes.getFirst().node().span(), "the leader goes down first")
+            .related(follower.node().span(), "its followers come later")
+            .help("Restart the followers, move the leadership, then restart the old leader.")));
   }
 }

@@ -51,13 +51,14 @@ final class MissingCheck extends Rule {
         .help("Call `" + String.join("` or `", mark.words()) + "` first."));
   }
 
-  /** A scope must be around the step. A verification needs a check of the new process. */
+  /** A scope must be around the step. A health check says nothing about a process that starts after it. */
   private static boolean isMet(Mark mark, Trace.Event event, Trace trace) {
     return trace.before(event)
-        .takeWhile(other -> !(event.is(Mark.Step.VERIFY)
-            && (other.is(Mark.Step.START) || other.term().marks().has(Mark.Kind.DISRUPTS))))
         .filter(other -> mark.words().stream().anyMatch(name -> name.equals(other.term().calledName())
             || Mark.Step.named(name).filter(step -> trace.mayBe(other, step)).isPresent()))
+        .filter(other -> !other.term().marks().checksHealth() || other.is(Mark.Step.PREFLIGHT)
+            || trace.after(other).limit(event.index() - other.index() - 1)
+                .noneMatch(between -> between.is(Mark.Step.START) || between.term().marks().has(Mark.Kind.DISRUPTS)))
         .anyMatch(other -> other.isScope()
             ? event.inside(Statement.With.class).stream()
                 .anyMatch(with -> with.node().span().contains(other.term().node().span()))

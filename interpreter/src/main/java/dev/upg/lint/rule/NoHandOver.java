@@ -1,5 +1,6 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.Invocation;
@@ -9,11 +10,13 @@ import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
+import dev.upg.language.type.Signature;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Commands;
+import dev.upg.lint.flow.Nodes;
 import dev.upg.lint.flow.Trace;
 import java.util.stream.Stream;
 
@@ -36,11 +39,18 @@ final class NoHandOver extends Rule {
   private static boolean needsOne(Trace.Event stop, Place at) {
     var commands = at.functions().commands();
     var trace = at.trace();
+    if (!trace.disrupts(stop) || stop.nodes().filter(Nodes::isSingle).isPresent()) {
+      return false;
+    }
+    // The user's own module shows that it has a leader by having a hand-over, and a loop by making one too late.
     return trace.marks(stop, Mark.Kind.NEEDS).anyMatch(mark -> mark.rest().equals(Mark.Step.HAND_OVER.word()))
-        || (trace.disrupts(stop) && commands.has(Trait.HAS_PRIMARY, stop.term())
-            && stop.nodes().filter(nodes -> nodes.group().max().orElse(2L) > 1).isPresent()
-            && trace.events().stream().anyMatch(event -> Vocabulary.REPLICATION.names(event.term().calledName()
-                + commands.of(event.term()).stream().map(Invocation::text).toList())));
+        || trace.server(stop).map(CheckedFunction::module).filter(module -> !module.isLibrary() && module != at.module())
+            .stream().flatMap(module -> module.functions().values().stream())
+            .anyMatch(function -> function.signature().kind() == Signature.Kind.ACTION && Vocabulary.HAND_OVER.names(function.signature().name()))
+        || (stop.term().called().isEmpty() && !stop.inside(Foreach.class).isEmpty() && trace.after(stop)
+            .anyMatch(later -> later.around().containsAll(stop.inside(Foreach.class)) && trace.mayBe(later, Mark.Step.HAND_OVER)))
+        || (commands.has(Trait.HAS_PRIMARY, stop.term()) && trace.events().stream().anyMatch(event -> Vocabulary.REPLICATION
+            .names(event.term().calledName() + commands.of(event.term()).stream().map(Invocation::text).toList())));
   }
 
   /** Whether its node is picked as a follower, or for being down. */
@@ -62,8 +72,9 @@ final class NoHandOver extends Rule {
       case Statement.Return ignored -> isForLeader;
       case Statement.Confirm ignored -> isForLeader;
       default -> Commands.isChange(term) && !follows(event) && !at.trace().disrupts(event)
-          && (isForLeader
-              || (at.trace().mayBe(event, Mark.Step.HAND_OVER) && (event.step().isEmpty() || stop.fits(event))));
+          && (event.is(Mark.Step.HAND_OVER)
+              ? stop.fits(event) || event.conditions().anyMatch(event::isNamedIn)
+              : isForLeader || at.trace().mayBe(event, Mark.Step.HAND_OVER));
     };
     // A hand-over before a loop over all nodes only moves the leadership to one that is still to come.
     return moves && stop.node().filter(node -> Leadership.of(node) == 0).map(Term::declaration)

@@ -48,9 +48,10 @@ final class StepOutOfOrder extends Rule {
             .filter(any -> !event.inside(Foreach.class).isEmpty() && event.nodes().filter(Nodes::areMost).isPresent()
                 && trace.events().stream().anyMatch(other -> other.is(Mark.Step.START)
                     || (other.term().marks().checksHealth() && other.index() > event.index())));
-        // Files that belong to no server need no restart.
+        // Files alone may be replaced before a restart, or belong to no server.
         case INSTALL -> Optional.of("runs while the server is up")
-            .filter(any -> lastChange().filter(stop -> trace.mayBe(stop, Mark.Step.STOP)).isEmpty() && !event.isDown())
+            .filter(any -> lastChange().filter(stop -> trace.mayBe(stop, Mark.Step.STOP)).isEmpty() && !event.isDown()
+    && (trace.disrupts(event) || later().anyMatch(other -> trace.mayBe(other, Mark.Step.STOP) && trace.disrupts(other))))
             .or(this::unstarted)
             .filter(any -> trace.events().stream()
                 .anyMatch(other -> trace.disrupts(other) || other.term().node() instanceof WaitUntil));
@@ -92,10 +93,10 @@ final class StepOutOfOrder extends Rule {
           && event.nodes().map(Nodes::group).equals(other.nodes().map(Nodes::group)));
     }
 
-    /** In a loop that takes its node down. Under an {@code if}, the other node may be that very one. */
+    /** In a loop that takes its node down. An {@code if} may have found that the other node is that very one. */
     private boolean isForOtherNode() {
       var loops = event.inside(Foreach.class).stream().map(outer -> (Foreach) outer.node()).toList();
-      return !loops.isEmpty() && event.conditions().findAny().isEmpty()
+      return !loops.isEmpty() && event.conditions().noneMatch(event::isNamedIn)
           && loops.stream().noneMatch(event.term()::isAbout)
           && trace.events().stream().anyMatch(other -> trace.disrupts(other) && other.term().isAbout(loops.getLast()));
     }

@@ -1,25 +1,24 @@
 package dev.upg.lint.rule;
 
-import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Tolerance;
 import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
+import dev.upg.language.type.Signature;
+import dev.upg.language.type.Type;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-import java.util.Map;
-import java.util.Set;
 
 /** {@code all} of a list that may be empty is true: those that don't answer are filtered out first, and nobody is left to be unhealthy. */
 final class VacuousGate extends Rule {
-  private static final Set<String> FILTERS = Set.of("where", "flat_map", "lines", "split", "find_all");
-
   VacuousGate() {
     super(Code.VACUOUS_GATE, Profile.STANDARD);
   }
@@ -55,12 +54,11 @@ final class VacuousGate extends Rule {
   }
 
   private void check(Expression condition, Place at) {
-    var lets = at.lets();
     boolean counted = Children.any(condition, node -> node instanceof Expression.Member member
         && (member.name().text().equals("size") || member.name().text().equals("is_empty")));
     Children.walk(condition, node -> {
       if (!counted && node instanceof Expression.Call call && call.callee() instanceof Expression.Member member
-          && member.name().text().equals("all") && mayBeEmpty(member.target(), lets, at)
+          && member.name().text().equals("all") && mayBeEmpty(at.term(member.target()).value())
           && at.functions().effect(condition, at.module()) != Effect.PURE) {
         at.report(finding("This check passes when there is nothing to check", call.span(), "true for an empty list")
             .related(member.target().span(), "may be empty")
@@ -69,20 +67,13 @@ final class VacuousGate extends Rule {
     });
   }
 
-  private static boolean mayBeEmpty(Expression list, Map<String, Expression> lets, Place at) {
-    return switch (list) {
-      case Expression.NameUse use -> lets.containsKey(use.name())
-          ? mayBeEmpty(lets.get(use.name()), Map.of(), at)
-          : at.program().map(program -> program.groups().get(use.name())).filter(VacuousGate::mayBeEmpty).isPresent();
-      case Expression.Call call -> call.callee() instanceof Expression.Member member
-          && FILTERS.contains(member.name().text()) && at.called(call).filter(function -> function.module().name()
-              .equals("list") || function.module().name().equals("text")).isPresent();
+  /** A probe of the library returns no numbers or texts if it gets no answer. */
+  private static boolean mayBeEmpty(Term list) {
+    return switch (list.declaration()) {
+      case Declaration.Group group -> group.min() == 0;
       case Expression.Member member -> member.name().text().equals("lines");
-      case Expression ignored -> false;
+      default -> list.calls("where", "flat_map", "lines", "split", "find_all") || list.called().filter(probe -> probe.module().isLibrary()
+          && probe.signature().kind() == Signature.Kind.PROBE && probe.signature().result() instanceof Type.ListOf(Type.Simple item)).isPresent();
     };
-  }
-
-  private static boolean mayBeEmpty(CheckedProgram.Group group) {
-    return group.declaration().min() == 0;
   }
 }
