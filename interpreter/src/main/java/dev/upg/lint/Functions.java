@@ -9,6 +9,7 @@ import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandText;
 import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.Gate;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -24,11 +25,11 @@ import dev.upg.lint.flow.Paths;
 import dev.upg.lint.flow.Summary;
 import dev.upg.lint.flow.Undoing;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -61,8 +62,7 @@ public final class Functions implements FunctionFacts {
     if (known == null) {
       var found = new ArrayList<Expression>();
       Bodies.effects(step, effect -> {
-        if (effect instanceof Expression.RemoteCommand command && command.changes()
-            || effect instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION) {
+        if (Commands.isChange(Term.of(effect, module))) {
           found.add(effect);
         }
       });
@@ -108,31 +108,29 @@ public final class Functions implements FunctionFacts {
   private Summary summarize(CheckedFunction function) {
     var body = function.declaration();
     var statements = Bodies.statements(body);
-    var lets = Bodies.lets(body);
     var module = function.module();
 
     var paths = new HealthPaths(this, module, any -> true);
-    var clean = ends(new Paths<>(paths).follow(statements, Health.WHOLE), paths);
+    var clean = new Paths<>(paths).follow(statements, Health.WHOLE).completed().reduce(paths::join);
     var marker = new Expression.NoneLiteral(body.span());
     var dirtyPaths = new HealthPaths(this, module, any -> true);
-    var dirty = ends(new Paths<>(dirtyPaths).follow(statements, new Health(null, null, marker, null)), dirtyPaths);
+    var dirty = new Paths<>(dirtyPaths).follow(statements, new Health(null, null, marker, null)).completed()
+        .reduce(paths::join);
 
-    var looking = new Looking(this, module, lets);
+    var looking = new Looking(this, module);
     var looked = new Paths<>(looking).follow(statements, false);
 
     var undoing = new Undoing(this, module, (change, key) -> true);
-    var undone = new Paths<>(undoing).follow(statements, new TreeMap<>());
-    var open = new HashMap<String, Expression>();
-    undone.normal().ifPresent(open::putAll);
-    undone.returned().ifPresent(open::putAll);
+    var open = new TreeSet<String>();
+    new Paths<>(undoing).follow(statements, new TreeMap<>()).completed().forEach(end -> open.addAll(end.keySet()));
 
     var marked = function.marks();
     boolean within = marked.has(Mark.Kind.DISRUPTS) || new Hazard.TakesDown().inBody(function, this, any -> true);
     boolean disrupts = marked.has(Mark.Kind.DISRUPTS) || clean.map(known -> known.down() != null).orElse(false);
     return new Summary(disrupts, within, gate(marked, dirty), firstGate(dirtyPaths, dirty, within),
-        statements.isEmpty() ? false : looked.normal().orElse(true) && looked.returned().orElse(true),
+        !statements.isEmpty() && looked.completed().allMatch(end -> end),
         marked.has(Mark.Kind.DISRUPTS) && statements.isEmpty() || !looking.unlooked().isEmpty(),
-        body instanceof Declaration.Scope ? new TreeSet<>() : new TreeSet<>(open.keySet()), undoing.closed());
+        body instanceof Declaration.Scope ? Set.of() : open, undoing.closed());
   }
 
   private static Gate gate(Marks marked, Optional<Health> dirty) {
@@ -151,13 +149,5 @@ public final class Functions implements FunctionFacts {
       return Gate.NONE;
     }
     return paths.nodeClashes().isEmpty() ? Gate.CLUSTER : Gate.NODE;
-  }
-
-  private static Optional<Health> ends(Paths.Ends<Health> ends, HealthPaths paths) {
-    return ends.normal().isEmpty()
-        ? ends.returned()
-        : ends.returned().isEmpty()
-            ? ends.normal()
-            : Optional.of(paths.join(ends.normal().get(), ends.returned().get()));
   }
 }

@@ -65,7 +65,7 @@ final class Coverage {
       return unlessClusterWide(check, LEAVES_OUT, true);
     }
     var parts = ownParts(check);
-    var lists = parts.stream().map(Term::declaration).filter(Declaration.Group.class::isInstance).toList();
+    var lists = Nodes.groups(parts);
     if (lists.stream().anyMatch(list -> group.isEmpty() || group.get().equals(list))
         || parts.stream().anyMatch(part -> part.node() instanceof Expression.NameUse
             && part.declaration() instanceof Parameter && part.definition().isEmpty())) {
@@ -128,8 +128,7 @@ final class Coverage {
         .anyMatch(other -> other.marks().isClusterGate() && other.marks().covered().isEmpty());
     var covered = marks.covered()
         .map(names -> names.stream().flatMap(name -> Nodes.argument(call, name).stream()).toList())
-        .orElse(given).stream().flatMap(list -> list.parts().stream()).map(Term::declaration)
-        .filter(Declaration.Group.class::isInstance).toList();
+        .orElse(given).stream().flatMap(list -> Nodes.groups(list.parts()).stream()).toList();
     boolean elsewhere = covered.isEmpty()
         ? marks.covered().filter(List::isEmpty).isPresent() && new Trace(functions.commands(), Term.of(loop, module))
             .events().stream().anyMatch(event -> event.is(Mark.Step.START))
@@ -203,6 +202,6 @@ final class Coverage {
   }
 
   private static boolean isMarked(List<Term> parts, Predicate<Marks> mark) {
-    return parts.stream().flatMap(part -> part.called().stream()).anyMatch(function -> mark.test(function.marks()));
+    return parts.stream().map(Term::marks).anyMatch(mark);
   }
 }

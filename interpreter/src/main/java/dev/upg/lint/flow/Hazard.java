@@ -56,7 +56,7 @@ public sealed interface Hazard {
 
     @Override
     public boolean inBody(CheckedFunction function, FunctionFacts facts, Predicate<Expression> counts) {
-      var looking = new Looking(facts, function.module(), Bodies.lets(function.declaration()));
+      var looking = new Looking(facts, function.module());
       new Paths<>(looking).follow(Bodies.statements(function.declaration()), false);
       return looking.unlooked().stream().anyMatch(counts);
     }
@@ -77,7 +77,6 @@ public sealed interface Hazard {
   }
 
   private static <S> Stream<S> onReturn(CheckedFunction function, Paths.Meaning<S> meaning, S start) {
-    var ends = new Paths<>(meaning).follow(Bodies.statements(function.declaration()), start);
-    return Stream.concat(ends.normal().stream(), ends.returned().stream());
+    return new Paths<>(meaning).follow(Bodies.statements(function.declaration()), start).completed();
   }
 }

@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** What goes down, and which gates find it healthy again. What happens in the user's own functions is attributed to the outermost call. */
 public final class HealthPaths implements Paths.Meaning<Health> {
@@ -218,7 +217,7 @@ public final class HealthPaths implements Paths.Meaning<Health> {
     function = caller;
     outerCall = callersCall;
     onFailure = ends.failed().orElse(before);
-    return Stream.concat(ends.normal().stream(), ends.returned().stream()).reduce(Health::join).orElse(Health.WHOLE);
+    return ends.completed().reduce(Health::join).orElse(Health.WHOLE);
   }
 
   private Health script(Term script, List<Invocation> programs, Expression site, Health before) {

@@ -15,7 +15,6 @@ import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,13 +25,11 @@ public final class Looking implements Paths.Meaning<Boolean> {
 
   private final FunctionFacts functions;
   private final CheckedModule module;
-  private final Map<String, Expression> lets;
   private final List<Expression> unlooked = new ArrayList<>();
 
-  public Looking(FunctionFacts functions, CheckedModule module, Map<String, Expression> lets) {
+  public Looking(FunctionFacts functions, CheckedModule module) {
     this.functions = functions;
     this.module = module;
-    this.lets = lets;
   }
 
   /** What takes something down before. */
@@ -44,7 +41,7 @@ public final class Looking implements Paths.Meaning<Boolean> {
   public Boolean after(Node step, Boolean before) {
     boolean looked = before || isLook(step);
     for (var change : functions.changes(step, module)) {
-      looked = effect(change, looked);
+      looked = effect(Term.of(change, module), looked);
     }
     return looked;
   }
@@ -75,32 +72,19 @@ public final class Looking implements Paths.Meaning<Boolean> {
       return false;
     }
     return functions.effect(condition, module) != Effect.PURE || Children.any(condition,
-        part -> part instanceof Expression.NameUse use && lets.containsKey(use.name())
-            && functions.effect(lets.get(use.name()), module) != Effect.PURE);
+        part -> term.at(part).declaration() instanceof Statement.Let let
+            && functions.effect(let.value(), module) != Effect.PURE);
   }
 
-  private boolean effect(Expression effect, boolean looked) {
-    switch (effect) {
-      case Expression.Call call -> {
-        var summary = module.resolution(call).function().map(functions::summary).orElse(Summary.NOTHING);
-        if (!looked && summary.disruptsUnlooked() && disrupts(call)) {
-          unlooked.add(call);
-        }
-        var step = Term.of(call, module).marks().step();
-        return looked || (!module.isLibrary() && step.equals(Optional.of(Mark.Step.PREFLIGHT)))
-            || (summary.looks() && module.called(call).filter(this::checksOnlyItsSetting).isEmpty()
-                && (module.isLibrary() || step.filter(UNRELATED::contains).isEmpty()));
-      }
-      case Expression.RemoteCommand command -> {
-        if (!looked && disrupts(command)) {
-          unlooked.add(command);
-        }
-        return looked;
-      }
-      case Expression ignored -> {
-        return looked;
-      }
+  private boolean effect(Term change, boolean looked) {
+    var summary = change.called().map(functions::summary);
+    if (!looked && summary.map(Summary::disruptsUnlooked).orElse(true)
+        && !functions.commands().disruptions(change).isEmpty()) {
+      unlooked.add((Expression) change.node());
     }
+    var step = change.marks().step().filter(any -> !module.isLibrary());
+    return looked || step.equals(Optional.of(Mark.Step.PREFLIGHT)) || (summary.filter(Summary::looks).isPresent()
+        && change.called().filter(this::checksOnlyItsSetting).isEmpty() && step.filter(UNRELATED::contains).isEmpty());
   }
 
   /** A library scope can't check the cluster's health if its module has no gate for it, as with a load balancer. */
@@ -108,9 +92,5 @@ public final class Looking implements Paths.Meaning<Boolean> {
     return !module.isLibrary() && function.module().isLibrary() && function.declaration() instanceof Declaration.Scope
         && functions.summary(function).gate() == Gate.NONE
         && function.module().functions().values().stream().noneMatch(other -> other.marks().isClusterGate());
-  }
-
-  private boolean disrupts(Expression change) {
-    return !functions.commands().disruptions(Term.of(change, module)).isEmpty();
   }
 }

@@ -27,14 +27,10 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
       return Optional.of(new Nodes(group, List.of()));
     }
     if (value.node() instanceof Expression.Binary sum && sum.operator() == BinaryOperator.ADD) {
-      var groups = value
-          .parts(part -> part.called().filter(function -> !function.module().name().equals("list")).isEmpty()
-              && !(part.node() instanceof Expression.Lambda))
-          .stream().map(Term::declaration)
-          .filter(Declaration.Group.class::isInstance).distinct().toList();
-      return groups.size() == 1
-          ? Optional.of(new Nodes((Declaration.Group) groups.getFirst(), List.of()))
-          : Optional.empty();
+      return ofOneGroup(
+          value.parts(part -> part.called().filter(function -> !function.module().name().equals("list")).isEmpty()
+              && !(part.node() instanceof Expression.Lambda)),
+          List.of());
     }
     if (value.calls("where")) {
       return of(value.arguments().getFirst()).map(nodes -> nodes.where(value.arguments().getLast().lambdaBody()));
@@ -61,12 +57,20 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
       return traced(value.arguments().getFirst())
           .map(nodes -> value.calls("where") ? nodes.where(value.arguments().getLast().lambdaBody()) : nodes);
     }
-    var groups = value.parts().stream().map(Term::declaration).filter(Declaration.Group.class::isInstance).distinct()
-        .toList();
-    return of(value).or(() -> groups.size() == 1 && value.called().filter(function -> function.module().isLibrary()
-        && Commands.holdsNode(function.signature().result())).isPresent()
-            ? Optional.of(new Nodes((Declaration.Group) groups.getFirst(), List.of(value)))
-            : Optional.empty());
+    return of(value).or(() -> value.called()
+        .filter(function -> function.module().isLibrary() && Commands.holdsNode(function.signature().result()))
+        .flatMap(any -> ofOneGroup(value.parts(), List.of(value))));
+  }
+
+  private static Optional<Nodes> ofOneGroup(List<Term> parts, List<Term> filters) {
+    return Optional.of(groups(parts)).filter(groups -> groups.size() == 1)
+        .map(groups -> new Nodes(groups.getFirst(), filters));
+  }
+
+  /** The groups that these parts name. */
+  public static List<Declaration.Group> groups(List<Term> parts) {
+    return parts.stream().map(Term::declaration).filter(Declaration.Group.class::isInstance)
+        .map(Declaration.Group.class::cast).distinct().toList();
   }
 
   /** What a call gives for {@code PARAMETER[.FIELD]}, if the record was made by a call with a parameter of the field's name. */

@@ -6,9 +6,9 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
-
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Follows statements along all their paths. What is known at a place is an {@code S}, which never changes and has
@@ -50,7 +50,12 @@ public final class Paths<S> {
   }
 
   /** What is known at the end, at a {@code return}, and where it failed; empty where no path leads. */
-  public record Ends<S>(Optional<S> normal, Optional<S> returned, Optional<S> failed) {}
+  public record Ends<S>(Optional<S> normal, Optional<S> returned, Optional<S> failed) {
+    /** Where it ends without a failure. */
+    public Stream<S> completed() {
+      return Stream.concat(normal.stream(), returned.stream());
+    }
+  }
 
   public Paths(Meaning<S> meaning) {
     this.meaning = meaning;

@@ -87,7 +87,8 @@ public final class Trace {
     /** Whether this is computed from its node. True if it has none. */
     public boolean isNamedIn(Term other) {
       return node().map(node -> node.declaration().span().text())
-          .map(own -> other.parts().stream().anyMatch(part -> part.declaration().span().text().equals(own))).orElse(true);
+          .map(own -> other.parts().stream().anyMatch(part -> part.declaration().span().text().equals(own)))
+          .orElse(true);
     }
   }
 
@@ -167,9 +168,12 @@ public final class Trace {
 
   /** Its marks of this kind that apply to its node, with those of the server that it takes down. */
   public Stream<Mark> marks(Event event, Mark.Kind kind) {
-    return Stream.concat(event.term.called().filter(function -> !Commands.describesServer(function)).stream(), server(event).stream())
+    return Stream
+        .concat(event.term.called().filter(function -> !Commands.describesServer(function)).stream(),
+            server(event).stream())
         .flatMap(function -> function.marks().all().stream()).filter(mark -> mark.kind() == kind
-            && (mark.groups().isEmpty() || event.nodes().filter(nodes -> mark.groups().stream().anyMatch(nodes::are)).isPresent()));
+            && (mark.groups().isEmpty()
+                || event.nodes().filter(nodes -> mark.groups().stream().anyMatch(nodes::are)).isPresent()));
   }
 
   /** The function that describes the server which a stop or restart takes down. */
@@ -187,11 +191,13 @@ public final class Trace {
     }
     return type.module().map(name -> playbook.uses().get(name.text()))
         .filter(module -> commands.has(Trait.DELAYED, term)
-            || (term.marks().has(Mark.Kind.DISRUPTS) && event.step().isEmpty() && term.callee().isEmpty() && term.called().orElseThrow().module() != module)
+            || (term.marks().has(Mark.Kind.DISRUPTS) && event.step().isEmpty() && term.callee().isEmpty()
+                && term.called().orElseThrow().module() != module)
             || commands.of(term).stream().flatMap(program -> program.words().stream())
                 .anyMatch(word -> word.matches(module.name() + "(d|-server)?(\\.service)?|<\\w+\\.unit>")))
         .stream().flatMap(module -> module.functions().values().stream()).filter(Commands::describesServer)
-        .filter(function -> function.parameters().stream().anyMatch(one -> one.type().span().text().equals(type.name().text())))
+        .filter(function -> function.parameters().stream()
+            .anyMatch(one -> one.type().span().text().equals(type.name().text())))
         .findFirst();
   }
 
@@ -206,11 +212,13 @@ public final class Trace {
     return switch (step) {
       case STOP -> commands.leavesDown(term) || programs.stream().anyMatch(commands::isUnknown);
       case START -> programs.isEmpty()
-          ? (term.marks().has(Mark.Kind.DISRUPTS) && term.callee().isEmpty()) || term.reaches(function -> function.marks().has(Mark.Kind.STARTS))
+          ? (term.marks().has(Mark.Kind.DISRUPTS) && term.callee().isEmpty())
+              || term.reaches(function -> function.marks().has(Mark.Kind.STARTS))
           : programs.stream().anyMatch(one -> commands.isUnknown(one) || table.is(Trait.STARTS, one)
               || (table.is(Trait.DISRUPTS, one) && !table.is(Trait.STOPS, one)));
       case DRAIN -> term.marks().has(Mark.Kind.DRAINS) || programs.stream().anyMatch(one -> Changes.drains(one, table));
-      case HAND_OVER -> Vocabulary.HAND_OVER.names(term.calledName() + programs.stream().map(Invocation::text).toList());
+      case HAND_OVER ->
+        Vocabulary.HAND_OVER.names(term.calledName() + programs.stream().map(Invocation::text).toList());
       default -> false;
     };
   }

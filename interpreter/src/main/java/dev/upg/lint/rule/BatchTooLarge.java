@@ -61,8 +61,10 @@ final class BatchTooLarge extends Rule {
     if (loop.sizes().isEmpty()
         || loop.apartBy().filter(list -> !list.span().text().matches("\\[\\w+\\.(name|host)]") && !isDomain(list)
             && (term.at(list).isAbout(loop) || list.span().text().matches("(?s)\\[.+]"))).isPresent()
-        || loop.groupBy().filter(key -> !SHARES_DATA.matcher(key.span().text()).matches() && Leadership.of(term.at(key)) == 0
-            && term.at(key).isAbout(loop)).isPresent()) {
+        || loop.groupBy()
+            .filter(key -> !SHARES_DATA.matcher(key.span().text()).matches() && Leadership.of(term.at(key)) == 0
+                && term.at(key).isAbout(loop))
+            .isPresent()) {
       return;
     }
     var nodes = Nodes.traced(loop, term)

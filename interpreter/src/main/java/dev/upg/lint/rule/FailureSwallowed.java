@@ -3,14 +3,13 @@ package dev.upg.lint.rule;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
-import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
-import dev.upg.language.type.Effect;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
+import dev.upg.lint.flow.Commands;
 
 /** A {@code rescue} that only tells: the run goes on as if the change had been made. */
 final class FailureSwallowed extends Rule {
@@ -42,9 +41,7 @@ final class FailureSwallowed extends Rule {
   /** A change, or a wait or condition that was meant to stop the run. */
   private static boolean matters(Block body, Place at) {
     return Children.any(body, node -> node instanceof WaitUntil || node instanceof Statement.Require
-        || node instanceof Expression.RemoteCommand command && command.changes()
-        || node instanceof Expression.Call call
-            && (at.resolution(call).effect() == Effect.ACTION || at.term(call).marks().step().isPresent()));
+        || Commands.isChange(at.term(node)) || at.term(node).marks().step().isPresent());
   }
 
   /** In the {@code repeating} of a wait the condition of the wait decides. */

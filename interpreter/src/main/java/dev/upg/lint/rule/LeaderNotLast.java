@@ -50,7 +50,8 @@ final class LeaderNotLast extends Rule {
     for (var event : trace.events()) {
       trace.marks(event, Mark.Kind.LEADER_LAST).map(mark -> mark.words().getFirst())
           .filter(leads -> Leadership.of(turn) == 0 && Stream
-              .of(Optional.of(loop.items()), loop.where(), loop.orderBy().filter(key -> turn.at(key).isAbout(loop))).flatMap(Optional::stream)
+              .of(Optional.of(loop.items()), loop.where(), loop.orderBy().filter(key -> turn.at(key).isAbout(loop)))
+              .flatMap(Optional::stream)
               .flatMap(clause -> turn.at(clause).parts().stream()).noneMatch(part -> part.calledName().equals(leads)))
           .filter(any -> at.functions().commands().concerns(event.term(), loop)
               && event.conditions().allMatch(branch -> Leadership.of(branch) == 0))

@@ -40,8 +40,7 @@ final class MissedUndo extends Rule {
         .withShapesOf(at.module().isLibrary() ? List.of() : Bodies.statements(body));
     var ends = new Paths<>(undoing).follow(Bodies.statements(body), Map.of());
     var open = new HashMap<String, Expression>();
-    ends.normal().ifPresent(open::putAll);
-    ends.returned().ifPresent(open::putAll);
+    ends.completed().forEach(open::putAll);
     var afterSuccess = Map.copyOf(open);
     ends.failed().ifPresent(failed -> failed.forEach(open::putIfAbsent));
     // A function that only sets it leaves the undoing to its caller, and is looked at there.

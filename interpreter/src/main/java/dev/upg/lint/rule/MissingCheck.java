@@ -48,7 +48,7 @@ final class MissingCheck extends Rule {
         : "no `" + name + "`" + (elsewhere.filter(other -> !event.fits(other)).isPresent() ? " for this node" : "")
             + (elsewhere.filter(event::fits).isPresent() ? " comes between the start and this" : " comes before it");
     at.report(finding(event.name() + " runs without a step that it needs", event.site(), label)
-        .help("Call `" + String.join("` or `", mark.words()) + "` first."));
+        .help("Call `" + name + "` first."));
   }
 
   /** A scope must be around the step. A health check says nothing about a process that starts after it. */

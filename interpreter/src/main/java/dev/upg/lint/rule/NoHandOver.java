@@ -44,13 +44,17 @@ final class NoHandOver extends Rule {
     }
     // The user's own module shows that it has a leader by having a hand-over, and a loop by making one too late.
     return trace.marks(stop, Mark.Kind.NEEDS).anyMatch(mark -> mark.rest().equals(Mark.Step.HAND_OVER.word()))
-        || trace.server(stop).map(CheckedFunction::module).filter(module -> !module.isLibrary() && module != at.module())
+        || trace.server(stop).map(CheckedFunction::module)
+            .filter(module -> !module.isLibrary() && module != at.module())
             .stream().flatMap(module -> module.functions().values().stream())
-            .anyMatch(function -> function.signature().kind() == Signature.Kind.ACTION && Vocabulary.HAND_OVER.names(function.signature().name()))
+            .anyMatch(function -> function.signature().kind() == Signature.Kind.ACTION
+                && Vocabulary.HAND_OVER.names(function.signature().name()))
         || (stop.term().called().isEmpty() && !stop.inside(Foreach.class).isEmpty() && trace.after(stop)
-            .anyMatch(later -> later.around().containsAll(stop.inside(Foreach.class)) && trace.mayBe(later, Mark.Step.HAND_OVER)))
-        || (commands.has(Trait.HAS_PRIMARY, stop.term()) && trace.events().stream().anyMatch(event -> Vocabulary.REPLICATION
-            .names(event.term().calledName() + commands.of(event.term()).stream().map(Invocation::text).toList())));
+            .anyMatch(later -> later.around().containsAll(stop.inside(Foreach.class))
+                && trace.mayBe(later, Mark.Step.HAND_OVER)))
+        || (commands.has(Trait.HAS_PRIMARY, stop.term())
+            && trace.events().stream().anyMatch(event -> Vocabulary.REPLICATION
+                .names(event.term().calledName() + commands.of(event.term()).stream().map(Invocation::text).toList())));
   }
 
   /** Whether its node is picked as a follower, or for being down. */

@@ -1,7 +1,6 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.diagnostic.Code;
-import dev.upg.language.meaning.Bodies;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
@@ -23,7 +22,7 @@ final class NoPrecondition extends Rule {
   }
 
   private void playbook(SourceUnit.Playbook playbook, Place at) {
-    var looking = new Looking(at.functions(), at.module(), Bodies.lets(playbook));
+    var looking = new Looking(at.functions(), at.module());
     new Paths<>(looking).follow(playbook.statements(), false);
     looking.unlooked().stream().filter(at.counts(code(), new Hazard.SkipsPrecondition())).findFirst()
         .ifPresent(down -> at.report(

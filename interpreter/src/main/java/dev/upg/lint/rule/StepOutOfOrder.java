@@ -51,7 +51,8 @@ final class StepOutOfOrder extends Rule {
         // Files alone may be replaced before a restart, or belong to no server.
         case INSTALL -> Optional.of("runs while the server is up")
             .filter(any -> lastChange().filter(stop -> trace.mayBe(stop, Mark.Step.STOP)).isEmpty() && !event.isDown()
-    && (trace.disrupts(event) || later().anyMatch(other -> trace.mayBe(other, Mark.Step.STOP) && trace.disrupts(other))))
+                && (trace.disrupts(event)
+                    || later().anyMatch(other -> trace.mayBe(other, Mark.Step.STOP) && trace.disrupts(other))))
             .or(this::unstarted)
             .filter(any -> trace.events().stream()
                 .anyMatch(other -> trace.disrupts(other) || other.term().node() instanceof WaitUntil));

@@ -72,8 +72,11 @@ final class VacuousGate extends Rule {
     return switch (list.declaration()) {
       case Declaration.Group group -> group.min() == 0;
       case Expression.Member member -> member.name().text().equals("lines");
-      default -> list.calls("where", "flat_map", "lines", "split", "find_all") || list.called().filter(probe -> probe.module().isLibrary()
-          && probe.signature().kind() == Signature.Kind.PROBE && probe.signature().result() instanceof Type.ListOf(Type.Simple item)).isPresent();
+      default -> list.calls("where", "flat_map", "lines", "split", "find_all") || list.called()
+          .filter(probe -> probe.module().isLibrary() && !list.module().isLibrary()
+              && probe.signature().kind() == Signature.Kind.PROBE
+              && probe.signature().result() instanceof Type.ListOf(Type.Simple item))
+          .isPresent();
     };
   }
 }
