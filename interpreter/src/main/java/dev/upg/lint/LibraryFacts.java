@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * It counts only as long as the text of the module and of those it uses is the one that it was written from. Thread-safe.
  *
  * <pre>
- * module NAME SUM           the sum of the texts
+ * module NAME SUM           the sum of the texts; an interface has an entry for each module that implements it
  * FUNCTION WORD… KEY=…      what isn't as in {@link Summary#NOTHING}; of the others nothing is written
  * </pre>
  */
@@ -106,15 +106,15 @@ public final class LibraryFacts {
   }
 
   private OfModule fitting(CheckedModule module) {
-    var known = modules.getOrDefault(module.name(), OfModule.NOTHING);
+    var known = modules.getOrDefault(name(module), OfModule.NOTHING);
     return known != OfModule.NOTHING && known.sum.equals(sum(module)) ? known : OfModule.NOTHING;
   }
 
   /** @param modules all of the library, in the order they are to be written */
   public static String write(Collection<CheckedModule> modules, FunctionFacts functions) {
     var text = new StringBuilder();
-    for (var module : modules) {
-      text.append(MODULE).append(module.name()).append(' ').append(sum(module)).append('\n');
+    for (var module : modules.stream().flatMap(one -> Stream.concat(Stream.of(one), one.implemented().stream())).toList()) {
+      text.append(MODULE).append(name(module)).append(' ').append(sum(module)).append('\n');
       for (var function : module.functions().values()) {
         var shown = function.isPrivate() ? "" : shown(functions.summary(function));
         if (!shown.isEmpty()) {
@@ -145,10 +145,14 @@ public final class LibraryFacts {
     return value.isEmpty() ? "" : " " + key + "=" + value;
   }
 
-  /** Of the texts of a module and of all that it uses. */
+  private static String name(CheckedModule module) {
+    return module.name().replace(' ', '_');
+  }
+
+  /** Of the texts of a module and of all that it uses. An interface also calls the file that implements it. */
   private static String sum(CheckedModule module) {
     int sum = 0;
-    for (var file : files(module, new HashSet<>(), new LinkedHashSet<>())) {
+    for (var file : files(module.host(), new HashSet<>(), new LinkedHashSet<>())) {
       sum = 31 * sum + file.text().hashCode();
     }
     return Integer.toHexString(sum);

@@ -48,6 +48,7 @@ public final class CheckedModule {
   private final Set<Span> neverFailed = new HashSet<>();
   private final Map<Expression, Expression> secretParts = new IdentityHashMap<>();
   private final Map<ModuleCache<?, ?>, Map<?, ?>> caches = new ConcurrentHashMap<>();
+  private CheckedModule host = this;
   /** Null when all bodies are checked. */
   private LaterBodies later;
   private Object lock;
@@ -125,6 +126,15 @@ public final class CheckedModule {
   /** In the binding of an interface: what the implementing file supplies for each member. */
   Map<CheckedFunction, Members.Bound> bound() {
     return bound;
+  }
+
+  /** For the binding of an interface, the file that implements it; otherwise this module. */
+  public CheckedModule host() {
+    return host;
+  }
+
+  void implementedBy(CheckedModule file) {
+    host = file;
   }
 
   /** The bindings of the interfaces that it implements. */

@@ -37,6 +37,7 @@ final class DeclarationChecker {
   private final Diagnostics diagnostics;
   private final Map<String, Type.RecordOf> records = new LinkedHashMap<>();
   private final List<DeclarationChecker> bindings = new ArrayList<>();
+  private final List<Members> members = new ArrayList<>();
   private final TypeResolver types;
   /** The module's name in signatures. */
   private final String owner;
@@ -69,8 +70,7 @@ final class DeclarationChecker {
     unit.members().stream().filter(SourceUnit.Member::isOpaque).map(member -> member.name().text())
         .forEach(name -> module.aliases().put(name, new Type.RecordOf(name)));
     declareTypes();
-    var members = unit.uses().stream().filter(use -> use.bindings().isPresent()).flatMap(use -> bind(use).stream())
-        .toList();
+    unit.uses().stream().filter(use -> use.bindings().isPresent()).forEach(use -> bind(use).ifPresent(members::add));
     declareFunctions();
     Exports.declare(module, diagnostics);
     members.forEach(Members::bindFunctions);
@@ -87,8 +87,9 @@ final class DeclarationChecker {
     var copy = new CheckedModule(template.name() + " for " + (owner.isEmpty() ? "the playbook" : owner),
         modules.reread(template), template.isLibrary());
     copy.uses().putAll(template.uses());
-    var members = new Members(use, template, copy, module, diagnostics);
-    members.bindTypes(wanted -> Optional.<Type>ofNullable(records.get(wanted))
+    copy.implementedBy(module);
+    var bound = new Members(use, template, copy, module, diagnostics);
+    bound.bindTypes(wanted -> Optional.<Type>ofNullable(records.get(wanted))
         .or(() -> Optional.ofNullable(module.aliases().get(wanted))));
     var binding = new DeclarationChecker(copy, owner.isEmpty() ? template.name() : owner, modules, diagnostics);
     binding.declareTypes();
@@ -96,7 +97,7 @@ final class DeclarationChecker {
     Exports.declare(copy, diagnostics);
     bindings.add(binding);
     module.uses().put(name, copy);
-    return Optional.of(members);
+    return Optional.of(bound);
   }
 
   private void declareTypes() {
@@ -209,6 +210,7 @@ final class DeclarationChecker {
 
   /** Checks the bodies. {@code globals} is what every function of the file sees: a playbook's parameters and groups. */
   void bodies(Variables globals) {
+    members.forEach(Members::warnOfMisspellings);
     allBodies(globals);
     // A member that doesn't fit would cause errors in the interface's file.
     if (!diagnostics.hasErrors()) {

@@ -106,7 +106,6 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
   }
 
   void bindFunctions() {
-    var optional = new ArrayList<CheckedFunction>();
     for (var one : template.unit().members()) {
       var name = one.name().text();
       var member = binding.functions().get(name);
@@ -124,17 +123,21 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
                 .help("Declare it as `" + header(member) + "`. It may leave out parameters that it doesn't need.")));
       } else if (one.isRequired() || named(name).isPresent()) {
         missing(name, "the " + member.signature().kind().word(), header(member) + " { … }");
-      } else {
-        optional.add(member);
       }
     }
-    var uncalled = host.functions().values().stream()
-        .filter(own -> !own.isPrivate() && binding.function(own.signature().name()).isEmpty() && !host.passesOn(own))
-        .toList();
-    optional.forEach(member -> warnOfMisspelling(member, uncalled));
   }
 
   /** A misspelled optional member would silently leave the default in place. */
+  void warnOfMisspellings() {
+    var uncalled = host.functions().values().stream()
+        .filter(own -> !own.isPrivate() && binding.function(own.signature().name()).isEmpty() && !host.passesOn(own))
+        .toList();
+    template.unit().members().stream().filter(one -> !one.isRequired() && named(one.name().text()).isEmpty())
+        .map(one -> binding.functions().get(one.name().text()))
+        .filter(member -> member != null && !binding.bound().containsKey(member))
+        .forEach(member -> warnOfMisspelling(member, uncalled));
+  }
+
   private void warnOfMisspelling(CheckedFunction member, List<CheckedFunction> uncalled) {
     var name = member.signature().name();
     var unused = uncalled.stream()

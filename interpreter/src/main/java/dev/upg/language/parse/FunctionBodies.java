@@ -39,6 +39,10 @@ final class FunctionBodies {
     begin();
     while (at < text.length()) {
       char sign = text.charAt(at++);
+      // Blanks, letters, digits and operators make up most of a file, and mean nothing here.
+      if (sign == ' ' || sign >= 'a' && sign <= 'z' || sign >= '*' && sign <= 'Z') {
+        continue;
+      }
       if (!open.isEmpty() && (open.peek() == '"' || open.peek() == 'R')) {
         inString(sign);
       } else {
