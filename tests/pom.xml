@@ -209,11 +209,12 @@
       </build>
     </profile>
     <profile>
-      <!-- The cost of one command, of large runs and of many connections. -->
+      <!-- The cost of one command, of large archives, of large runs and of many connections. -->
       <id>benchmark-scale</id>
       <properties>
         <toy.roundTrips>0,1,20</toy.roundTrips>
         <toy.connections>100</toy.connections>
+        <archive.megabytes>67,670</archive.megabytes>
       </properties>
       <build>
         <plugins>
@@ -230,6 +231,17 @@
                   <classpathScope>test</classpathScope>
                   <arguments><argument>-classpath</argument><classpath/><argument>dev.upg.tests.benchmark.CommandCost</argument>
                     <argument>${toy.roundTrips}</argument></arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>archive</id>
+                <phase>test-compile</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments><argument>-classpath</argument><classpath/><argument>dev.upg.tests.benchmark.ArchiveCost</argument>
+                    <argument>${maven.multiModuleProjectDirectory}/upg</argument><argument>${archive.megabytes}</argument></arguments>
                 </configuration>
               </execution>
               <execution>

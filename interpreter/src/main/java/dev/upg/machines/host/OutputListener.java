@@ -1,5 +1,7 @@
 package dev.upg.machines.host;
 
+import java.time.Duration;
+
 /** Hears a command's output line by line while it runs; called from one thread at a time. */
 @FunctionalInterface
 public interface OutputListener {
@@ -19,6 +21,13 @@ public interface OutputListener {
 
   /** So many lines weren't told, since it has heard enough. */
   default void passedOver(Stream stream, long lines) {}
+
+  /**
+   * So much of the command's upload has been sent: about once a second, from any thread, and when all of it has arrived.
+   *
+   * @param elapsed by the machine's clock
+   */
+  default void uploaded(long bytes, long totalBytes, Duration elapsed, boolean complete) {}
 
   enum Stream { STDOUT, STDERR }
 

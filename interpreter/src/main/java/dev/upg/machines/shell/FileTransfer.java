@@ -1,5 +1,6 @@
 package dev.upg.machines.shell;
 
+import dev.upg.machines.clock.Awake;
 import dev.upg.machines.host.Command;
 import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
@@ -9,17 +10,27 @@ import dev.upg.machines.host.Upload;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Sends an {@link Upload} as {@code ssh HOST 'cat >FILE'} would. That is no job: it can't outlive its connection, and it is safe to repeat. */
 final class FileTransfer extends FilterInputStream {
+  private static final long REPORT_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private final OutputListener listener;
+  private final long size;
+  private final long start = Awake.nanoTime();
+  private long reported = start;
+  private long sent;
   private volatile boolean isComplete;
   private volatile IOException failure;
 
-  private FileTransfer(Upload upload) throws IOException {
+  private FileTransfer(Upload upload, OutputListener listener) throws IOException {
     super(Files.newInputStream(upload.file()));
+    this.listener = listener;
+    this.size = upload.file().toFile().length();
   }
 
   /** @return the result of a transfer that failed; empty if the command is next */
@@ -28,7 +39,7 @@ final class FileTransfer extends FilterInputStream {
       throws HostFailure, InterruptedException {
     var host = supervisor.machine().name();
     var launch = launch(host, command, upload, supervisor.profile());
-    try (var file = new FileTransfer(upload)) {
+    try (var file = new FileTransfer(upload, listener)) {
       var task = new CommandSupervisor.Task(launch, Sudo.of(command), Optional.of(file), command.timeout(),
           command.timeout(), Optional.empty());
       // The listener must not be told that the command has begun.
@@ -40,10 +51,14 @@ final class FileTransfer extends FilterInputStream {
         throw file.failure;
       }
       var result = finished.result(host, task.user());
-      if (result.succeeded() && !file.isComplete) {
+      if (!result.succeeded()) {
+        return Optional.of(result);
+      }
+      if (!file.isComplete) {
         throw new HostFailure.ConnectionLost(host, "The upload to `" + host + "` was cut off", null);
       }
-      return result.succeeded() ? Optional.empty() : Optional.of(result);
+      file.report(true);
+      return Optional.empty();
     } catch (IOException e) {
       throw new HostFailure.CannotRun(host, "Can't read local file `" + upload.file() + "`: " + e.getMessage(),
           "The upload wasn't completed. Check that the file exists and is readable.");
@@ -62,6 +77,11 @@ final class FileTransfer extends FilterInputStream {
             profile);
   }
 
+  private void report(boolean hasArrived) {
+    reported = Awake.nanoTime();
+    listener.uploaded(sent, size, Duration.ofNanos(reported - start), hasArrived);
+  }
+
   @Override
   public int read() {
     var one = new byte[1];
@@ -72,7 +92,11 @@ final class FileTransfer extends FilterInputStream {
   @Override
   public int read(byte[] buffer, int offset, int length) {
     try {
+      if (Awake.nanoTime() - reported >= REPORT_NANOS) {
+        report(false);
+      }
       int count = super.read(buffer, offset, length);
+      sent += Math.max(0, count);
       isComplete = count < 0;
       return count;
     } catch (IOException e) {

@@ -1,11 +1,11 @@
 package dev.upg.run.builtin;
 
+import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,55 +18,57 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
-/** Reads an archive to its end, to see whether it is whole and what it contains. */
-final class Archive {
+/**
+ * What reading an archive to its end has shown. Its name tells its kind: {@code .tar}, {@code .tar.gz}, {@code .tgz} or {@code .zip}.
+ *
+ * @param damage empty for an intact archive, and for other kinds of file
+ * @param contents the paths in an intact tar archive, without its single top-level directory; empty for any other file
+ * @param topLevel the distinct first parts of those paths
+ */
+record Archive(Optional<String> damage, Optional<List<String>> contents, List<String> topLevel) {
+  static final int BUFFER = 1 << 16;
   private static final int BLOCK = 512;
   private static final int MAX_EXTENSION = 1 << 20;
   private static final Pattern PAX_PATH = Pattern.compile("(?m)^\\d+ path=(.*)$");
+  private static final Pattern OUTER_SLASHES = Pattern.compile("^(?:\\.?/)++|/$");
+  private static final Pattern OCTAL = Pattern.compile("[0-7]+");
   private static final String TRUNCATED = "it is truncated";
 
-  private Archive() {}
-
-  /**
-   * What is wrong with an archive, told by its name's end: {@code .tar}, {@code .tar.gz}, {@code .tgz}, {@code .zip}. Empty when it is whole,
-   * and of other kinds, which aren't looked into.
-   *
-   * @throws IOException when the file can't be read
-   */
-  static Optional<String> damage(Path file) throws IOException {
-    return read(file, new ArrayList<>());
-  }
-
-  /** The paths in an intact tar archive, without its single top-level directory. Empty for any other file. */
-  static Optional<List<String>> contents(Path file) throws IOException {
+  /** @param in the file's bytes, none of which is skipped. A zip file has its index at its end, so it is opened by name instead */
+  static Archive read(Path file, InputStream in) throws IOException {
     var stored = new ArrayList<String>();
-    if (read(file, stored).isPresent() || stored.isEmpty()) {
-      return Optional.empty();
+    var damage = damage(file, in, stored);
+    if (damage.isPresent() || stored.isEmpty()) {
+      return new Archive(damage, Optional.empty(), List.of());
     }
-    var paths = stored.stream().map(path -> path.replaceAll("^(?:\\.?/)++|/$", ""))
-        .filter(path -> !path.isEmpty() && !path.equals(".")).toList();
-    boolean wrapped = paths.stream().map(path -> path.split("/", 2)[0]).distinct().count() == 1;
-    var inner = paths.stream().filter(path -> path.contains("/")).map(path -> path.split("/", 2)[1]).toList();
-    return Optional.of(wrapped && !inner.isEmpty() ? inner : paths);
+    var contents = installed(stored);
+    return new Archive(damage, Optional.of(contents), topLevel(contents));
   }
 
-  private static Optional<String> read(Path file, List<String> paths) throws IOException {
+  private static List<String> topLevel(List<String> paths) {
+    return paths.stream().map(path -> path.split("/", 2)[0]).distinct().toList();
+  }
+
+  private static List<String> installed(List<String> stored) {
+    var paths = stored.stream().map(path -> OUTER_SLASHES.matcher(path).replaceAll(""))
+        .filter(path -> !path.isEmpty() && !path.equals(".")).toList();
+    boolean wrapped = topLevel(paths).size() == 1;
+    var inner = paths.stream().filter(path -> path.contains("/")).map(path -> path.split("/", 2)[1]).toList();
+    return wrapped && !inner.isEmpty() ? inner : paths;
+  }
+
+  private static Optional<String> damage(Path file, InputStream in, List<String> paths) throws IOException {
     var name = file.getFileName().toString();
     try {
       if (name.endsWith(".zip")) {
         return zip(file);
       }
       if (name.endsWith(".tar.gz") || name.endsWith(".tgz")) {
-        try (var in = new GZIPInputStream(Files.newInputStream(file), 1 << 16)) {
-          return tar(in, paths);
+        try (var unpacked = new GZIPInputStream(in, BUFFER)) {
+          return tar(new BufferedInputStream(unpacked, BUFFER), paths);
         }
       }
-      if (name.endsWith(".tar")) {
-        try (var in = Files.newInputStream(file)) {
-          return tar(in, paths);
-        }
-      }
-      return Optional.empty();
+      return name.endsWith(".tar") ? tar(in, paths) : Optional.empty();
     } catch (EOFException e) {
       return Optional.of(TRUNCATED);
     } catch (ZipException e) {
@@ -95,6 +97,7 @@ final class Archive {
   /** Headers of 512 bytes, each with its sum and the size of what follows; two blocks of zeros at the end (POSIX.1-2017, pax, ustar). */
   private static Optional<String> tar(InputStream in, List<String> paths) throws IOException {
     var longName = Optional.<String>empty();
+    var buffer = new byte[BUFFER];
     while (true) {
       var header = in.readNBytes(BLOCK);
       if (header.length < BLOCK) {
@@ -104,7 +107,8 @@ final class Archive {
         in.transferTo(OutputStream.nullOutputStream());
         return Optional.empty();
       }
-      if (sum(header) != number(header, 148, 8) || number(header, 124, 12) < 0) {
+      long size = number(header, 124, 12);
+      if (sum(header) != number(header, 148, 8) || size < 0) {
         return Optional.of("it isn't a tar file, or a header is corrupt");
       }
       if (header[156] == 'S') {
@@ -112,7 +116,6 @@ final class Archive {
         in.transferTo(OutputStream.nullOutputStream());
         return Optional.empty();
       }
-      long size = number(header, 124, 12);
       long padded = (size + BLOCK - 1) / BLOCK * BLOCK;
       if ((header[156] == 'L' || header[156] == 'x') && size < MAX_EXTENSION) {
         // GNU tar and pax put a long name into an entry of its own, before the file's.
@@ -128,7 +131,12 @@ final class Archive {
         paths.add(longName.orElse(prefix + "/" + text(header, 0, 100)));
         longName = Optional.empty();
       }
-      in.skipNBytes(padded);
+      for (long left = padded; left > 0; left -= BUFFER) {
+        int wanted = (int) Math.min(left, BUFFER);
+        if (in.readNBytes(buffer, 0, wanted) < wanted) {
+          return Optional.of(TRUNCATED);
+        }
+      }
     }
   }
 
@@ -164,6 +172,6 @@ final class Archive {
       return value;
     }
     var digits = new String(header, from, length, StandardCharsets.US_ASCII).replace('\0', ' ').strip();
-    return digits.matches("[0-7]+") ? Long.parseLong(digits, 8) : 0;
+    return OCTAL.matcher(digits).matches() ? Long.parseLong(digits, 8) : 0;
   }
 }

@@ -22,11 +22,12 @@ final class PackageNatives {
   private PackageNatives() {}
 
   static Map<String, NativeFunction> all() {
-    var sums = new FileSums();
-    return Map.of("package.sha256", call -> Value.text(sha256(call, 0, sums)), "package.damage", PackageNatives::damage,
-        "package.contents", PackageNatives::contents, "service._local_matches", PackageNatives::matches,
-        "package.upload",
-        call -> upload(call, sums), "pegasus_server._upload", call -> upload(call, sums));
+    return Map.of("package.sha256", call -> Value.text(sha256(call, 0)),
+        "package.damage", call -> Value.text(archive(call).damage().orElse("")),
+        "package.contents", call -> archive(call).contents().<Value>map(Value.Items::ofTexts).orElse(Value.NONE),
+        "service._top_level", call -> Value.Items.ofTexts(archive(call).topLevel()),
+        "service._local_matches", PackageNatives::matches, "package.upload", PackageNatives::upload,
+        "pegasus_server._upload", PackageNatives::upload);
   }
 
   private static Path localFile(NativeCall call, int argument) throws NativeFailure {
@@ -43,10 +44,10 @@ final class PackageNatives {
     return file;
   }
 
-  private static String sha256(NativeCall call, int argument, FileSums sums) throws NativeFailure {
+  private static String sha256(NativeCall call, int argument) throws NativeFailure {
     var file = localFile(call, argument);
     try {
-      var sum = sums.sha256(file);
+      var sum = LocalFiles.OF_PROCESS.sha256(file);
       call.reads(file, sum);
       return sum;
     } catch (IOException e) {
@@ -54,19 +55,10 @@ final class PackageNatives {
     }
   }
 
-  private static Value damage(NativeCall call) throws NativeFailure {
+  private static Archive archive(NativeCall call) throws NativeFailure {
     var file = localFile(call, 0);
     try {
-      return Value.text(Archive.damage(file).orElse(""));
-    } catch (IOException e) {
-      throw new NativeFailure("`" + file + "` can't be read: " + e.getMessage());
-    }
-  }
-
-  private static Value contents(NativeCall call) throws NativeFailure {
-    var file = localFile(call, 0);
-    try {
-      return Archive.contents(file).<Value>map(Value.Items::ofTexts).orElse(Value.NONE);
+      return LocalFiles.OF_PROCESS.archive(file);
     } catch (IOException e) {
       throw new NativeFailure("`" + file + "` can't be read: " + e.getMessage());
     }
@@ -84,14 +76,14 @@ final class PackageNatives {
     }
   }
 
-  private static Value upload(NativeCall call, FileSums sums) throws NativeFailure {
+  private static Value upload(NativeCall call) throws NativeFailure {
     var file = localFile(call, 1);
     var to = call.text(2);
     var upload = new Upload(file, to + ".part");
     var part = ShellQuote.word(upload.to());
     call.change(RemoteRequest
         .of(call.node(0), "sync " + part + " && mv -f " + part + " " + ShellQuote.word(to), call.duration(3))
-        .withUpload(upload), sha256(call, 1, sums));
+        .withUpload(upload), sha256(call, 1));
     return Value.NOTHING;
   }
 }

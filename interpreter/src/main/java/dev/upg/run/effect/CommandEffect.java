@@ -13,6 +13,7 @@ import dev.upg.machines.host.CommandResult;
 import dev.upg.machines.host.HostFailure;
 import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.Upload;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Answer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -181,6 +182,12 @@ public final class CommandEffect extends Effect<Failure> {
       public void passedOver(Stream stream, long lines) {
         tail.passedOver(stream, lines);
         told.passedOver(lines);
+      }
+
+      @Override
+      public void uploaded(long bytes, long totalBytes, Duration elapsed, boolean complete) {
+        run.reporter().report(now -> new RunEvent.Uploaded(now, dispatch.id(), node().name(),
+            request.upload().orElseThrow().file().getFileName().toString(), bytes, totalBytes, elapsed, complete));
       }
 
       @Override

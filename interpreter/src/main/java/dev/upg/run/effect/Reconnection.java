@@ -215,6 +215,11 @@ public final class Reconnection {
     }
 
     @Override
+    public void uploaded(long bytes, long totalBytes, Duration elapsed, boolean complete) {
+      listener.uploaded(bytes, totalBytes, elapsed, complete);
+    }
+
+    @Override
     public boolean hasEnough() {
       return listener.hasEnough();
     }

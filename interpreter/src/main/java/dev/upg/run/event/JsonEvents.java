@@ -36,6 +36,7 @@ import java.util.Optional;
  * step-ended       node? title succeeded tookMs replayed?
  * command-started  id node changes command input?
  * command-output   id node stream (stdout, stderr) line
+ * uploaded         id node file bytes totalBytes elapsedMs complete  of a command's upload: each second, and at its end
  * command-ended    id node exitCode? tookMs
  * wait-started     id node? condition timeoutMs
  * wait-polled      id node? condition values{} elapsedMs leftMs

@@ -34,6 +34,8 @@ final class Redaction {
           secrets.hide(e.text()), e.input().map(secrets::hide), e.detail());
       case RunEvent.CommandOutput e ->
         new RunEvent.CommandOutput(e.at(), e.id(), e.node(), e.stream(), secrets.hide(e.line()));
+      case RunEvent.Uploaded e -> new RunEvent.Uploaded(e.at(), e.id(), e.node(), secrets.hide(e.file()), e.bytes(),
+          e.totalBytes(), e.elapsed(), e.complete());
       case RunEvent.CommandEnded e -> e;
       case RunEvent.WaitStarted e -> e;
       case RunEvent.WaitPolled e -> new RunEvent.WaitPolled(e.at(), e.id(), e.node(), e.condition(),

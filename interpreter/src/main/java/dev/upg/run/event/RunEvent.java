@@ -157,6 +157,14 @@ public sealed interface RunEvent {
 
   record CommandOutput(Instant at, long id, String node, Stream stream, String line) implements RunEvent {}
 
+  /**
+   * How far a command's upload is: about once a second, and when it is complete. After a lost connection it starts again.
+   *
+   * @param file the local file's name
+   */
+  record Uploaded(Instant at, long id, String node, String file, long bytes, long totalBytes, Duration elapsed,
+      boolean complete) implements RunEvent {}
+
   /** @param code empty when there was none: a lost connection, a timeout */
   record CommandEnded(Instant at, long id, String node, @JsonField(name = "exitCode") Optional<Integer> code,
       Duration took) implements RunEvent {}

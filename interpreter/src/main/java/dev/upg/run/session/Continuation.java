@@ -1,7 +1,7 @@
 package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
-import dev.upg.run.builtin.FileSums;
+import dev.upg.run.builtin.LocalFiles;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.history.RunState;
 import dev.upg.run.journal.Entry;
@@ -27,8 +27,6 @@ import java.util.stream.Stream;
  */
 public record Continuation(RunFiles folder, JournalFile.Contents contents, Instructions instructions,
     boolean acceptChanges, List<Sources> revisions, RunRecord record) {
-  private static final FileSums SUMS = new FileSums();
-
   /** Reads the run as it is now. */
   public static Continuation of(RunFiles run, boolean aborting, boolean acceptChanges, boolean rerun)
       throws IOException {
@@ -103,7 +101,7 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
     var files = new LinkedHashMap<>(aborting() ? Map.of() : new RunState(contents.entries()).files());
     files.entrySet().removeIf(file -> {
       try {
-        return SUMS.sha256(Path.of(file.getKey())).equals(file.getValue());
+        return LocalFiles.OF_PROCESS.sha256(Path.of(file.getKey())).equals(file.getValue());
       } catch (IOException missing) {
         return true;
       }

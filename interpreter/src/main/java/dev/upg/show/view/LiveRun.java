@@ -47,7 +47,9 @@ final class LiveRun {
       case RunEvent.StepStarted e -> steps.add(new Work.Stepping(e));
       case RunEvent.StepEnded e ->
         steps.removeIf(s -> s.started().node().equals(e.node()) && s.started().title().equals(e.title()));
-      case RunEvent.CommandStarted e -> commands.put(e.id(), new Work.Commanding(e));
+      case RunEvent.CommandStarted e -> commands.put(e.id(), new Work.Commanding(e, Optional.empty()));
+      case RunEvent.Uploaded e -> commands.computeIfPresent(e.id(),
+          (id, command) -> new Work.Commanding(command.started(), Optional.of(e).filter(any -> !e.complete())));
       case RunEvent.CommandEnded e -> commands.remove(e.id());
       case RunEvent.WaitStarted e -> waits.put(e.id(), Work.Waiting.of(e));
       case RunEvent.WaitPolled e -> waits.computeIfPresent(e.id(), (id, wait) -> wait.polled(e));

@@ -35,6 +35,7 @@ public final class RunLog implements EventListener, AutoCloseable {
   private final Writer writer;
   private final ZoneId zone;
   private final LogDetails details;
+  private final UploadLines uploads = new UploadLines();
   /** Commands that change nothing, while they run. */
   private final Set<Long> looking = new HashSet<>();
   private Optional<IOException> failure = Optional.empty();
@@ -91,6 +92,11 @@ public final class RunLog implements EventListener, AutoCloseable {
       case RunEvent.CommandStarted e -> started(e);
       case RunEvent.CommandOutput e ->
         detail(e, node(e.node()), e.id() + (e.stream() == Stream.STDOUT ? "| " : "! ") + e.line());
+      case RunEvent.Uploaded e -> {
+        if (uploads.isWorthALine(e)) {
+          line(e, node(e.node()), "command " + e.id() + " " + UploadLines.text(e));
+        }
+      }
       case RunEvent.CommandEnded e -> ended(e);
       case RunEvent.WaitStarted e ->
         line(e, e.node(), "wait " + e.id() + " started, timeout " + TimeText.of(e.timeout()) + ": " + e.condition());

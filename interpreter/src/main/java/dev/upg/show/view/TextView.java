@@ -42,6 +42,7 @@ public final class TextView implements EventListener {
   private final LivePanel panel;
   private final LiveArea area;
   private final WaitLines waits = new WaitLines();
+  private final UploadLines uploads = new UploadLines();
   private final Folding folding;
   private final Roles roles = new Roles();
   private final Summary summary = new Summary(roles);
@@ -200,6 +201,7 @@ public final class TextView implements EventListener {
         lines.line(e.at(), e.node(), e.succeeded(), Cells.oneLine(e.title()), TimeText.of(e.took()));
       case RunEvent.CommandStarted e -> command(e);
       case RunEvent.CommandOutput e -> output(e);
+      case RunEvent.Uploaded e -> uploaded(e);
       case RunEvent.CommandEnded e -> ended(e);
       case RunEvent.WaitStarted e -> waits.started(e, e.detail() && verbosity == 0);
       case RunEvent.WaitPolled e -> polled(e);
@@ -331,6 +333,13 @@ public final class TextView implements EventListener {
     if (verbosity >= DETAILS) {
       lines.line(e.at(), Optional.of(e.node()), e.stream() == Stream.STDERR ? Mark.ATTENTION : Mark.OUTPUT, Style.DIM,
           Cells.visible(e.line()));
+    }
+  }
+
+  /** A terminal has the progress in its live lines. A small file is a detail. */
+  private void uploaded(RunEvent.Uploaded e) {
+    if (uploads.isWorthALine(e) && (e.complete() ? e.bytes() >= UploadLines.MIB || verbosity > 0 : !screen.live())) {
+      lines.line(e.at(), Optional.of(e.node()), Mark.CHANGES, Style.PLAIN, UploadLines.text(e), TimeText.of(e.elapsed()));
     }
   }
 

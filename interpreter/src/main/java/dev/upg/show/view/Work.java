@@ -52,10 +52,13 @@ sealed interface Work {
     }
   }
 
-  record Commanding(RunEvent.CommandStarted started) implements Work {
+  /** @param upload the last report of an upload that is in progress */
+  record Commanding(RunEvent.CommandStarted started, Optional<RunEvent.Uploaded> upload) implements Work {
     @Override
     public String text(Instant now, Screen screen, int width) {
-      return Fit.line("", CommandText.of(started, screen), since(started.at(), now), screen, width);
+      // The rate counts the time since the last report, so that it falls while the upload is stalled.
+      var amount = upload.map(last -> "  " + UploadLines.amount(last, last.elapsed().plus(Duration.between(last.at(), now))));
+      return Fit.line("", CommandText.of(started, screen), amount.orElse("") + since(started.at(), now), screen, width);
     }
 
     @Override

@@ -61,7 +61,8 @@ final class ArchiveFuzzTest {
   private static void read(String ending, byte[] bytes) throws IOException {
     var file = Files.write(Files.createTempFile("upg-fuzz", ending), bytes);
     try {
-      assertFalse(Archive.contents(file).isPresent() && Archive.damage(file).isPresent());
+      var archive = new LocalFiles(Files::newInputStream, "sha256sum").archive(file);
+      assertFalse(archive.contents().isPresent() && archive.damage().isPresent());
     } finally {
       Files.delete(file);
     }

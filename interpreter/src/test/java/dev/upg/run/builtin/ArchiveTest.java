@@ -12,10 +12,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -32,6 +35,14 @@ class ArchiveTest {
     new Random(7).nextBytes(bytes);
     Files.write(Files.createDirectories(folder.resolve("top/" + "long-name-".repeat(20))).resolve("program"), bytes);
     Files.writeString(folder.resolve("top/empty"), "");
+  }
+
+  private static Optional<String> damage(Path file) throws IOException {
+    return LocalFiles.OF_PROCESS.archive(file).damage();
+  }
+
+  private static Optional<List<String>> contents(Path file) throws IOException {
+    return LocalFiles.OF_PROCESS.archive(file).contents();
   }
 
   private Path archive(String name) throws Exception {
@@ -52,7 +63,26 @@ class ArchiveTest {
   @ParameterizedTest
   @ValueSource(strings = {"a.tar", "a.tar.gz", "a.tgz", "a.zip"})
   void oneThatIsWholeIsFine(String name) throws Exception {
-    assertEquals(Optional.empty(), Archive.damage(archive(name)));
+    assertEquals(Optional.empty(), damage(archive(name)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a.tar, false", "a.tgz, false", "a.tar, true", "a.tgz, true"})
+  void oneReadingGivesTheContentsAndTheChecksumOfAllBytes(String name, boolean isDamaged) throws Exception {
+    var file = archive(name);
+    // Neither tar nor gzip reads to the end of this padding.
+    var bytes = Arrays.copyOf(Files.readAllBytes(file), 300_000);
+    bytes[0] ^= (byte) (isDamaged ? 1 : 0);
+    Files.write(file, bytes);
+    var readings = new AtomicInteger();
+    var files = new LocalFiles(opened -> {
+      readings.incrementAndGet();
+      return Files.newInputStream(opened);
+    }, "sha256sum");
+    assertEquals(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes)), files.sha256(file));
+    assertEquals(isDamaged, files.archive(file).damage().isPresent());
+    assertEquals(isDamaged, files.archive(file).contents().isEmpty());
+    assertEquals(1, readings.get());
   }
 
   @ParameterizedTest
@@ -65,8 +95,9 @@ class ArchiveTest {
             top)
             .inheritIO().start().waitFor());
     var directory = "long-name-".repeat(20);
-    assertEquals(Optional.of(List.of("empty", directory, directory + "/program")), Archive.contents(file));
-    assertEquals(Optional.empty(), Archive.contents(archive("a.zip")));
+    assertEquals(Optional.of(List.of("empty", directory, directory + "/program")), contents(file));
+    assertEquals(List.of("empty", directory), LocalFiles.OF_PROCESS.archive(file).topLevel());
+    assertEquals(Optional.empty(), contents(archive("a.zip")));
   }
 
   @ParameterizedTest
@@ -80,7 +111,7 @@ class ArchiveTest {
     var file = archive(name);
     var bytes = Files.readAllBytes(file);
     Files.write(file, Arrays.copyOf(bytes, bytes.length / 2));
-    assertEquals(Optional.of(damage), Archive.damage(file));
+    assertEquals(Optional.of(damage), damage(file));
   }
 
   @ParameterizedTest
@@ -94,23 +125,23 @@ class ArchiveTest {
     var bytes = Files.readAllBytes(file);
     bytes[place < 0 ? bytes.length + place : place] ^= 1;
     Files.write(file, bytes);
-    assertEquals(Optional.of(damage), Archive.damage(file));
+    assertEquals(Optional.of(damage), damage(file));
   }
 
   @Test
   void aPageOfAWebServerIsNoArchive() throws IOException {
     assertEquals(Optional.of("it can't be unpacked: Not in GZIP format"),
-        Archive.damage(Files.writeString(folder.resolve("b.tar.gz"), "<html>404</html>")));
+        damage(Files.writeString(folder.resolve("b.tar.gz"), "<html>404</html>")));
     assertEquals(Optional.of("it is truncated"),
-        Archive.damage(Files.writeString(folder.resolve("b.tar"), "<html>404</html>")));
+        damage(Files.writeString(folder.resolve("b.tar"), "<html>404</html>")));
     assertEquals(Optional.of("the tar end-of-archive marker is missing"),
-        Archive.damage(Files.writeString(folder.resolve("c.tar"), "")));
+        damage(Files.writeString(folder.resolve("c.tar"), "")));
     assertEquals(Optional.of("it can't be unpacked: zip file is empty"),
-        Archive.damage(Files.writeString(folder.resolve("b.zip"), "")));
+        damage(Files.writeString(folder.resolve("b.zip"), "")));
   }
 
   @Test
   void otherKindsAreNotLookedInto() throws IOException {
-    assertEquals(Optional.empty(), Archive.damage(Files.writeString(folder.resolve("b.tar.zst"), "?")));
+    assertEquals(Optional.empty(), damage(Files.writeString(folder.resolve("b.tar.zst"), "?")));
   }
 }

@@ -42,6 +42,34 @@ class TextViewTest {
   }
 
   @Test
+  void aLogShowsALongUploadAtGrowingIntervals() {
+    var view = view(Screen.plain(true), 0);
+    IntStream.rangeClosed(1, 150).forEach(second -> view.on(uploaded(second)));
+    view.on(new RunEvent.Uploaded(Recorded.at(151), 2, "kv-1", "kv.conf", 80, 80, Duration.ZERO, true));
+    assertEquals(List.of("sending kv.tgz: 100.0 MiB of 1.5 GiB at 10.0 MiB/s  10s",
+        "sending kv.tgz: 200.0 MiB of 1.5 GiB at 10.0 MiB/s  20s", "sending kv.tgz: 400.0 MiB of 1.5 GiB at 10.0 MiB/s  40s",
+        "sending kv.tgz: 800.0 MiB of 1.5 GiB at 10.0 MiB/s  1m 20s", "sending kv.tgz: 1.4 GiB of 1.5 GiB at 10.0 MiB/s  2m 20s",
+        "sent kv.tgz: 1.5 GiB at 10.0 MiB/s  2m 30s"),
+        written.toString().lines().map(line -> line.replaceFirst(".*kv-1 +", "")).toList());
+  }
+
+  @Test
+  void theLiveRateOfAStalledUploadFalls() {
+    var view = view(terminal(80), 0);
+    view.on(new RunEvent.RunStarted(Recorded.at(0), "Upgrade", "a.upg", Optional.empty()));
+    view.on(new RunEvent.CommandStarted(Recorded.at(0), 1, "kv-1", true, "# send kv.tgz\ncat", Optional.empty()));
+    view.on(uploaded(10));
+    assertTrue(escaped().contains("send kv.tgz  100.0 MiB of 1.5 GiB at 10.0 MiB/s"), escaped());
+    view.tick(Recorded.at(20));
+    assertTrue(escaped().contains("send kv.tgz  100.0 MiB of 1.5 GiB at 5.0 MiB/s"), escaped());
+  }
+
+  private static RunEvent uploaded(int second) {
+    return new RunEvent.Uploaded(Recorded.at(second), 1, "kv-1", "kv.tgz", second * (10L << 20), 1500L << 20,
+        Duration.ofSeconds(second), second == 150);
+  }
+
+  @Test
   void asciiDoesWhereTheLocaleHasNoMore() throws IOException {
     show(Recorded.failing(), Screen.plain(false), 0);
     assertTrue(written.toString().chars().allMatch(c -> c < 128), written.toString());

@@ -59,7 +59,8 @@ public final class LocalRun {
     Files.writeString(folder.resolve("hosts.ini"), "[web]\nhere ansible_connection=local\n");
   }
 
-  public record Result(Outcome outcome, List<String> said, List<Diagnostic> failures, List<String> changes) {
+  public record Result(Outcome outcome, List<String> said, List<Diagnostic> failures, List<String> changes,
+      List<RunEvent.Uploaded> uploads) {
     boolean succeeded() {
       return outcome == Outcome.SUCCEEDED;
     }
@@ -78,6 +79,7 @@ public final class LocalRun {
     var said = new ArrayList<String>();
     var failures = new ArrayList<Diagnostic>();
     var changes = new ArrayList<String>();
+    var uploads = new ArrayList<RunEvent.Uploaded>();
     try (var connector = new PreludeConnector(new MachineConnector(SshOptions.ofUser()), prelude)) {
       var outcome = new Run(new Program(bound, Natives.all()), Cluster.of(connector), Clock.system(), event -> {
         switch (event) {
@@ -85,12 +87,13 @@ public final class LocalRun {
           case RunEvent.Failed(var at, var node, var diagnostic, var facts, var waiting) -> failures.add(diagnostic);
           case RunEvent.CommandStarted(var at, var id, var node, var changing, var text, var input, var detail) when changing ->
             changes.add(text);
+          case RunEvent.Uploaded upload -> uploads.add(upload);
           default -> {
             // Not looked at.
           }
         }
       }, Operator.answering(question -> false), Recording.none()).execute();
-      return new Result(outcome, List.copyOf(said), List.copyOf(failures), List.copyOf(changes));
+      return new Result(outcome, List.copyOf(said), List.copyOf(failures), List.copyOf(changes), List.copyOf(uploads));
     }
   }
 }

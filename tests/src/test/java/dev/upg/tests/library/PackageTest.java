@@ -56,6 +56,20 @@ class PackageTest {
   }
 
   @Test
+  void anUploadIsReportedCompleteOnlyIfItHasArrived() throws Exception {
+    var archive = archive("two.tar.gz", "server-2/bin/server");
+    var upload = "package.upload(here, archive, to: \"${into}/sent\")";
+    assertEquals(List.of("two.tar.gz " + Files.size(archive)), completeUploads(here.run(archive, home, upload)));
+    var failed = here.run(archive, home.resolve("missing"), upload);
+    assertFalse(failed.succeeded());
+    assertEquals(List.of(), completeUploads(failed));
+  }
+
+  private static List<String> completeUploads(LocalRun.Result result) {
+    return result.uploads().stream().filter(one -> one.complete()).map(one -> one.file() + " " + one.bytes()).toList();
+  }
+
+  @Test
   void aPartOfTheArchiveIsTakenAloneAndAFileThatItLacksStays() throws Exception {
     write(home.resolve("bin/server.pid"), "42");
     var archive = archive("two.tar.gz", "server-2/bin/server", "server-2/etc/the config.ini");
