@@ -113,7 +113,8 @@ public final class LibraryFacts {
   /** @param modules all of the library, in the order they are to be written */
   public static String write(Collection<CheckedModule> modules, FunctionFacts functions) {
     var text = new StringBuilder();
-    for (var module : modules.stream().flatMap(one -> Stream.concat(Stream.of(one), one.implemented().stream())).toList()) {
+    for (var module : modules.stream().flatMap(one -> Stream.concat(Stream.of(one), one.implemented().stream()))
+        .toList()) {
       text.append(MODULE).append(name(module)).append(' ').append(sum(module)).append('\n');
       for (var function : module.functions().values()) {
         var shown = function.isPrivate() ? "" : shown(functions.summary(function));

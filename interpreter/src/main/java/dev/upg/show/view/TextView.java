@@ -339,7 +339,8 @@ public final class TextView implements EventListener {
   /** A terminal has the progress in its live lines. A small file is a detail. */
   private void uploaded(RunEvent.Uploaded e) {
     if (uploads.isWorthALine(e) && (e.complete() ? e.bytes() >= UploadLines.MIB || verbosity > 0 : !screen.live())) {
-      lines.line(e.at(), Optional.of(e.node()), Mark.CHANGES, Style.PLAIN, UploadLines.text(e), TimeText.of(e.elapsed()));
+      lines.line(e.at(), Optional.of(e.node()), Mark.CHANGES, Style.PLAIN, UploadLines.text(e),
+          TimeText.of(e.elapsed()));
     }
   }
 

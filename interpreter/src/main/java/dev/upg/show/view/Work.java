@@ -57,7 +57,8 @@ sealed interface Work {
     @Override
     public String text(Instant now, Screen screen, int width) {
       // The rate counts the time since the last report, so that it falls while the upload is stalled.
-      var amount = upload.map(last -> "  " + UploadLines.amount(last, last.elapsed().plus(Duration.between(last.at(), now))));
+      var amount = upload
+          .map(last -> "  " + UploadLines.amount(last, last.elapsed().plus(Duration.between(last.at(), now))));
       return Fit.line("", CommandText.of(started, screen), amount.orElse("") + since(started.at(), now), screen, width);
     }
 

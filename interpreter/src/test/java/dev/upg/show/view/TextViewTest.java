@@ -47,8 +47,10 @@ class TextViewTest {
     IntStream.rangeClosed(1, 150).forEach(second -> view.on(uploaded(second)));
     view.on(new RunEvent.Uploaded(Recorded.at(151), 2, "kv-1", "kv.conf", 80, 80, Duration.ZERO, true));
     assertEquals(List.of("sending kv.tgz: 100.0 MiB of 1.5 GiB at 10.0 MiB/s  10s",
-        "sending kv.tgz: 200.0 MiB of 1.5 GiB at 10.0 MiB/s  20s", "sending kv.tgz: 400.0 MiB of 1.5 GiB at 10.0 MiB/s  40s",
-        "sending kv.tgz: 800.0 MiB of 1.5 GiB at 10.0 MiB/s  1m 20s", "sending kv.tgz: 1.4 GiB of 1.5 GiB at 10.0 MiB/s  2m 20s",
+        "sending kv.tgz: 200.0 MiB of 1.5 GiB at 10.0 MiB/s  20s",
+        "sending kv.tgz: 400.0 MiB of 1.5 GiB at 10.0 MiB/s  40s",
+        "sending kv.tgz: 800.0 MiB of 1.5 GiB at 10.0 MiB/s  1m 20s",
+        "sending kv.tgz: 1.4 GiB of 1.5 GiB at 10.0 MiB/s  2m 20s",
         "sent kv.tgz: 1.5 GiB at 10.0 MiB/s  2m 30s"),
         written.toString().lines().map(line -> line.replaceFirst(".*kv-1 +", "")).toList());
   }

@@ -36,7 +36,7 @@ final class ArchiveCost {
 
   private ArchiveCost() {}
 
-  /** @param arguments the launcher, and the archives' sizes in MB with commas between */
+  /** The arguments are the launcher, and the archives' sizes in MB with commas between. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     if (!Sshd.isInstalled()) {
       System.out.println("OpenSSH's server isn't installed: nothing is measured");
@@ -46,11 +46,14 @@ final class ArchiveCost {
     try (var rack = new ToyRack(folder, HOSTS, Duration.ZERO)) {
       rack.reset();
       Files.writeString(folder.resolve("archive.upg"), PLAYBOOK);
-      System.out.printf("%nadded CPU seconds with %d hosts, medians of %d%n   MB  tar tzf  plan   run  upload, sshj  openssh%n", HOSTS, RUNS);
+      System.out.printf(
+          "%nadded CPU seconds with %d hosts, medians of %d%n   MB  tar tzf  plan   run  upload, sshj  openssh%n",
+          HOSTS, RUNS);
       var small = measure(folder, arguments[0], 0);
       for (var megabytes : arguments[1].split(",", -1)) {
         var large = measure(folder, arguments[0], Integer.parseInt(megabytes));
-        System.out.printf("%5d %8.2f %5.2f %5.2f %13.2f %8.2f%n", large.bytes / 1_000_000, large.tar, large.plan - small.plan,
+        System.out.printf("%5d %8.2f %5.2f %5.2f %13.2f %8.2f%n", large.bytes / 1_000_000, large.tar,
+            large.plan - small.plan,
             large.run - small.run, large.sshj - small.sshj, large.openssh - small.openssh);
       }
     } finally {
@@ -80,7 +83,8 @@ final class ArchiveCost {
   }
 
   private static List<String> upg(String launcher, String command, String transport, boolean upload) {
-    return List.of(launcher, command, "archive.upg", "-i", "hosts.ini", "--ssh-config", "config", "--transport", transport, "--set",
+    return List.of(launcher, command, "archive.upg", "-i", "hosts.ini", "--ssh-config", "config", "--transport",
+        transport, "--set",
         "archive=server.tar.gz", "--set", "upload=" + upload);
   }
 

@@ -3,11 +3,14 @@ package dev.upg.tests.benchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * How long commands take that do next to nothing: those of upg, and beside them Ansible's, where it is installed. Whole
+ * How long short commands take: those of upg, and beside them Ansible's, where it is installed. Whole
  * processes; what is wanted is the ratio, since a busy machine slows all of them down.
  */
 final class StartUp {
@@ -23,46 +26,45 @@ final class StartUp {
     var folder = Files.createTempDirectory("start");
     try {
       var tasks = Files.writeString(folder.resolve("tasks.yml"), tasks());
-      System.out.printf("%d cores, Java %s; medians of %d, in ms%n", Runtime.getRuntime().availableProcessors(), Runtime
-          .version(), RUNS);
+      System.out.printf("%d cores, Java %s; medians of %d, in seconds%n", Runtime.getRuntime().availableProcessors(),
+          Runtime
+              .version(),
+          RUNS);
       // The first one builds what isn't built.
-      once(List.of(upg, "version"));
-      tell("upg version", List.of(upg, "version"));
-      tell("upg lint, 1 playbook", List.of(upg, "lint", playbook));
+      Watched.run(folder, List.of(upg, "version"));
+      var commands = new LinkedHashMap<String, List<String>>();
+      commands.put("upg version", List.of(upg, "version"));
+      commands.put("upg lint, 1 playbook", List.of(upg, "lint", playbook));
+      commands.put("upg lint, all ready-made playbooks", List.of(upg, "lint", root.resolve("playbooks").toString()));
       if (isInstalled("ansible-playbook")) {
-        tell("ansible-playbook --version", List.of("ansible-playbook", "--version"));
-        tell("ansible-playbook --syntax-check, 100 tasks", List.of("ansible-playbook", "--syntax-check", "-i",
+        commands.put("ansible-playbook --version", List.of("ansible-playbook", "--version"));
+        commands.put("ansible-playbook --syntax-check, 100 tasks", List.of("ansible-playbook", "--syntax-check", "-i",
             "localhost,", tasks.toString()));
       } else {
         System.out.println("ansible-playbook isn't installed: nothing to compare with");
       }
+      compare(folder, commands);
     } finally {
       Files.deleteIfExists(folder.resolve("tasks.yml"));
       Files.delete(folder);
     }
   }
 
-  private static void tell(String name, List<String> command) {
-    System.out.printf("%-44s %5.0f%n", name, Median.of(RUNS, () -> once(command)));
-  }
-
-  private static double once(List<String> command) {
-    try {
-      long start = System.nanoTime();
-      var process = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(
-          ProcessBuilder.Redirect.DISCARD).start();
-      int code = process.waitFor();
-      double took = (System.nanoTime() - start) / 1e6;
-      if (code != 0) {
-        throw new IllegalStateException(String.join(" ", command) + " ended with exit status " + code);
+  /** The commands take turns, so that a change of the machine's load affects all of them. The first is the base of the ratios. */
+  private static void compare(Path folder, Map<String, List<String>> commands)
+      throws IOException, InterruptedException {
+    var runs = new LinkedHashMap<String, List<Watched>>();
+    for (int i = 0; i < RUNS; i++) {
+      for (var command : commands.entrySet()) {
+        runs.computeIfAbsent(command.getKey(), any -> new ArrayList<>()).add(Watched.run(folder, command.getValue()));
       }
-      return took;
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
     }
+    double seconds = Watched.median(runs.firstEntry().getValue(), Watched::seconds);
+    double cpu = Watched.median(runs.firstEntry().getValue(), Watched::cpu);
+    System.out.printf("%-44s elapsed  ratio    CPU  ratio%n", "");
+    runs.forEach((name, all) -> System.out.printf("%-44s %7.2f %6.1f %6.2f %6.1f%n", name,
+        Watched.median(all, Watched::seconds), Watched.median(all, Watched::seconds) / seconds,
+        Watched.median(all, Watched::cpu), Watched.median(all, Watched::cpu) / cpu));
   }
 
   private static String tasks() {

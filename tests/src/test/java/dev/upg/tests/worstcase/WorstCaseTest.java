@@ -161,7 +161,7 @@ final class WorstCaseTest {
     assertEquals(
         Set.of("package.sha256", "package.contents", "package.damage", "report.version", "report._emit", "time.now",
             "report.rollback_with", "report.no_rollback", "service.is_selected",
-            "report._accept", "report._has_changed", "report._reason", "service._local_matches",
+            "report._accept", "report._has_changed", "report._reason", "service._local_matches", "service._top_level",
             "report.revision", "report.remark", "report.longest", "openmldb._block_has_completed", "openmldb._note",
             "openmldb._noted",
             "alertmanager._block_has_completed",
