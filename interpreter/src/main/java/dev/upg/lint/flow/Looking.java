@@ -2,6 +2,7 @@ package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Mark;
 import dev.upg.language.meaning.Gate;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Vocabulary;
@@ -14,19 +15,21 @@ import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** Whether the cluster was looked at before anything goes down. */
 public final class Looking implements Paths.Meaning<Boolean> {
+  /** These steps check only their own result. */
+  private static final Set<Mark.Step> UNRELATED = Set.of(Mark.Step.BACKUP, Mark.Step.HAND_OVER);
+
   private final FunctionFacts functions;
   private final CheckedModule module;
-  private final Map<String, Expression> lets;
   private final List<Expression> unlooked = new ArrayList<>();
 
-  public Looking(FunctionFacts functions, CheckedModule module, Map<String, Expression> lets) {
+  public Looking(FunctionFacts functions, CheckedModule module) {
     this.functions = functions;
     this.module = module;
-    this.lets = lets;
   }
 
   /** What takes something down before. */
@@ -38,7 +41,7 @@ public final class Looking implements Paths.Meaning<Boolean> {
   public Boolean after(Node step, Boolean before) {
     boolean looked = before || isLook(step);
     for (var change : functions.changes(step, module)) {
-      looked = effect(change, looked);
+      looked = effect(Term.of(change, module), looked);
     }
     return looked;
   }
@@ -69,29 +72,19 @@ public final class Looking implements Paths.Meaning<Boolean> {
       return false;
     }
     return functions.effect(condition, module) != Effect.PURE || Children.any(condition,
-        part -> part instanceof Expression.NameUse use && lets.containsKey(use.name())
-            && functions.effect(lets.get(use.name()), module) != Effect.PURE);
+        part -> term.at(part).declaration() instanceof Statement.Let let
+            && functions.effect(let.value(), module) != Effect.PURE);
   }
 
-  private boolean effect(Expression effect, boolean looked) {
-    switch (effect) {
-      case Expression.Call call -> {
-        var summary = module.resolution(call).function().map(functions::summary).orElse(Summary.NOTHING);
-        if (!looked && summary.disruptsUnlooked() && disrupts(call)) {
-          unlooked.add(call);
-        }
-        return looked || (summary.looks() && module.called(call).filter(this::checksOnlyItsSetting).isEmpty());
-      }
-      case Expression.RemoteCommand command -> {
-        if (!looked && disrupts(command)) {
-          unlooked.add(command);
-        }
-        return looked;
-      }
-      case Expression ignored -> {
-        return looked;
-      }
+  private boolean effect(Term change, boolean looked) {
+    var summary = change.called().map(functions::summary);
+    if (!looked && summary.map(Summary::disruptsUnlooked).orElse(true)
+        && !functions.commands().disruptions(change).isEmpty()) {
+      unlooked.add((Expression) change.node());
     }
+    var step = change.marks().step().filter(any -> !module.isLibrary());
+    return looked || step.equals(Optional.of(Mark.Step.PREFLIGHT)) || (summary.filter(Summary::looks).isPresent()
+        && change.called().filter(this::checksOnlyItsSetting).isEmpty() && step.filter(UNRELATED::contains).isEmpty());
   }
 
   /** A library scope can't check the cluster's health if its module has no gate for it, as with a load balancer. */
@@ -99,9 +92,5 @@ public final class Looking implements Paths.Meaning<Boolean> {
     return !module.isLibrary() && function.module().isLibrary() && function.declaration() instanceof Declaration.Scope
         && functions.summary(function).gate() == Gate.NONE
         && function.module().functions().values().stream().noneMatch(other -> other.marks().isClusterGate());
-  }
-
-  private boolean disrupts(Expression change) {
-    return !functions.commands().disruptions(Term.of(change, module)).isEmpty();
   }
 }
