@@ -1,8 +1,9 @@
 # Hooks for https://pre-commit.com; see playbooks/docs/linting.md. `upg` builds itself before its first run.
 - id: upg-lint
   name: upg lint
-  description: Lint upg playbooks and modules.
-  entry: upg lint
+  description: Lint upg playbooks and modules, and the files that import a changed module.
+  entry: upg lint --with-importers
+  always_run: true # pre-commit doesn't count a deleted module.
   language: script
   files: \.upg$
   require_serial: true

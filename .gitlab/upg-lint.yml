@@ -1,5 +1,6 @@
 # A GitLab job that lints upg playbooks; see playbooks/docs/linting.md. Findings appear in the merge request, and errors fail the job.
-# Set UPG_PACKAGE_URL and UPG_PACKAGE_SHA256 to use a package. They have no defaults here, which would hide top-level variables.
+# Set UPG_PACKAGE_URL and UPG_PACKAGE_SHA256 to use a package, and UPG_PROFILE to select the rules.
+# They have no defaults here, which would hide top-level variables.
 .upg-lint:
   image: maven:3-eclipse-temurin-21
   variables:
@@ -26,10 +27,17 @@
         upg=.upg-tool/upg
         test -d .upg-tool || git clone --quiet --depth 1 --branch "$UPG_REF" "$UPG_REPOSITORY" .upg-tool
       fi
+    - |
+      # Fetch the shared modules that each project pins. If that fails, lint reports the files that need them.
+      top=$PWD
+      find . -name '.?*' -type d -prune -o -name .upg.lock -print | while IFS= read -r lock; do
+        (cd "${lock%/*}" && "$top/$upg" fetch --locked < /dev/null) || echo "upg: can't fetch the modules in $lock"
+      done
+    - set -- ${UPG_PROFILE:+--profile "$UPG_PROFILE"} $UPG_FILES
     - status=0
-    - $upg lint --format gitlab $UPG_FILES > gl-code-quality-report.json || status=$?
-    - $upg lint --format junit $UPG_FILES > upg-lint.xml || status=$?
-    - $upg lint $UPG_FILES || status=$?
+    - $upg lint --format gitlab "$@" > gl-code-quality-report.json || status=$?
+    - $upg lint --format junit "$@" > upg-lint.xml || status=$?
+    - $upg lint "$@" || status=$?
     - exit $status
   artifacts:
     when: always

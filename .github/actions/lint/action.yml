@@ -7,6 +7,9 @@ inputs:
   changed-since:
     description: Lint only files changed since this revision, and the files that use them. The revision must be fetched.
     default: ""
+  profile:
+    description: The rule set. `production` fails on what can cause an outage or lose data. Leave empty for that of .upg-lint.yml, or `standard`.
+    default: ""
   arguments:
     description: Extra arguments for `upg lint`, one per line.
     default: ""
@@ -31,6 +34,7 @@ runs:
       env:
         UPG_FILES: ${{ inputs.files }}
         UPG_CHANGED_SINCE: ${{ inputs.changed-since }}
+        UPG_PROFILE: ${{ inputs.profile }}
         UPG_ARGUMENTS: ${{ inputs.arguments }}
         UPG_FMT: ${{ inputs.fmt }}
         UPG_SARIF: ${{ inputs.sarif }}

@@ -28,6 +28,12 @@ if [ -n "${UPG_PACKAGE_URL:-}${UPG_PACKAGE_SHA256:-}" ]; then
     refuse "the package doesn't run here; set package-url to upg's .tar.gz for this platform"
 fi
 
+# Fetch the shared modules that each project pins. If that fails, lint reports the files that need them.
+upg=$(CDPATH='' cd -- "$(dirname -- "$upg")" && pwd)/upg
+find . -name '.?*' -type d -prune -o -name .upg.lock -print | while IFS= read -r lock; do
+  (cd "${lock%/*}" && "$upg" fetch --locked >&2 < /dev/null) || echo "::warning::upg: can't fetch the modules in $lock"
+done
+
 # One argument per line, then the files. Globs are expanded by upg, not by the shell.
 set -f
 set --
@@ -36,6 +42,7 @@ while IFS= read -r line; do
 done << END
 ${UPG_ARGUMENTS:-}
 END
+[ -z "${UPG_PROFILE:-}" ] || set -- "$@" --profile "$UPG_PROFILE"
 arguments=$#
 [ -z "${UPG_CHANGED_SINCE:-}" ] || set -- "$@" --changed-since "$UPG_CHANGED_SINCE"
 set -- "$@" --

@@ -26,19 +26,59 @@ final class ChangedFiles {
   private static final Pattern USE = Pattern.compile("(?m)^\\s*use\\s+\"([^\"$\\\\]+)\"");
 
   private final Path directory;
+  private final String option;
+  /** Whether a missing import counts as changed, even if git doesn't say so. */
+  private final boolean countsMissing;
   private final Set<Path> changed = new HashSet<>();
   private final Map<Path, Boolean> known = new HashMap<>();
 
-  ChangedFiles(Path directory, String revision) throws IOException, Refusal {
+  private ChangedFiles(Path directory, String option, boolean countsMissing) {
     this.directory = directory;
-    var top = Path.of(git("rev-parse", "--show-toplevel").strip());
-    if (run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}").code() != 0) {
+    this.option = option;
+    this.countsMissing = countsMissing;
+  }
+
+  static ChangedFiles since(String revision, Path directory) throws IOException, Refusal {
+    var files = new ChangedFiles(directory, "`--changed-since`", true);
+    var top = Path.of(files.git("rev-parse", "--show-toplevel").strip());
+    if (files.run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}").code() != 0) {
       throw new Refusal("Unknown git revision `" + revision
           + "`\nIn CI, fetch it first (`git fetch origin main`) or check out the full history.");
     }
-    var paths = git("-c", "diff.relative=false", "diff", "--name-only", "-z", revision, "--")
-        + git("ls-files", "-z", "--others", "--exclude-standard", "--full-name", "--", top.toString());
+    files.addDifferences(top, revision);
+    files.add(top, files.git("ls-files", "-z", "--others", "--exclude-standard", "--full-name", "--", top.toString()));
+    return files;
+  }
+
+  /** The other files in the directory that use one of these, or a file whose change is staged. */
+  static Set<Path> importers(Set<Path> named, Path directory) throws IOException, Refusal {
+    var files = new ChangedFiles(directory, "`--with-importers`", false);
+    var top = files.run("rev-parse", "--show-toplevel");
+    if (top.code() == 0) {
+      files.addDifferences(Path.of(top.text().strip()), "--cached");
+    }
+    for (var file : named) {
+      files.changed.add(real(directory.resolve(file)));
+    }
+    var others = new LinkedHashSet<Path>();
+    for (var file : SourceFiles.below(Path.of(""), directory)) {
+      if (Files.exists(directory.resolve(file)) && !files.changed.contains(real(directory.resolve(file)))) {
+        others.add(file);
+      }
+    }
+    return files.among(others);
+  }
+
+  private void addDifferences(Path top, String from) throws IOException, Refusal {
+    add(top, git("-c", "diff.relative=false", "diff", "--name-only", "--no-renames", "-z", from, "--"));
+  }
+
+  private void add(Path top, String paths) {
     Stream.of(paths.split("\0")).filter(path -> !path.isEmpty()).forEach(path -> changed.add(top.resolve(path)));
+  }
+
+  private static Path real(Path file) throws IOException {
+    return Files.exists(file) ? file.toRealPath() : file.normalize();
   }
 
   Set<Path> among(Set<Path> files) throws IOException {
@@ -57,7 +97,7 @@ final class ChangedFiles {
       return known.get(file);
     }
     for (var used : used(file)) {
-      if (!Files.exists(used) || isChanged(used.toRealPath())) {
+      if (Files.exists(used) ? isChanged(used.toRealPath()) : countsMissing || changed.contains(used.normalize())) {
         known.put(file, true);
       }
     }
@@ -91,6 +131,6 @@ final class ChangedFiles {
   }
 
   private Git.Answer run(String... arguments) throws IOException, Refusal {
-    return new Git(directory, "`--changed-since`", "Install git, or list the files to check.").run(arguments);
+    return new Git(directory, option, "Install git, or list the files to check.").run(arguments);
   }
 }

@@ -80,7 +80,10 @@ final class LintCommand implements Callable<Integer> {
       return Exit.FINE;
     }
     try {
-      return lint(targets.files(environment, options.fix() || options.diff()));
+      boolean rewrites = options.fix() || options.diff();
+      return lint(options.withImporters()
+          ? targets.withImporters(environment, rewrites)
+          : targets.files(environment, rewrites));
     } catch (Refusal refusal) {
       return refusal.tell(environment);
     }
@@ -98,7 +101,7 @@ final class LintCommand implements Callable<Integer> {
     var profile = options.profile().flatMap(Profile::of);
     if (options.profile().isPresent() && profile.isEmpty()) {
       return environment.refuse("Unknown profile `" + options.profile().get()
-          + "`; expected essential, standard or strict");
+          + "`; expected essential, standard, production or strict");
     }
     Map<Path, Inventory> inventories = options.inventories().isEmpty()
         ? Map.of()
@@ -150,11 +153,12 @@ final class LintCommand implements Callable<Integer> {
     static void print(PrintWriter out) {
       for (var rule : Rules.ALL) {
         var title = CodePages.page(rule.code()).map(CodePages::title).orElse("");
-        out.printf("%s  %-24s %-9s  %-7s  %s%n", rule.code().id(), rule.code().word(), rule.profile().word(),
-            rule.severity().word(), title);
+        out.printf("%s  %-24s %-9s  %-7s %s %s%n", rule.code().id(), rule.code().word(), rule.profile().word(),
+            rule.severity().word(), Profile.HARMFUL.contains(rule.code()) ? "*" : " ", title);
       }
+      out.println("\n* Can cause an outage or lose data. Always an error in the production profile.");
       out.println(
-          "\nEach rule is enabled in the profile shown and in stricter ones. Run `upg explain RULE` for details.");
+          "Each rule is enabled in the profile shown and in stricter ones. Run `upg explain RULE` for details.");
     }
   }
 

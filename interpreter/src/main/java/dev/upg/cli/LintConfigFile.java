@@ -160,7 +160,7 @@ final class LintConfigFile {
   private Optional<Profile> profile(Node node) {
     var found = Profile.of(text(node));
     if (found.isEmpty()) {
-      report("Unknown profile `" + text(node) + "`", node, "expected essential, standard or strict", "");
+      report("Unknown profile `" + text(node) + "`", node, "expected essential, standard, production or strict", "");
     }
     return found;
   }

@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /** The options of {@code upg lint} that are about rules. */
 final class LintOptions {
-  @Option(names = "--profile", paramLabel = "PROFILE", description = "Rule set: essential, standard (the default) "
-      + "or strict.")
+  @Option(names = "--profile", paramLabel = "PROFILE", description = "Rule set: essential, standard (the default), "
+      + "production (fails on what can cause an outage or lose data) or strict.")
   private String profile;
 
   @Option(names = "--strict", description = "Exit with 1 if there are any warnings.")
@@ -25,6 +25,10 @@ final class LintOptions {
   @Option(names = "--config", paramLabel = "FILE", description = "Read settings from FILE instead of the nearest "
       + ".upg-lint.yml.")
   private Path config;
+
+  @Option(names = "--with-importers", description = "For commit hooks: also lint the files below this directory "
+      + "that use FILE, or a file whose change is staged in git.")
+  private boolean withImporters;
 
   @Option(names = "--fix", description = "Fix what is safe to fix; report the rest.")
   private boolean fix;
@@ -53,6 +57,10 @@ final class LintOptions {
 
   Optional<Path> config() {
     return Optional.ofNullable(config);
+  }
+
+  boolean withImporters() {
+    return withImporters;
   }
 
   boolean fix() {

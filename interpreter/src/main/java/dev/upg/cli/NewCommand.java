@@ -5,6 +5,7 @@ import dev.upg.machines.host.ShellQuote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
@@ -106,10 +107,24 @@ final class NewCommand implements Callable<Integer> {
     return "Can't write `" + path + "`: " + reason + "\nCheck the directory and its permissions.";
   }
 
-  private int write(String title, Optional<ReadyMade> original, Path playbook, Path inventory) {
+  /** Selects the production profile for a folder, unless that would override settings or apply to other playbooks. Returns whether it did. */
+  static boolean writeLintSettings(Path folder) throws IOException {
+    Files.createDirectories(folder);
     try {
-      var folder = environment.resolve(playbook).toAbsolutePath().getParent();
-      Files.createDirectories(folder);
+      if (!LintConfig.FILE.nearest(folder).isEmpty() || !SourceFiles.below(Path.of(""), folder).isEmpty()) {
+        return false;
+      }
+    } catch (AccessDeniedException e) {
+      return false;
+    }
+    Files.writeString(folder.resolve(LintConfig.FILE.toString()), template("lint.yml"), StandardOpenOption.CREATE_NEW);
+    return true;
+  }
+
+  private int write(String title, Optional<ReadyMade> original, Path playbook, Path inventory) {
+    boolean hasSettings;
+    try {
+      hasSettings = writeLintSettings(environment.resolve(playbook).toAbsolutePath().normalize().getParent());
       if (original.isPresent()) {
         write(playbook, original.get().copy());
         write(inventory, Files.readString(original.get().inventory()));
@@ -123,6 +138,10 @@ final class NewCommand implements Callable<Integer> {
     var words = ShellQuote.word(playbook.toString());
     environment.out().println("Created " + playbook + " and " + inventory
         + original.map(found -> " from the ready-made " + found.name()).orElse(""));
+    if (hasSettings) {
+      environment.out().println("Created " + playbook.resolveSibling(LintConfig.FILE.toString())
+          + ": lint fails on what can cause an outage or lose data");
+    }
     if (original.isPresent()) {
       var practice = original.get().file().resolveSibling("practice");
       environment.out().println("""
@@ -142,7 +161,8 @@ final class NewCommand implements Callable<Integer> {
 
         The example runs on this machine and changes nothing. Add your servers to the inventory
         and your checks and commands to the playbook. Run `upg doc` to browse the library."""
-        .formatted(words, words, ShellQuote.word(inventory.toString())));
+        .formatted(hasSettings && playbook.getParent() == null ? words : "--profile production " + words, words,
+            ShellQuote.word(inventory.toString())));
     return Exit.FINE;
   }
 

@@ -45,6 +45,7 @@ record NewDatabase(Environment environment, Path directory) {
       return environment.refuse(obstacle.get());
     }
     try {
+      NewCommand.writeLintSettings(environment.resolve(directory).toAbsolutePath().normalize());
       write(files);
     } catch (IOException e) {
       return environment.refuse(NewCommand.unwritable(directory, FileErrors.reason(e)));

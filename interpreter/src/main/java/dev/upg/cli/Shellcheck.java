@@ -180,7 +180,8 @@ final class Shellcheck {
     var found = new HashMap<String, List<Remark>>();
     for (var remark : answer.path("comments")) {
       var text = byName.get(remark.path("file").asText());
-      if (text != null) {
+      // upg runs commands in a shell that has pipefail; see node/detect.sh.
+      if (text != null && !remark.path("message").asText().contains("option pipefail")) {
         int start = offset(text, remark.path("line").asInt(1), remark.path("column").asInt(1));
         int end = offset(text, remark.path("endLine").asInt(1), remark.path("endColumn").asInt(1));
         found.computeIfAbsent(text, any -> new ArrayList<>()).add(new Remark(start, Math.max(start, end),

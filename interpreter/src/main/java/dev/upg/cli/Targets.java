@@ -67,7 +67,17 @@ final class Targets {
       readable(path, environment).stream()
           .filter(file -> known.add(environment.resolve(file).toAbsolutePath().normalize())).forEach(files::add);
     }
-    return revision == null ? files : new ChangedFiles(environment.directory(), revision).among(files);
+    return revision == null ? files : ChangedFiles.since(revision, environment.directory()).among(files);
+  }
+
+  /** Also the files that use them. A commit that only deletes a module names no file. */
+  Set<Path> withImporters(Environment environment, boolean rewrites) throws IOException, Refusal {
+    if (paths.contains(STDIN)) {
+      throw new Refusal("`-` can't be combined with `--with-importers`");
+    }
+    var files = paths.isEmpty() && revision == null ? new LinkedHashSet<Path>() : files(environment, rewrites);
+    files.addAll(ChangedFiles.importers(files, environment.directory()));
+    return files;
   }
 
   /** The text of one of them, named as given; empty, with a diagnostic, when it can't be read. */

@@ -22,6 +22,10 @@ public record Finding(Diagnostic diagnostic, List<Edit> fix, boolean isSafe) {
     this(diagnostic, fix, !fix.isEmpty());
   }
 
+  boolean isError() {
+    return diagnostic.severity() == Severity.ERROR;
+  }
+
   Finding with(Severity severity) {
     return new Finding(new Diagnostic(severity, diagnostic.code(), diagnostic.title(), diagnostic.at(),
         diagnostic.related(), diagnostic.notes()), fix, isSafe);

@@ -1,5 +1,6 @@
 package dev.upg.lint;
 
+import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Looks at checked files by all rules that the settings have. Of a file it keeps nothing. Thread-safe. */
 public final class Linter {
@@ -43,12 +45,18 @@ public final class Linter {
 
   /** What was found and isn't allowed, by place. */
   public List<Finding> lint(Subject subject, Settings settings) {
-    var found = new ArrayList<>(subject.found());
     var byCode = rules.stream().collect(Collectors.toMap(Rule::code, rule -> rule));
     var functions = new Functions(library, settings.commands());
     var causes = new AllowedCauses(functions, byCode.keySet(), today);
-    var place = new Place(subject.module(), subject.program(), functions, causes, subject.fleet(), found);
-    new Walk(listeners.computeIfAbsent(settings, this::listeners), place).file();
+    var found = find(subject, settings, functions, causes);
+    // What rests on the table's [also-disrupts] is only a warning.
+    if (found.stream().anyMatch(Finding::isError)) {
+      var sure = new Functions(library, settings.commands().withoutAlsoDisrupts());
+      found = Stream.concat(
+          find(subject, settings, sure, new AllowedCauses(sure, byCode.keySet(), today)).stream()
+              .filter(Finding::isError),
+          found.stream().map(finding -> finding.isError() ? finding.with(Severity.WARNING) : finding)).toList();
+    }
     var weighed = found.stream().filter(finding -> settings.has(byCode.get(finding.diagnostic().code())))
         .map(finding -> finding.with(settings.severity(finding.diagnostic().code(), finding.diagnostic().severity())))
         .toList();
@@ -58,6 +66,13 @@ public final class Linter {
         .filter(finding -> seen
             .add(List.of(finding.diagnostic().code(), finding.diagnostic().title(), finding.diagnostic().at())))
         .sorted(byPlace()).toList();
+  }
+
+  private List<Finding> find(Subject subject, Settings settings, Functions functions, AllowedCauses causes) {
+    var found = new ArrayList<>(subject.found());
+    var place = new Place(subject.module(), subject.program(), functions, causes, subject.fleet(), found);
+    new Walk(listeners.computeIfAbsent(settings, this::listeners), place).file();
+    return found;
   }
 
   private Listeners listeners(Settings settings) {

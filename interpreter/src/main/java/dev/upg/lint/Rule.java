@@ -9,6 +9,7 @@ import dev.upg.language.source.Span;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** One thing that is looked for. It keeps nothing between files. */
 public abstract class Rule {
@@ -28,6 +29,21 @@ public abstract class Rule {
 
   protected Rule(Code code, Profile profile) {
     this(code, profile, Severity.WARNING);
+  }
+
+  /** For a rule that shares its file with others on the same topic. */
+  public static Rule of(Code code, Profile profile, Severity severity, Consumer<Listeners> listen) {
+    return new Rule(code, profile, severity) {
+      @Override
+      public void listen(Listeners on) {
+        listen.accept(on);
+      }
+    };
+  }
+
+  /** The same for a warning of the standard profile. */
+  public static Rule of(Code code, Consumer<Listeners> listen) {
+    return of(code, Profile.STANDARD, Severity.WARNING, listen);
   }
 
   /** Says which parts of a file it wants to see. */

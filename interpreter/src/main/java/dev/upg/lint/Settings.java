@@ -36,9 +36,7 @@ public record Settings(Profile profile, Map<Code, Optional<Severity>> chosen, Co
     return choice == null ? profile.includes(rule.profile()) : choice.isPresent();
   }
 
-  /** The strict profile turns notes into warnings. */
   Severity severity(Code rule, Severity found) {
-    return chosen.getOrDefault(rule, Optional.empty())
-        .orElse(found == Severity.NOTE && profile == Profile.STRICT ? Severity.WARNING : found);
+    return chosen.getOrDefault(rule, Optional.empty()).orElse(profile.severity(rule, found));
   }
 }

@@ -210,6 +210,14 @@ final class LintRulesTest {
   }
 
   @Test
+  void pipefailIsNoProblem() throws IOException {
+    write("kv.upg",
+        "playbook \"kv\"\n\ninventory { group kv { nodes 1 } }\n\nremote kv[0] \"set -euo pipefail -o posix\"\n");
+    var linted = new Session(folder).with("PATH", "/usr/bin").run("lint", "--format", "concise", "kv.upg");
+    assertTrue(linted.out().contains("option posix") && !linted.out().contains("pipefail"), linted.out());
+  }
+
+  @Test
   void withoutShellcheckNothingIsStarted() throws IOException {
     write("kv.upg", ROLLING);
     assertTrue(Shellcheck.find(new Session(folder).with("PATH", folder.toString()).environment(null, null)).isEmpty());

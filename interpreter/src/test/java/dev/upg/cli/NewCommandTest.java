@@ -41,6 +41,7 @@ class NewCommandTest {
   void tellsWhatToDoNextInWordsForAShell() {
     assertEquals("""
         Created my store.upg and my store.ini
+        Created .upg-lint.yml: lint fails on what can cause an outage or lose data
 
         Check it:    upg lint 'my store.upg'
         Run it:      upg run 'my store.upg' -i 'my store.ini'
@@ -48,6 +49,19 @@ class NewCommandTest {
         The example runs on this machine and changes nothing. Add your servers to the inventory
         and your checks and commands to the playbook. Run `upg doc` to browse the library.
         """, new Session(folder).run("new", "my store").out());
+  }
+
+  @Test
+  void lintFailsOnDataLossInANewProjectOnly() throws IOException {
+    var flush = "playbook \"Flush\"\n\ninventory { group db { nodes 1 } }\n\nremote db[0] \"redis-cli flushall\"\n";
+    Files.writeString(folder.resolve("old.upg"), flush);
+    assertTrue(new Session(folder).run("new", "kv").out().contains("upg lint --profile production kv.upg"));
+    assertEquals(Exit.FINE, new Session(folder).run("lint", "old.upg").code());
+
+    var project = Files.createDirectory(folder.resolve("project"));
+    new Session(project).run("new", "kv");
+    Files.writeString(project.resolve("kv.upg"), flush);
+    assertEquals(Exit.PROBLEMS, new Session(project).run("lint", "kv.upg").code());
   }
 
   @ParameterizedTest

@@ -11,9 +11,12 @@ import java.util.stream.Collectors;
 final class CommandPattern {
   private static final Pattern SPACE = Pattern.compile("\\s+");
   private static final Pattern FLAGS = Pattern.compile("-[A-Za-z]{2,}\\d*");
+  /** Any other option may have a value in the next word. */
+  private static final Pattern WITHOUT_VALUE = Pattern
+      .compile("--(force|yes|wait|pending|quiet|now)|-[yq]|[^-].*|.*=.*|");
   private static final String REST = "...";
 
-  private record Word(List<String> globs, boolean isRest) {
+  private record Word(List<String> globs, boolean isRest, boolean isNext) {
     boolean matches(String word) {
       for (var glob : globs) {
         if (fits(glob, word) || (glob.length() == 2 && glob.charAt(0) == '-' && word.indexOf(glob.charAt(1)) > 0
@@ -32,12 +35,14 @@ final class CommandPattern {
     for (var word : SPACE.split(text.strip(), -1)) {
       boolean isRest = word.endsWith(REST);
       boolean negated = word.startsWith("!") && !wanted.isEmpty();
+      boolean isNext = word.startsWith("^") && !wanted.isEmpty();
       var globs = new ArrayList<String>();
-      for (var glob : word.substring(negated ? 1 : 0, word.length() - (isRest ? REST.length() : 0)).split("\\|", -1)) {
+      for (var glob : word.substring(negated || isNext ? 1 : 0, word.length() - (isRest ? REST.length() : 0))
+          .split("\\|", -1)) {
         globs.addAll(
             lists.getOrDefault(glob, List.of(wanted.isEmpty() ? glob.substring(glob.lastIndexOf('/') + 1) : glob)));
       }
-      (negated ? unwanted : wanted).add(new Word(globs, isRest));
+      (negated ? unwanted : wanted).add(new Word(globs, isRest, isNext));
     }
   }
 
@@ -54,15 +59,27 @@ final class CommandPattern {
           return false;
         }
       } else {
-        while (at < words.size() && !word.matches(words.get(at).strip())) {
-          at++;
-        }
-        if (at++ == words.size()) {
+        at = find(word, words, at) + 1;
+        if (at == 0) {
           return false;
         }
       }
     }
     return unwanted.stream().noneMatch(word -> words.stream().anyMatch(word::matches));
+  }
+
+  /** Where the word is, or -1. What may be an option's value is the next operand only if the pattern names it. */
+  private static int find(Word word, List<String> words, int from) {
+    for (int at = from; at < words.size(); at++) {
+      boolean matches = word.matches(words.get(at).strip());
+      if (word.isNext() && !words.get(at).startsWith("-") && WITHOUT_VALUE.matcher(words.get(at - 1)).matches()) {
+        return matches ? at : -1;
+      }
+      if (matches && !(word.isNext() && word.globs().contains("*"))) {
+        return at;
+      }
+    }
+    return -1;
   }
 
   /** The program, if it matches only one. */
@@ -87,7 +104,7 @@ final class CommandPattern {
       if (g < glob.length() && glob.charAt(g) == '*') {
         star = g++;
         retry = w;
-      } else if (glob.regionMatches(anyCase, g, word, w, 1)) {
+      } else if (glob.startsWith("?", g) || glob.regionMatches(anyCase, g, word, w, 1)) {
         g++;
         w++;
       } else if (star < 0) {

@@ -12,9 +12,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** What upg knows about commands: a project's patterns for lint, then those of {@code language/commands.txt}. */
@@ -23,11 +23,20 @@ public final class CommandTable {
 
   /** The sections of the table, which describes them. */
   public enum Trait {
-    DISRUPTS, HARMLESS, CHECKS, PRINTS, LISTS, SHALLOW, EXITS_ZERO, CLUSTER_WIDE, ONE_SERVER, INSTALLS, DELAYED, ALL_AT_ONCE, FINALIZES, STATELESS, TEMPORARY, PERMANENT, STOPS, STARTS, DRAINS, DESTROYS, AUXILIARY, LIVENESS, HAS_PRIMARY;
+    DISRUPTS, HARMLESS, CHECKS, PRINTS, LISTS, SHALLOW, EXITS_ZERO, CLUSTER_WIDE, ONE_SERVER, INSTALLS, DELAYED, ALL_AT_ONCE, FINALIZES, STATELESS, TEMPORARY, PERMANENT, STOPS, STARTS, DRAINS, DESTROYS, AUXILIARY, LIVENESS, ALSO_DISRUPTS, DATA, BACKS_UP, RESTORES, MIGRATES, ONCE, HAS_PRIMARY;
 
     /** Those that a project can add patterns to. */
     public static List<Trait> configurable() {
-      return List.copyOf(EnumSet.range(DISRUPTS, PERMANENT));
+      return Stream.concat(EnumSet.range(DISRUPTS, PERMANENT).stream(), Stream.of(DESTROYS, BACKS_UP, RESTORES))
+          .toList();
+    }
+
+    private Trait question() {
+      return switch (this) {
+        case ALSO_DISRUPTS, HARMLESS, AUXILIARY -> DISRUPTS;
+        case ONE_SERVER -> CLUSTER_WIDE;
+        default -> this;
+      };
     }
 
     public String word() {
@@ -35,20 +44,34 @@ public final class CommandTable {
     }
   }
 
-  private record Row(Trait trait, CommandPattern pattern, Optional<CommandPattern> undo) {
-    static Row of(Trait trait, String text, Map<String, List<String>> lists) {
+  private record Row(Trait trait, boolean isException, CommandPattern pattern, Optional<CommandPattern> undo) {
+    static Row of(Trait trait, boolean isException, String text, Map<String, List<String>> lists) {
       var sides = text.split("=>", 2);
-      return new Row(trait, new CommandPattern(sides[0], lists),
+      return new Row(trait, isException, new CommandPattern(sides[0], lists),
           sides.length > 1 ? Optional.of(new CommandPattern(sides[1], lists)) : Optional.empty());
     }
   }
 
-  private final List<Row> own = new ArrayList<>();
-  private final Map<Invocation, List<Row>> matches = Collections.synchronizedMap(new WeakHashMap<>());
+  private final List<Row> own;
+  /** This table itself, if it ignores {@code [also-disrupts]}. */
+  private final CommandTable withoutAlsoDisrupts;
+  private final Map<Invocation, Map<Trait, Optional<Row>>> matches = Collections.synchronizedMap(new WeakHashMap<>());
 
   /** If a command matches a project's patterns for both, it disrupts and isn't harmless. */
   public CommandTable(Map<Trait, List<String>> patterns) {
-    new TreeMap<>(patterns).forEach((trait, texts) -> texts.forEach(text -> own.add(Row.of(trait, text, Map.of()))));
+    own = new TreeMap<>(patterns).entrySet().stream()
+        .flatMap(list -> list.getValue().stream().map(text -> Row.of(list.getKey(), false, text, Map.of()))).toList();
+    withoutAlsoDisrupts = new CommandTable(own);
+  }
+
+  private CommandTable(List<Row> own) {
+    this.own = own;
+    withoutAlsoDisrupts = this;
+  }
+
+  /** The same table, but what only {@code [also-disrupts]} knows is unknown. */
+  public CommandTable withoutAlsoDisrupts() {
+    return withoutAlsoDisrupts;
   }
 
   /** Why a project's pattern can't work. */
@@ -67,23 +90,22 @@ public final class CommandTable {
   }
 
   public boolean is(Trait trait, Invocation command) {
-    var rivals = switch (trait) {
-      case DISRUPTS, HARMLESS, AUXILIARY -> Set.of(Trait.DISRUPTS, Trait.HARMLESS, Trait.AUXILIARY);
-      case CLUSTER_WIDE, ONE_SERVER -> Set.of(Trait.CLUSTER_WIDE, Trait.ONE_SERVER);
-      default -> Set.of(trait);
-    };
-    return matching(command).filter(row -> rivals.contains(row.trait())).findFirst()
-        .filter(row -> row.trait() == trait || (row.trait() == Trait.AUXILIARY && trait == Trait.HARMLESS)).isPresent();
+    return firstMatch(trait, command).filter(row -> !row.isException()).map(Row::trait)
+        .filter(found -> found == trait || (found == Trait.AUXILIARY && trait == Trait.HARMLESS)
+            || (found == Trait.ALSO_DISRUPTS && trait == Trait.DISRUPTS && withoutAlsoDisrupts != this))
+        .isPresent();
   }
 
-  private Stream<Row> matching(Invocation command) {
-    return matches.computeIfAbsent(command, any -> rows().filter(row -> row.pattern().matches(command)).toList())
-        .stream();
+  /** Among the sections that answer the same question. */
+  private Optional<Row> firstMatch(Trait trait, Invocation command) {
+    return matches.computeIfAbsent(command, any -> new ConcurrentHashMap<>()).computeIfAbsent(trait.question(),
+        question -> rows().filter(row -> row.trait().question() == question && row.pattern().matches(command))
+            .findFirst());
   }
 
   /** What must follow a temporary change, such as {@code kubectl … uncordon}. A restart ends what takes a server down. */
   public Optional<String> undoOf(Invocation command) {
-    return matching(command).filter(row -> row.undo().isPresent()).findFirst()
+    return firstMatch(Trait.TEMPORARY, command)
         .filter(row -> own.contains(row) || !(is(Trait.PERMANENT, command) || is(Trait.DISRUPTS, command)))
         .flatMap(Row::undo).map(undo -> shown(undo, command));
   }
@@ -119,9 +141,10 @@ public final class CommandTable {
         if (line.startsWith("[")) {
           trait = Trait.valueOf(line.substring(1, line.length() - 1).toUpperCase(Locale.ROOT).replace('-', '_'));
         } else if (equals > 0) {
-          lists.put(line.substring(0, equals), List.of(line.substring(equals + " = ".length()).split("\\|")));
+          lists.put(line.substring(0, equals), Stream.of(line.substring(equals + " = ".length()).split("\\|"))
+              .flatMap(item -> lists.getOrDefault(item, List.of(item)).stream()).toList());
         } else {
-          rows.add(Row.of(trait, line, lists));
+          rows.add(Row.of(trait, line.startsWith("not "), line.replaceFirst("^not ", ""), lists));
         }
       }
       return List.copyOf(rows);

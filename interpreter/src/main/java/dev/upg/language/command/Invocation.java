@@ -70,6 +70,11 @@ public record Invocation(List<String> words, boolean isPolled) {
     return words.getFirst();
   }
 
+  /** Whether an argument matches this regular expression. */
+  public boolean has(String argument) {
+    return words.stream().skip(1).anyMatch(word -> word.matches(argument));
+  }
+
   public String text() {
     return String.join(" ", words);
   }

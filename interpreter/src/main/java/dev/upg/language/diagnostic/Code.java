@@ -72,12 +72,14 @@ public enum Code {
                                                                                                                   "UPG7602"), RERUN_NOT_REPEATABLE(
                                                                                                                       "UPG7603"), STALE_PROBE(
                                                                                                                           "UPG7604"), PROBE_CHANGES(
-                                                                                                                              "UPG7605"), SECRET_IN_CLEAR(
-                                                                                                                                  "UPG7701"), HOST_IN_PLAYBOOK(
-                                                                                                                                      "UPG7702"), UNUSED_NAME(
-                                                                                                                                          "UPG7703"), DEPRECATED(
-                                                                                                                                              "UPG7704"), VERSION_UNSUPPORTED(
-                                                                                                                                                  "UPG7705"),
+                                                                                                                              "UPG7605"), DESTROYS_DATA(
+                                                                                                                                  "UPG7606"), LATE_BACKUP(
+                                                                                                                                      "UPG7607"), SECRET_IN_CLEAR(
+                                                                                                                                          "UPG7701"), HOST_IN_PLAYBOOK(
+                                                                                                                                              "UPG7702"), UNUSED_NAME(
+                                                                                                                                                  "UPG7703"), DEPRECATED(
+                                                                                                                                                      "UPG7704"), VERSION_UNSUPPORTED(
+                                                                                                                                                          "UPG7705"),
 
   // 9: runs
   COMMAND_FAILED("UPG9001"), COMMAND_TIMED_OUT("UPG9002"), WAIT_TIMED_OUT("UPG9003"), NOT_MET(

@@ -16,6 +16,7 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TemplatePart;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -216,6 +217,19 @@ public final class Term {
 
   public Optional<Boolean> truth() {
     return value().node instanceof Expression.BoolLiteral literal ? Optional.of(literal.value()) : Optional.empty();
+  }
+
+  /** The default value, if it is written out. */
+  public Optional<Long> number() {
+    return byDefault().node instanceof Expression.IntLiteral(var span, var number)
+        ? Optional.of(number)
+        : Optional.empty();
+  }
+
+  public Optional<Duration> duration() {
+    return byDefault().node instanceof Expression.DurationLiteral(var span, var time)
+        ? Optional.of(time)
+        : Optional.empty();
   }
 
   /** The default value as text. The item of a loop over a literal list stands for all of it. What is unknown appears as {@code <source>}. */

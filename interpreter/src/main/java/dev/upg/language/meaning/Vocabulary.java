@@ -28,6 +28,10 @@ public enum Vocabulary {
       "(fail|switch|hand|take)[-_ ]?over|step[-_ ]?down|(move|transfer)[-_ ]?leader(ship)?|promote|demote|replicaof|slaveof"),
   /** Servers copy a primary's data. */
   REPLICATION("replication|sentinels?|patronictl|rs\\.\\w+|leads|leaders?|primary|masters?|ismaster"),
+  /** A copy of the data. */
+  BACKUP("backups?|backed|snapshots?|dumps?"),
+  /** Data is deleted. */
+  DELETION("(delet|remov|wip|eras|destroy|drop|purg|prun|discard|rebuil|flush|reset|truncat)[a-z]*"),
   /** The server leads. */
   LEADER("leads|leaders?|primary|primaries|masters?"),
   /** The server follows. */

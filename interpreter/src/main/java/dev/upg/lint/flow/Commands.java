@@ -5,6 +5,7 @@ import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.CommandText;
+import dev.upg.language.command.FileChange;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.Changes;
@@ -69,6 +70,12 @@ public final class Commands {
     part.chars().forEach(
         c -> text.hole((char) c).flatMap(value).ifPresentOrElse(filled::append, () -> filled.append((char) c)));
     return filled.toString();
+  }
+
+  public List<FileChange> files(Term term) {
+    return term.node() instanceof Expression.RemoteCommand command
+        ? FileChange.in(of(term), command.directory().map(path -> term.at(path).text()).orElse(""))
+        : List.of();
   }
 
   public boolean has(Trait trait, Term term) {

@@ -5,7 +5,6 @@ import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.TemplatePart;
-import dev.upg.lint.Constants;
 import dev.upg.lint.Edit;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
@@ -60,9 +59,10 @@ final class NewlineCompared extends Rule {
   }
 
   private static boolean isOutput(Expression expression, Place at) {
-    var constants = new Constants(at, at.lets());
-    return constants.of(expression) instanceof Expression.Member member && OUTPUTS.contains(member.name().text())
-        && constants.of(member.target()) instanceof Expression.RemoteCommand command && endsLines(command, at);
+    return at.term(expression).value().node() instanceof Expression.Member member
+        && OUTPUTS.contains(member.name().text())
+        && at.term(member.target()).value().node() instanceof Expression.RemoteCommand command
+        && endsLines(command, at);
   }
 
   private static boolean endsLines(Expression.RemoteCommand command, Place at) {
@@ -72,7 +72,7 @@ final class NewlineCompared extends Rule {
   }
 
   private static boolean isWithoutNewline(Expression expression, Place at) {
-    return new Constants(at, at.lets()).of(expression) instanceof Expression.Template template
+    return at.term(expression).byDefault().node() instanceof Expression.Template template
         && !template.parts().isEmpty() && switch (template.parts().getLast()) {
           case TemplatePart.Text text -> !text.text().isEmpty() && !text.text().endsWith("\n");
           case TemplatePart.Hole hole -> !isOutput(hole.expression(), at);

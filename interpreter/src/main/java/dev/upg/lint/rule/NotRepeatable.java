@@ -1,33 +1,108 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.CommandText;
+import dev.upg.language.command.FileChange;
+import dev.upg.language.command.ShellCommand;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Severity;
+import dev.upg.language.source.Span;
+import dev.upg.language.tree.OnResume;
 import dev.upg.language.tree.Statement;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
-/** A change that can't be made twice, and nothing says what `upg resume` shall do when it was cut. */
+/** A change that can't be made twice, although a resume reruns it, or nothing says what a resume shall do. */
 final class NotRepeatable extends Rule {
-  NotRepeatable() {
-    super(Code.NOT_REPEATABLE, Profile.STRICT);
+  static final Rule WITHOUT_POLICY = new NotRepeatable(Code.NOT_REPEATABLE, Profile.STRICT, Severity.WARNING);
+  static final Rule RERUN = new NotRepeatable(Code.RERUN_NOT_REPEATABLE, Profile.ESSENTIAL, Severity.ERROR);
+  private static final String TWICE = "not safe to run twice";
+  private static final Set<String> TESTS = Set.of("[", "[[", "test", "grep", "cmp");
+
+  private NotRepeatable(Code code, Profile profile, Severity severity) {
+    super(code, profile, severity);
   }
 
   @Override
   public void listen(Listeners on) {
-    on.command(this::command);
+    on.command(code() == Code.NOT_REPEATABLE ? this::withoutPolicy : this::rerun);
   }
 
-  private void command(CommandText text, Place at) {
-    if (!text.command().changes() || text.command().onResume().isPresent()
-        || at.isInside(Statement.Ensure.class::isInstance)) {
-      return;
+  private void withoutPolicy(CommandText text, Place at) {
+    if (text.command().changes() && text.command().onResume().isEmpty()
+        && !at.isInside(Statement.Ensure.class::isInstance)) {
+      unrepeatable(text).ifPresent(part -> at.report(finding("This command has no `on resume` policy", part, TWICE)
+          .help("Make it idempotent and add `on resume rerun`, wrap it in an `ensure`, or add `on resume ask`.")));
     }
-    Repeating.unrepeatable(text).ifPresent(one -> at.report(
-        finding("This command has no `on resume` policy", text.span(one),
-            "not safe to run twice")
-            .help(
-                "Make it idempotent and add `on resume rerun`, wrap it in an `ensure`, or add `on resume ask`.")));
+  }
+
+  private void rerun(CommandText text, Place at) {
+    var title = "This command is rerun on resume, but isn't idempotent";
+    if (text.command().onResume().equals(Optional.of(OnResume.RERUN))) {
+      unrepeatable(text).map(part -> finding(title, part, TWICE))
+          .or(() -> doubt(text, at).map(label -> finding(title, text.command().command().span(), label).asWarning()))
+          .ifPresent(
+              found -> at.report(found.help("Make it idempotent (for example, `mkdir -p`), or use `on resume ask`.")));
+    }
+  }
+
+  /** The part of a text that surely fails, or does something else, the second time. */
+  private static Optional<Span> unrepeatable(CommandText text) {
+    return text.commands().stream().filter(one -> !one.isAsked() && one.before() != ShellCommand.Joint.AND
+        && one.before() != ShellCommand.Joint.OR && onlyOnce(one, text.commands())).findFirst().map(text::span);
+  }
+
+  /** What probably goes wrong the second time, in a script that tests nothing first. */
+  private static Optional<String> doubt(CommandText text, Place at) {
+    if (at.module().isLibrary() || at.isInside(Statement.Ensure.class::isInstance) || text.commands().stream()
+        .anyMatch(one -> one.condition() || one.after() == ShellCommand.Joint.OR || TESTS.contains(one.program()))) {
+      return Optional.empty();
+    }
+    var commands = at.functions().commands();
+    var term = at.term(text.command());
+    var files = commands.files(term);
+    // A download or a redirection may write any file.
+    boolean creates = text.commands().stream()
+        .anyMatch(one -> one.program().matches("curl|wget|unzip|tar|mkdir|ln|git|tee")
+            || one.redirects().stream().anyMatch(redirect -> redirect.operator().equals(">")));
+    for (int i = 0; i < files.size(); i++) {
+      var file = files.get(i);
+      boolean isNew = files.subList(0, i).stream().anyMatch(earlier -> earlier.target().equals(file.source()));
+      boolean isReplaced = !file.source().isEmpty() && files.stream().skip(i + 1L)
+          .anyMatch(later -> later.target().equals(file.source()) && !later.source().equals(file.target()));
+      if (!isNew && (file.kind() == FileChange.Kind.MOVES
+          ? isReplaced || !creates
+          : file.kind() == FileChange.Kind.COPIES
+              && isReplaced && commands.of(term).stream()
+                  .noneMatch(one -> one.program().equals("cp") && one.has("-[a-z]*n[a-z]*|--no-clobber")))) {
+        return Optional
+            .of(isReplaced || files.stream().limit(i).anyMatch(earlier -> earlier.source().equals(file.target()))
+                ? "a second run replaces the only copy of the original"
+                : "a second run doesn't find what the first has moved");
+      }
+    }
+    return Optional.of(TWICE).filter(any -> text.commands().stream().anyMatch(one -> onlyOnce(one, text.commands()))
+        || commands.of(term).stream().takeWhile(one -> !one.has("rm|delete") && !one.program().equals("rm"))
+            .anyMatch(one -> commands.table().is(Trait.ONCE, one)));
+  }
+
+  private static boolean onlyOnce(ShellCommand one, List<ShellCommand> all) {
+    // After a question to the machine, or made anew each time because it is deleted first.
+    boolean isGuarded = all.stream()
+        .anyMatch(other -> other.start() < one.start() && (other.condition() || other.program().equals("rm")));
+    return !one.substituted() && !isGuarded && switch (one.program()) {
+      case "mkdir" -> !one.hasFlag('p') && !one.hasArgument("--parents");
+      case "ln" -> !one.hasFlag('f');
+      case "useradd", "groupadd", "adduser", "mkfs", "lvcreate", "createdb", "initdb" -> true;
+      case "git" -> one.hasArgument("clone");
+      case "rm" -> !one.hasFlag('f') && !one.hasFlag('r');
+      default -> one.redirects().stream().anyMatch(redirect -> redirect.operator().equals(">>")
+          && !redirect.target().text().matches("/dev/null|.*\\.(log|out)"));
+    };
   }
 }

@@ -13,6 +13,7 @@ import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A command that promises only to look, and changes: plan runs it, conditions repeat it, and resume asks it anew. */
 final class ProbeChanges extends Rule {
@@ -35,9 +36,10 @@ final class ProbeChanges extends Rule {
     }
     text.unwrapped().stream().filter(ProbeChanges::changes).findFirst().map(one -> finding(text.span(one)))
         // The table goes by single words, which a read-only command may have too.
-        .or(() -> !at.module().isLibrary() && at.functions().commands().has(Trait.DISRUPTS, at.term(text.command()))
-            ? Optional.of(finding(text.command().command().span()).asWarning())
-            : Optional.empty())
+        .or(() -> !at.module().isLibrary() && Stream.of(Trait.DISRUPTS, Trait.DESTROYS)
+            .anyMatch(trait -> at.functions().commands().has(trait, at.term(text.command())))
+                ? Optional.of(finding(text.command().command().span()).asWarning())
+                : Optional.empty())
         .ifPresent(at::report);
   }
 

@@ -1,40 +1,38 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.diagnostic.Code;
-import dev.upg.lint.Listeners;
+import dev.upg.language.diagnostic.Severity;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
+
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** All rules, by number. */
 public final class Rules {
-  public static final List<Rule> ALL = List.of(ofAllowances(Code.BAD_ALLOWANCE), ofAllowances(Code.ALLOWANCE_OVER),
-      ofAllowances(Code.UNUSED_ALLOWANCE), new BadMark(), new NoGate(), new NodeGateOnly(), new GateTrueOnFailure(),
-      new ConditionNeverChanges(), new ConstantCondition(), new VacuousGate(), new NoPrecondition(),
-      new NewlineCompared(), new WeakGate(), new UncheckedChange(), new VersionAsText(), new MissingCheck(),
-      new MissedUndo(),
-      new ScopeEndsEarly(), new UseScope(), new FailureSwallowed(), new BackWhileDown(), new TimeoutGoesOn(),
-      new TimeoutTooShort(),
-      new OverWindow(), new PollOutlastsTimeout(), new BatchTooLarge(), new LeaderNotLast(), new RolesUnordered(),
-      new MixedRoles(), new GoesOnAfterFailure(), new NodesShareHost(), new FinalizedEarly(), new NoHandOver(),
-      new StepOutOfOrder(), new RawInterpolation(),
-      new ResultIgnored(),
-      new ErrorSwallowed(), new KillNine(), new RmMaybeEmpty(), new SleepInCommand(), new NoTimeout(),
-      new SudoInCommand(), new InteractiveCommand(), new Bashism(), new Shellcheck(), new LinesWithoutSetE(),
-      new BroadKill(), new BackgroundOutput(), new SshInCommand(), new NotReplaced(), new SecondShell(), new NoBackup(),
-      new NotRepeatable(),
-      new RerunNotRepeatable(), new StaleProbe(), new ProbeChanges(), new SecretInClear(), new HostInPlaybook(),
-      new UnusedName(), new Deprecated(), new VersionUnsupported());
+  public static final List<Rule> ALL = Stream.of(
+      List.of(foundElsewhere(Code.BAD_ALLOWANCE, Profile.ESSENTIAL, Severity.WARNING),
+          foundElsewhere(Code.ALLOWANCE_OVER, Profile.ESSENTIAL, Severity.WARNING),
+          foundElsewhere(Code.UNUSED_ALLOWANCE, Profile.ESSENTIAL, Severity.WARNING),
+          foundElsewhere(Code.OVER_WINDOW, Profile.ESSENTIAL, Severity.ERROR),
+          foundElsewhere(Code.SHELLCHECK, Profile.STANDARD, Severity.WARNING),
+          new BadMark(), new NoGate(), new NodeGateOnly(), new GateTrueOnFailure(), new VacuousGate(),
+          new NoPrecondition(),
+          new NewlineCompared(), new WeakGate(), new UncheckedChange(), new VersionAsText(), new MissingCheck(),
+          new MissedUndo(), new ScopeEndsEarly(), new FailureSwallowed(), new BackWhileDown(), new BatchTooLarge(),
+          new LeaderNotLast(), new RolesUnordered(), new FinalizedEarly(), new NoHandOver(), new StepOutOfOrder(),
+          new RmMaybeEmpty(), new Bashism(), new NotReplaced(),
+          NotRepeatable.WITHOUT_POLICY, NotRepeatable.RERUN, new StaleProbe(), new ProbeChanges(), new DestroysData(),
+          new UnusedName()),
+      Backups.RULES, FixedConditions.RULES, HardCoded.RULES, HiddenFailures.RULES, Logins.RULES, MarkedCalls.RULES,
+      Processes.RULES, RiskyLoops.RULES, SlowCommands.RULES, Timeouts.RULES, UnquotedValues.RULES)
+      .flatMap(List::stream).sorted(Comparator.comparing(rule -> rule.code().id())).toList();
 
   private Rules() {}
 
-  /** Allowances are read when all else was found. */
-  private static Rule ofAllowances(Code code) {
-    return new Rule(code, Profile.ESSENTIAL) {
-      @Override
-      public void listen(Listeners on) {
-        // Nothing of the tree: comments aren't in it.
-      }
-    };
+  /** For what isn't in the tree: comments, shellcheck's remarks, and how long a playbook takes. */
+  private static Rule foundElsewhere(Code code, Profile profile, Severity severity) {
+    return Rule.of(code, profile, severity, on -> {});
   }
 }

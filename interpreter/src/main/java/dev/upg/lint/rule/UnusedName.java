@@ -26,24 +26,18 @@ final class UnusedName extends Rule {
   private void file(Place at) {
     var uses = new Uses(at);
     var unit = at.module().unit();
+    unit.uses().stream().filter(use -> !uses.module(use))
+        .forEach(use -> report(use.shownName(), "module", List.of(Edit.removeLine(use.span())), at));
+    // Other files may use a module's public names.
+    unit.declarations().stream().filter(one -> at.program().isPresent() || one.name().text().startsWith("_"))
+        .filter(one -> !uses.anywhere(one.name()) && !isStatus(one, at))
+        .forEach(one -> report(one.name(), Uses.kind(one), List.of(), at));
     if (unit instanceof SourceUnit.Playbook playbook) {
-      playbook.uses().stream().filter(use -> !uses.module(use)).forEach(use -> report(use.shownName(), "module",
-          List.of(Edit.removeLine(use.span())), at));
       playbook.groups().stream().filter(group -> !uses.anywhere(group.name()))
-          .forEach(group -> report(group.name(), "group",
-              List.of(), at));
-      playbook.declarations().stream().filter(one -> !uses.anywhere(one.name()) && !isStatus(one, at))
-          .forEach(one -> report(one.name(),
-              Uses.kind(one), List.of(), at));
+          .forEach(group -> report(group.name(), "group", List.of(), at));
       var unused = uses.unusedIn(playbook);
       MissingCheck.unenforced(playbook, at).forEach(unused::remove);
       unused.forEach((name, fix) -> report(name, "name", fix, at));
-    } else {
-      unit.uses().stream().filter(use -> !uses.module(use)).forEach(use -> report(use.shownName(), "module",
-          List.of(Edit.removeLine(use.span())), at));
-      unit.declarations().stream()
-          .filter(one -> one.name().text().startsWith("_") && !uses.anywhere(one.name()) && !isStatus(one, at))
-          .forEach(one -> report(one.name(), Uses.kind(one), List.of(), at));
     }
     unit.declarations()
         .forEach(declaration -> uses.unusedIn(declaration).forEach((name, fix) -> report(name, "name", fix,

@@ -91,6 +91,57 @@ class ServicesTest {
   }
 
   @Test
+  void bothFetchPinnedModulesAndTakeAProfile() throws Exception {
+    checkout.write(".library/lb.upg", "module lb\n\nfun name() -> string { return \"lb\" }\n");
+    checkout.write("my project/.upg.yml",
+        "modules:\n  ops:\n    git: " + checkout.work().resolve(".library") + "\n    tag: v1\n");
+    checkout.write("my project/flush.upg", """
+        playbook "Flush"
+        use "@ops/lb.upg" as lb
+        inventory { group db { nodes 1 } }
+        remote db[0] "redis-cli -h ${lb.name()} flushall"
+        """);
+    shell("cd .library && git init -q && git add . && git -c user.name=a -c user.email=a@example.org commit -qm a"
+        + " && git tag v1 && cd '../my project' && \"$0\" fetch && rm -r .upg");
+    var action = checkout.action(Map.of("UPG_FILES", "my*/*.upg"));
+    assertEquals(0, action.code(), action.toString());
+    assertEquals(1, checkout.action(Map.of("UPG_FILES", "my*/*.upg", "UPG_PROFILE", "production")).code());
+
+    shell("rm -r 'my project/.upg' bad");
+    Files.createSymbolicLink(checkout.work().resolve(".upg-tool"), checkout.upg());
+    var job = checkout.job(Map.of("UPG_PROFILE", "production"));
+    assertEquals(1, job.code(), job.toString());
+    assertTrue(job.out().contains("error[UPG7606]") && !job.out().contains("UPG2005"), job.out());
+  }
+
+  @Test
+  void theHookLintsWhatImportsAChangedOrDeletedModule() throws Exception {
+    checkout.write("lib/db.upg", "module db\n\nfun new_name() -> string { return \"db\" }\n");
+    checkout.write("lib/all.upg",
+        "module all\n\nuse \"./db.upg\" as db\n\nfun name() -> string { return db.new_name() }\n");
+    checkout.write("restart.upg", "playbook \"Restart\"\n\nuse \"./lib/all.upg\" as all\n\nsay all.old_name()\n");
+    var hook = new ArrayList<>(List.of(checkout.upg().resolve("upg").toString(), "lint", "--with-importers"));
+    shell("git init -q && git add . && git -c user.name=a -c user.email=a@example.org commit -qm a");
+    assertEquals(0, checkout.run(Map.of(), hook).code());
+
+    hook.add("lib/db.upg");
+    var changed = checkout.run(Map.of(), hook);
+    assertEquals(1, changed.code(), changed.toString());
+    assertTrue(changed.out().contains("old_name") && !changed.out().contains("texd"), changed.out());
+
+    shell("git rm -q lib/db.upg");
+    hook.removeLast();
+    var deleted = checkout.run(Map.of(), hook);
+    assertTrue(deleted.code() == 1 && deleted.out().contains("lib/all.upg"), deleted.toString());
+  }
+
+  /** {@code $0} is upg. */
+  private void shell(String script) throws Exception {
+    var result = checkout.run(Map.of(), List.of("sh", "-c", script, checkout.upg().resolve("upg").toString()));
+    assertEquals(0, result.code(), result.toString());
+  }
+
+  @Test
   void theJobOfGitlabKeepsItsReportsAndFails() throws Exception {
     Files.createSymbolicLink(checkout.work().resolve(".upg-tool"), checkout.upg());
     var result = checkout.job(Map.of("UPG_FILES", "bad good", "UPG_REPOSITORY", "none"));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** The mistakes in {@code lint/outages.txt} and {@code library-calls.txt} are found, and their correct neighbors pass. The first describes the format. */
+/** The mistakes in {@code lint/outages.txt}, {@code data.txt} and {@code library-calls.txt} are found, and their correct neighbors pass. The first describes the format. */
 @Gate
 final class OutagesTest {
   @Test
@@ -56,6 +56,11 @@ final class OutagesTest {
     return cases("lint/library-calls.txt");
   }
 
+  @TestFactory
+  List<DynamicTest> data() {
+    return cases("lint/data.txt");
+  }
+
   private static List<DynamicTest> cases(String name) {
     var file = Programs.RESOURCES.resolve(name);
     var sections = List.of(Golden.read(file).split("\n== "));
@@ -72,7 +77,7 @@ final class OutagesTest {
               }
               var found = Linted.all(Programs.compile(sections.getFirst() + text + "\n", file), Profile.STANDARD)
                   .stream()
-                  .filter(one -> !one.code().id().matches("UPG7[57].*")).toList();
+                  .filter(one -> !one.code().id().matches("UPG7[57](?!05).*")).toList();
               assertEquals(lines.getFirst(),
                   found.isEmpty()
                       ? "nothing"

@@ -3,30 +3,28 @@ package dev.upg.lint.rule;
 import dev.upg.language.command.CommandText;
 import dev.upg.language.command.ShellCommand;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Span;
 import dev.upg.lint.Edit;
-import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
-import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import java.util.List;
 
-/** {@code sudo} in the text: upg can't tell its failure from the command's, and it may ask for a password. */
-final class SudoInCommand extends Rule {
-  SudoInCommand() {
-    super(Code.SUDO_IN_COMMAND, Profile.STANDARD);
-  }
+/** Commands that log in by themselves, as another user or on another host. */
+final class Logins {
+  static final List<Rule> RULES = List.of(
+      Rule.of(Code.SUDO_IN_COMMAND, on -> on.command(Logins::sudo)),
+      Rule.of(Code.SSH_IN_COMMAND, on -> on.command(Logins::ssh)));
 
-  @Override
-  public void listen(Listeners on) {
-    on.command(this::command);
-  }
+  private Logins() {}
 
-  private void command(CommandText text, Place at) {
+  /** {@code sudo} in the text: upg can't tell its failure from the command's, and it may ask for a password. */
+  private static void sudo(CommandText text, Place at) {
     for (var one : text.commands()) {
       if (one.program().equals("sudo") || one.program().equals("su") || one.program().equals("doas")) {
-        var finding = finding("This command switches users itself", text.span(one.words().getFirst()),
-            "a denied switch looks like a failed command")
+        var finding = Diagnostic
+            .warning(Code.SUDO_IN_COMMAND, "This command switches users itself", text.span(one.words().getFirst()),
+                "a denied switch looks like a failed command")
             .help("Let upg switch users: `" + word(text)
                 + " NODE as \"root\" …`. That needs the right to run a shell with sudo.");
         at.suggest(finding, fix(one, text));
@@ -52,5 +50,19 @@ final class SudoInCommand extends Rule {
     var next = text.span(one.arguments().getFirst());
     return List.of(new Edit(new Span(behindNode.file(), behindNode.end(), behindNode.end()), " as \"root\""),
         new Edit(new Span(first.file(), first.start(), next.start()), ""));
+  }
+
+  /** A login from the node to another host: with keys, host keys and limits that upg knows nothing of. */
+  private static void ssh(CommandText text, Place at) {
+    for (var one : text.commands()) {
+      if (one.program().equals("ssh") && !one.hasArgument("-V", "-Q")) {
+        at.report(Diagnostic
+            .warning(Code.SSH_IN_COMMAND, "This command runs `ssh` from the node", text.span(one.words().getFirst()),
+                "its failures, keys and timeouts are invisible to upg")
+            .help(
+                "Add the other host to the inventory and use `" + (text.command().changes() ? "remote" : "probe")
+                    + "` on it. If it needs a jump host, set `ProxyJump` in ~/.ssh/config."));
+      }
+    }
   }
 }

@@ -1,0 +1,146 @@
+package dev.upg.lint.rule;
+
+import dev.upg.language.check.Mark;
+import dev.upg.language.command.CommandTable;
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.CommandText;
+import dev.upg.language.command.FileChange;
+import dev.upg.language.command.Invocation;
+import dev.upg.language.command.ShellCommand;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.meaning.Vocabulary;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Statement;
+import dev.upg.lint.Place;
+import dev.upg.lint.Rule;
+import dev.upg.lint.flow.Trace;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Changes that leave no way back. */
+final class Backups {
+  static final List<Rule> RULES = List.of(
+      Rule.of(Code.NO_BACKUP, on -> {
+        on.command(Backups::overwrites);
+        on.each(Expression.Call.class, Backups::keepsNothing);
+      }),
+      Rule.of(Code.LATE_BACKUP, on -> {
+        on.file(Backups::lateForData);
+        on.file(Backups::lateForFiles);
+      }));
+
+  private Backups() {}
+
+  /** Something is overwritten, and the way back is lost. */
+  private static void overwrites(CommandText text, Place at) {
+    if (!text.command().changes()) {
+      return;
+    }
+    for (var one : text.commands()) {
+      if (one.program().equals("sed") && one.arguments().stream().anyMatch(word -> word.text().matches("-[nErz]*i"))
+          && !isCopiedFirst(text, at)) {
+        reportOverwritten(text, one, "`sed -i` edits the file in place", "Keep a backup: `sed -i.before …`.", at);
+      } else if (unpacksOver(one, text)) {
+        reportOverwritten(text, one, "unpacks over the existing files",
+            "Unpack into a new directory and swap, or use `package.replace`, which keeps old versions.",
+            at);
+      }
+    }
+  }
+
+  /** Whether the command, or an earlier one of the playbook, copies each file that it edits. */
+  private static boolean isCopiedFirst(CommandText text, Place at) {
+    var commands = at.functions().commands();
+    var own = commands.files(at.term(text.command()));
+    var earlier = Stream.concat(at.trace().events().stream().map(Trace.Event::term)
+        .takeWhile(term -> term.node() != text.command()).flatMap(term -> commands.files(term).stream()),
+        own.stream().takeWhile(file -> file.kind() != FileChange.Kind.EDITS))
+        .filter(file -> file.kind() == FileChange.Kind.COPIES).map(FileChange::source).toList();
+    return own.stream().filter(file -> file.kind() == FileChange.Kind.EDITS)
+        .allMatch(file -> earlier.contains(file.target()));
+  }
+
+  private static void reportOverwritten(CommandText text, ShellCommand one, String label, String help, Place at) {
+    at.report(
+        Diagnostic.warning(Code.NO_BACKUP, "Files are overwritten without a backup", text.span(one), label).help(help));
+  }
+
+  /** Into a folder that the same text doesn't make. */
+  private static boolean unpacksOver(ShellCommand one, CommandText text) {
+    boolean unpacks = one.program().equals("tar") && !one.arguments().isEmpty()
+        && one.arguments().getFirst().text().matches("-?[a-zA-Z]*x[a-zA-Z]*|--extract")
+        || one.program().equals("unzip")
+            && one.arguments().stream().anyMatch(word -> word.text().matches("-[a-z]*o[a-z]*"));
+    return unpacks && text.commands().stream().noneMatch(other -> other.program().equals("mkdir")
+        || other.program().equals("cp") || other.program().equals("mv"));
+  }
+
+  private static void keepsNothing(Expression.Call call, Place at) {
+    at.called(call).flatMap(function -> function.marks().get(Mark.Kind.KEEPS))
+        .ifPresent(mark -> at.term(call).argument(mark.rest())
+            .filter(value -> value.number().filter(kept -> kept < 1).isPresent())
+            .ifPresent(
+                value -> at.report(Diagnostic.warning(Code.NO_BACKUP, "The old version isn't kept", value.node().span(),
+                    "makes a rollback impossible").help("Keep at least one: `" + mark.rest() + ": 1`."))));
+  }
+
+  /** The first backup comes after the change that it should protect against. */
+  private static void lateForData(Place at) {
+    var commands = at.functions().commands();
+    var table = commands.table();
+    Trace.Event change = null;
+    for (var event : at.trace().events()) {
+      var term = event.term();
+      boolean asks = term.node() instanceof Statement.Require || term.node() instanceof Statement.Confirm;
+      if (event.is(Mark.Step.BACKUP)
+          || (asks && change == null && Vocabulary.BACKUP.names(term.node().span().text()))) {
+        return;
+      }
+      var before = commands.of(term).stream().takeWhile(one -> !table.is(Trait.BACKS_UP, one)).toList();
+      boolean copies = commands.files(term).stream().anyMatch(file -> FileChange.isData(file.source(), table)
+          && (file.kind() == FileChange.Kind.COPIES || file.kind() == FileChange.Kind.MOVES));
+      if (change == null && !copies
+          && (event.is(Mark.Step.INSTALL) || event.is(Mark.Step.START) || commands.finalizes(term)
+              || before.stream().anyMatch(one -> changes(one, table)))) {
+        change = event;
+      }
+      if (copies || before.size() < commands.of(term).size()) {
+        if (change != null) {
+          reportLate(event, change, at);
+        }
+        return;
+      }
+    }
+  }
+
+  /** A stop changes nothing yet, so a cold backup may follow it. */
+  private static boolean changes(Invocation program, CommandTable table) {
+    return table.is(Trait.MIGRATES, program) || (table.is(Trait.DISRUPTS, program) && !table.is(Trait.STOPS, program));
+  }
+
+  private static void lateForFiles(Place at) {
+    var written = new HashMap<String, Trace.Event>();
+    var saved = new HashSet<String>();
+    for (var event : at.trace().events()) {
+      for (var file : at.functions().commands().files(event.term())) {
+        if (saved.add(file.source()) && file.kind() == FileChange.Kind.COPIES && written.containsKey(file.source())
+            && file.target().matches("(?i).*(\\.(bak|old|orig|before|prev)|backup).*")) {
+          reportLate(event, written.get(file.source()), at);
+        }
+        if (!file.target().isEmpty()) {
+          written.putIfAbsent(file.target(), event);
+        }
+      }
+    }
+  }
+
+  private static void reportLate(Trace.Event backup, Trace.Event change, Place at) {
+    var found = Diagnostic.warning(Code.LATE_BACKUP, "The backup is taken only after the change", backup.site(),
+        "can't restore what was there before");
+    at.report((backup.site().equals(change.site()) ? found : found.related(change.site(), "the change"))
+        .help("Take a backup before the change."));
+  }
+}

@@ -1,0 +1,97 @@
+package dev.upg.lint.rule;
+
+import dev.upg.language.check.Mark;
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.FileChange;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Vocabulary;
+import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Statement;
+import dev.upg.lint.Listeners;
+import dev.upg.lint.Place;
+import dev.upg.lint.Profile;
+import dev.upg.lint.Rule;
+import dev.upg.lint.flow.Commands;
+import dev.upg.lint.flow.Trace;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Data is deleted, nobody is asked first, and nothing restores it. */
+final class DestroysData extends Rule {
+  DestroysData() {
+    super(Code.DESTROYS_DATA, Profile.STANDARD);
+  }
+
+  @Override
+  public void listen(Listeners on) {
+    on.file(at -> check(at.trace(), at));
+    on.each(Declaration.Function.class, (function, at) -> {
+      if (at.program().isEmpty() && !at.module().isLibrary() && at.module().function(function.name().text())
+          .filter(one -> one.marks().has(Mark.Kind.DESTROYS)).isEmpty()) {
+        check(new Trace(at.functions().commands(), at.term(function)), at);
+      }
+    });
+  }
+
+  private void check(Trace trace, Place at) {
+    var commands = at.functions().commands();
+    for (var event : trace.events().stream().filter(one -> Commands.isChange(one.term())).toList()) {
+      var term = event.term();
+      boolean isHere = term.module() == at.module();
+      deletion(term, commands)
+          // Lint of its own file reports what a command deletes whatever the arguments are, and a marked call stands for its commands.
+          .filter(any -> isHere || deletion(Term.of(term.node(), term.module()), commands).isEmpty())
+          .filter(any -> trace.before(event)
+              .noneMatch(call -> call.site().equals(event.site()) && call.term().marks().has(Mark.Kind.DESTROYS)))
+          .filter(any -> !isConfirmed(event, trace) && !isRestored(event, trace, commands))
+          .ifPresent(label -> at.report(finding(
+              "This deletes data" + (loop(event).isPresent() ? " on one node after another" : ""),
+              isHere ? term.node().span() : event.site(), label)
+              .help("Keep the data, or move it aside. If it must go, ask first: `confirm \"Delete …?\"`.")));
+    }
+  }
+
+  /** Says what a change deletes. A path with an empty value is a matter for {@code rm-maybe-empty}. */
+  private static Optional<String> deletion(Term term, Commands commands) {
+    if (!(term.node() instanceof Expression.RemoteCommand command)
+        || command.command().parts().stream().noneMatch(part -> term.at(part).text().isEmpty())) {
+      var path = commands.files(term).stream().filter(file -> file.deletesData(commands.table())).findFirst();
+      if (path.isPresent()) {
+        return Optional
+            .of("`" + path.get().source().replaceAll("<([\\w.]*)>", "\\${$1}") + "` looks like a server's data");
+      }
+    }
+    return Optional.of("can't be undone")
+        .filter(any -> term.marks().has(Mark.Kind.DESTROYS) || commands.of(term).stream()
+            .anyMatch(one -> commands.table().is(Trait.DESTROYS, one) && !commands.table().is(Trait.AUXILIARY, one)));
+  }
+
+  /** The loop whose nodes it runs on. */
+  private static Optional<Term> loop(Trace.Event event) {
+    return event.inside(Foreach.class).stream()
+        .filter(loop -> event.node().filter(node -> node.isItemOf((Foreach) loop.node())).isPresent()
+            && event.nodes().filter(nodes -> nodes.isSingle() || nodes.areDown()).isEmpty())
+        .findFirst();
+  }
+
+  private static boolean isInSameRound(Trace.Event event, Trace.Event other) {
+    return loop(event).map(loop -> other.around().stream().anyMatch(outer -> outer.node() == loop.node())).orElse(true);
+  }
+
+  /** One question for all nodes must name the deletion. */
+  private static boolean isConfirmed(Trace.Event event, Trace trace) {
+    return trace.before(event).anyMatch(earlier -> earlier.term().node() instanceof Statement.Confirm confirm
+        && (isInSameRound(event, earlier) || Vocabulary.DELETION.names(earlier.term().at(confirm.message()).text())));
+  }
+
+  private static boolean isRestored(Trace.Event event, Trace trace, Commands commands) {
+    return Stream.concat(Stream.of(event), trace.after(event)).filter(later -> isInSameRound(event, later))
+        .map(Trace.Event::term)
+        .anyMatch(later -> commands.has(Trait.RESTORES, later) || commands.files(later).stream()
+            .anyMatch(
+                file -> file.kind() != FileChange.Kind.EDITS && FileChange.isData(file.target(), commands.table())));
+  }
+}

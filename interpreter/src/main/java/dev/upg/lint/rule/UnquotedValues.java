@@ -1,0 +1,64 @@
+package dev.upg.lint.rule;
+
+import dev.upg.language.command.CommandText;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.TemplatePart;
+import dev.upg.language.type.Type;
+import dev.upg.lint.Place;
+import dev.upg.lint.Rule;
+import java.util.List;
+
+/** Values that a shell reads as code. */
+final class UnquotedValues {
+  static final List<Rule> RULES = List.of(
+      Rule.of(Code.RAW_INTERPOLATION, on -> on.each(Expression.RemoteCommand.class, UnquotedValues::raw)),
+      Rule.of(Code.SECOND_SHELL, on -> on.command(UnquotedValues::secondShell)));
+
+  private UnquotedValues() {}
+
+  /** A value that the shell reads as text of the command. */
+  private static void raw(Expression.RemoteCommand command, Place at) {
+    for (var part : command.command().parts()) {
+      if (part instanceof TemplatePart.Hole hole && hole.raw() && !isKnown(hole.expression(), at)) {
+        at.report(Diagnostic
+            .warning(Code.RAW_INTERPOLATION, "This value is inserted into the command unquoted", hole.span(),
+                "allows shell injection")
+            .help("Remove `raw`. upg then quotes a value as one word, and a list as one word per item."));
+      }
+    }
+  }
+
+  /** A text of the playbook itself, or one of a few that its type names. */
+  private static boolean isKnown(Expression value, Place at) {
+    var constant = (Expression) at.term(value).value().node();
+    if (constant instanceof Expression.Conditional choice) {
+      return isKnown(choice.then(), at) && isKnown(choice.otherwise(), at);
+    }
+    return FixedConditions.isLiteral(constant) || constant instanceof Expression.NameUse use && isOneOf(use, at);
+  }
+
+  private static boolean isOneOf(Expression.NameUse use, Place at) {
+    return at.declaration().flatMap(declaration -> at.module().function(declaration.name().text())).stream()
+        .flatMap(function -> function.signature().parameters().stream())
+        .anyMatch(parameter -> parameter.name().equals(use.name())
+            && (parameter.type() instanceof Type.Literals || parameter.type() == Type.Simple.INT))
+        || at.program().map(program -> program.declaredParameters().get(use.name()))
+            .filter(parameter -> parameter.type() instanceof Type.Literals || parameter.type() == Type.Simple.INT)
+            .isPresent();
+  }
+
+  /** A value whose quotes the first shell removes before a second one parses it. */
+  private static void secondShell(CommandText text, Place at) {
+    for (var hole : text.parsedAgain()) {
+      if (!hole.raw() && !isKnown(hole.expression(), at)) {
+        at.report(Diagnostic
+            .warning(Code.SECOND_SHELL, "A second shell runs this value as code", hole.span(),
+                "its quotes are gone by then")
+            .help("Pass the value as an argument, as in `sh -c 'ls \"$1\"' sh ${path}`, or put the script into a"
+                + " here-document, where upg quotes values for the second shell."));
+      }
+    }
+  }
+}
