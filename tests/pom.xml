@@ -209,6 +209,31 @@
       </build>
     </profile>
     <profile>
+      <!-- Resumes of long journals, and large outputs. -->
+      <id>benchmark-resume</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>resume</id>
+                <phase>test-compile</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments><argument>-classpath</argument><classpath/><argument>dev.upg.tests.benchmark.ResumeCost</argument>
+                    <argument>${maven.multiModuleProjectDirectory}</argument></arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- The cost of one command, of large archives, of large runs and of many connections. -->
       <id>benchmark-scale</id>
       <properties>

@@ -1,5 +1,6 @@
 package dev.upg.cli;
 
+import dev.upg.cli.RunOptions.Format;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.Continuation;
@@ -126,7 +127,13 @@ abstract class ContinueCommand implements Callable<Integer> {
     if (!inventories.isEmpty() && !store.isShared()) {
       return environment.refuse("A run in this directory remembers its inventory; remove `-i`");
     }
-    var continuation = find(new EarlierRuns(store), run, acceptChanges).deciding(edited(), givenUp);
+    var runs = new EarlierRuns(store, found -> {
+      if (policy.policy(environment).format() != Format.json) {
+        environment.err().println("Reading run " + found.name() + "…");
+        environment.err().flush();
+      }
+    });
+    var continuation = find(runs, run, acceptChanges).deciding(edited(), givenUp);
     var unknown = GiveUpOption.refusal(givenUp.keySet(), continuation.nodes(), "run " + continuation.folder().name());
     return unknown.isPresent() ? environment.refuse(unknown.get()) : execute(store, continuation, given);
   }

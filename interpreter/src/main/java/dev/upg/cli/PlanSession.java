@@ -18,11 +18,12 @@ import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.json.DiagnosticJson;
 import dev.upg.run.json.JsonOutput;
+import dev.upg.run.plan.Plan;
 import dev.upg.run.plan.PlanItem;
 import dev.upg.run.plan.PlanItem.Block;
 import dev.upg.run.plan.Planning;
 import dev.upg.run.session.EarlierNotes;
-import dev.upg.run.session.EarlierRuns;
+import dev.upg.run.session.Estimate;
 import dev.upg.run.session.PlanFile;
 import dev.upg.run.session.SudoCheck;
 import dev.upg.run.worstcase.WorstCase;
@@ -31,7 +32,6 @@ import dev.upg.show.view.PlanText;
 import dev.upg.show.view.ProbeProgress;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -123,10 +123,13 @@ final class PlanSession {
         PlanFile.of(StoredOptions.facts(options, bound, target), bound, foreseen.plan())
             .write(environment.resolve(out.get()));
       }
+      var estimate = foreseen.failure().isPresent() || target.practice().isPresent()
+          ? Optional.<EstimateText>empty()
+          : Optional.of(estimate(bound, target, foreseen.plan()));
       if (options.policy().format() == Format.json) {
-        printJson(bound, foreseen, findings);
+        printJson(bound, foreseen, findings, estimate.flatMap(EstimateText::json));
       } else {
-        printText(bound, target, foreseen);
+        printText(bound, target, foreseen, estimate.map(EstimateText::lines).orElse(List.of()));
       }
       return foreseen.failure().isPresent() ? Exit.PROBLEMS : Exit.FINE;
     } catch (IOException e) {
@@ -136,7 +139,7 @@ final class PlanSession {
     }
   }
 
-  private void printText(Bound bound, RunTarget target, Planning.Result foreseen) {
+  private void printText(Bound bound, RunTarget target, Planning.Result foreseen, List<String> estimate) {
     var screen = environment.outScreen(options.policy().colour());
     var text = environment.out();
     text.println(bound.program().title());
@@ -146,6 +149,7 @@ final class PlanSession {
     text.println();
     foreseen.failure().ifPresent(failure -> text.println(new Renderer(environment.isColoured(options.policy().colour(),
         environment.outIsTerminal())).render(failure)));
+    estimate.forEach(text::println);
     summary(bound, foreseen).forEach(text::println);
     out.filter(file -> foreseen.failure().isEmpty()).ifPresent(file -> text.println("Saved to " + file
         + ". To run exactly this plan: `upg run " + file + "`"));
@@ -165,10 +169,11 @@ final class PlanSession {
             block -> block.facts().get("at once") + " (" + block.title() + ")")
         .distinct().toList();
     lines.add("batch size   " + (loops.isEmpty() ? "no loop over nodes" : String.join("; ", loops)));
-    lines.add("last run     " + lastTime(bound));
-    var longest = WorstCase.of(bound, parts.natives()).whole();
-    lines.add("worst case   " + TimeText.of(longest.fixed()) + " if everything runs to its timeout"
-        + (longest.terms().isEmpty() ? "" : ", plus loops whose length is only known at run time"));
+    if (options.policy().verbosity() > 0) {
+      var longest = WorstCase.of(bound, parts.natives()).whole();
+      lines.add("worst case   " + TimeText.of(longest.fixed()) + " if everything runs to its timeout"
+          + (longest.terms().isEmpty() ? "" : ", plus loops whose length is only known at run time"));
+    }
     if (plan.all().anyMatch(item -> item.since().isPresent())) {
       lines.add("≈            current state; may change during the run");
     }
@@ -176,27 +181,31 @@ final class PlanSession {
     return lines;
   }
 
-  /** What the same playbook took when it last succeeded. A plan doesn't depend on the store, so its failure is only reported. */
-  private String lastTime(Bound bound) {
+  /** A plan doesn't depend on the store, so its failure is only reported. */
+  private EstimateText estimate(Bound bound, RunTarget target, Plan plan) {
+    var keeper = bound.program().isReadOnly() ? new FolderStore(environment.directory()) : store;
+    var facts = keeper.isShared()
+        ? StoredOptions.portableFacts(options, bound, target, environment)
+        : StoredOptions.facts(options, bound, target);
     try {
-      return new EarlierRuns(store).lastSuccess(bound.program().title())
-          .map(record -> TimeText.of(Duration.between(record.opened().at(), record.last())) + ", run "
-              + record.folder().name()
-              + record.cluster().filter(any -> store.isShared()).map(name -> " on cluster " + name).orElse(""))
-          .orElse("no successful run of this playbook " + store.cluster().map(name -> "on cluster " + name)
-              .orElse(store.isShared() ? "in the store" : "in this directory"));
+      return EstimateText.of(Estimate.of(plan, bound, facts, keeper), keeper);
     } catch (IOException e) {
-      return "unknown: " + FileErrors.reason(e);
+      return EstimateText.none("unknown: " + FileErrors.reason(e));
     }
   }
 
-  private void printJson(Bound bound, Planning.Result foreseen, JsonNode findings) throws IOException {
+  private void printJson(Bound bound, Planning.Result foreseen, JsonNode findings, Optional<JsonNode> estimate)
+      throws IOException {
     var json = JsonOutput.generator(environment.out());
     json.writeStartObject();
     json.writeNumberField("version", JsonOutput.VERSION);
     json.writeStringField("title", bound.program().title());
     json.writeNumberField("changes", foreseen.plan().all().filter(PlanItem.Change.class::isInstance).count());
     json.writeStringField("atMost", WorstCase.of(bound, parts.natives()).whole().toString());
+    if (estimate.isPresent()) {
+      json.writeFieldName("estimate");
+      JsonOutput.write(json, estimate.get());
+    }
     json.writeFieldName("items");
     PlanJson.write(json, foreseen.plan().items());
     for (var list : findings.properties()) {

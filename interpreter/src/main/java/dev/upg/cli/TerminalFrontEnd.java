@@ -53,6 +53,11 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
   }
 
   @Override
+  public void progress(String text) {
+    display.progress(text);
+  }
+
+  @Override
   public void error(String text) {
     environment.refuse(text);
   }

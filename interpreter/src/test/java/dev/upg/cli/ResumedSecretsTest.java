@@ -95,6 +95,46 @@ final class ResumedSecretsTest extends CommandsInFolder {
     assertEquals(Exit.FINE, session.run("resume").code());
   }
 
+  @Test
+  void aResumeSaysWhatItPrepares() throws IOException {
+    fail(TOKEN, "token: open-sesame\n");
+    assertEquals("Reading run " + latest().name() + "…\nConnecting to the nodes…\n",
+        new Session(folder).withProgress().run("resume").err());
+    assertEquals("", new Session(folder).withProgress().run("resume", "--format", "json").err());
+  }
+
+  @Test
+  void aReadOnlyRunNeedsNoKey() throws IOException {
+    write("hosts.ini", "[web]\nweb-1 ansible_connection=local\n");
+    write("a.upg", """
+        playbook "Status"
+        param token: secret
+        inventory { group web { nodes 1.. } }
+        say (probe web[0] stdin token "cat").stdout
+        """);
+    assertEnds(new Session(folder).withoutKey().run("run", "a.upg", "-i", "hosts.ini", "--set", "token=open-sesame"),
+        Exit.FINE, "<hidden>");
+  }
+
+  @Test
+  void onlyAChangeOrAnAnswerThatHoldsASecretUsesTheKey() throws IOException {
+    write("hosts.ini", "[web]\nweb-1 ansible_connection=local\n");
+    write("a.upg", """
+        playbook "Log in"
+        param token: secret
+        inventory { group web { nodes 1.. } }
+        say (probe web[0] stdin token "wc -c").stdout
+        remote web[0] "true"
+        say (probe web[0] stdin token "cat").stdout
+        remote web[0] stdin token "wc -c"
+        """);
+    assertEnds(run("run", "a.upg", "-i", "hosts.ini", "--set", "token=open-sesame"), Exit.FINE);
+    var effects = latest().contents().entries().stream()
+        .filter(entry -> entry instanceof Entry.Look || entry instanceof Entry.Intent).toList();
+    assertEquals(List.of(false, false, true, true), effects.stream().map(RunKey::isUsedBy).toList());
+    assertFalse(((Entry.Look) effects.getFirst()).request().orElseThrow().contains("."));
+  }
+
   /** As upg wrote them before it looked at secrets. */
   @Test
   void aJournalThatKeptNothingOfThemTakesAny() throws IOException {

@@ -20,6 +20,7 @@ public final class Session {
   private Supplier<Parts> parts = QuickHashes::new;
   private byte[] input = {};
   private boolean isTerminal;
+  private boolean keepsProgress;
   private Optional<Iterator<String>> answers = Optional.empty();
 
   public Session(Path folder) {
@@ -65,6 +66,12 @@ public final class Session {
     return with("TERM", "xterm").with("NO_COLOR", "1");
   }
 
+  /** The result has the lines with which every resume starts, too. */
+  Session withProgress() {
+    keepsProgress = true;
+    return this;
+  }
+
   /** What comes on stdin. */
   Session reading(String text) {
     return reading(text.getBytes(StandardCharsets.UTF_8));
@@ -86,6 +93,17 @@ public final class Session {
     return this;
   }
 
+  /** Deriving a key fails. */
+  Session withoutKey() {
+    parts = () -> new StandardParts() {
+      @Override
+      public Optional<Integer> hashRounds() {
+        return Optional.of(0);
+      }
+    };
+    return this;
+  }
+
   /** Shares the clock of a practice cluster that the test started. */
   public Session on(Clock shared) {
     parts = () -> new QuickHashes() {
@@ -101,7 +119,10 @@ public final class Session {
     var out = new StringWriter();
     var err = new StringWriter();
     int code = Main.execute(environment(new PrintWriter(out), new PrintWriter(err)), parts, arguments);
-    return new Result(code, out.toString(), err.toString());
+    return new Result(code, out.toString(),
+        keepsProgress
+            ? err.toString()
+            : err.toString().replaceAll("(?m)^(Reading run \\S+|Connecting to the nodes)…\n", ""));
   }
 
   Environment environment(PrintWriter out, PrintWriter err) {

@@ -143,18 +143,18 @@ final class StoredRunsTest {
   }
 
   @Test
-  void aPlanShowsTheLastSuccessInTheStore() throws IOException {
+  void aPlanEstimatesFromTheSuccessesOfItsCluster() throws IOException {
     var plan = "plan a.upg -i hosts.ini";
     var second = cluster.checkout("second");
     cluster.touch("go");
-    assertSays("no successful run of this playbook in the store", upg(0, second, plan));
+    assertSays("no successful run of this playbook on these nodes in the store", upg(0, second, plan));
     var run = runName(upg(0, cluster.checkout("first"), RUN + " --cluster a"));
     failHalfway(RUN + " --cluster a");
-    assertSays(", run " + run + " on cluster a\n", upg(0, second, plan));
-    assertSays(", run " + run, upg(0, second, plan + " --cluster a"));
+    assertSays("in the store, without `--cluster`", upg(0, second, plan));
+    assertSays("from run " + run, upg(0, second, plan + " --cluster a"));
     assertSays("no successful run of this playbook on cluster b", upg(0, second, plan + " --cluster b"));
     assertSays("in this directory", upg(0, second, plan + " --store local"));
-    assertSays("last run     unknown: Can't connect", upg(0, second, plan + " --store " + database.url() + "x"));
+    assertSays("estimate     unknown: Can't connect", upg(0, second, plan + " --store " + database.url() + "x"));
   }
 
   @Test

@@ -79,7 +79,12 @@ public sealed interface Value {
 
   record Items(List<Value> values) implements Value {
     public Items {
-      values = List.copyOf(values);
+      values = values instanceof TextLines ? values : List.copyOf(values);
+    }
+
+    /** Those of {@link String#lines}. */
+    public static Items ofLines(String text) {
+      return new Items(new TextLines(text));
     }
 
     public static Items ofTexts(List<String> texts) {

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param truncated true when either stream was longer than what is kept, or the machine couldn't keep or send all of it
  */
 public record CommandResult(int code, String stdout, String stderr, boolean truncated, Duration took) {
-  /** How much of each stream is kept in memory, and by a journal, whose reader takes texts of 20 million characters. */
+  /** How much of each stream is kept in memory. */
   public static final int KEPT_CHARACTERS = 8 * 1024 * 1024;
 
   public boolean succeeded() {

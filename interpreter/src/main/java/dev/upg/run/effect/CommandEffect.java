@@ -15,6 +15,7 @@ import dev.upg.machines.host.OutputListener;
 import dev.upg.machines.host.Upload;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Answer;
+import dev.upg.run.state.Results;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,18 +24,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** A shell command on a node. One that changes the node runs there as a job, which outlives the connection. */
 public final class CommandEffect extends Effect<Failure> {
-  /** Not a field of the language: asking for output that wasn't kept whole is a failure. It has the name of the node. */
-  public static final String TRUNCATED = "(truncated)";
-
-  /** Not a field of the language either: of a change that is only planned, what it answers can't be counted. */
+  /** Not a field of the language: of a change that is only planned, what it answers can't be counted. */
   public static final String KNOWN_AFTER = "(known after)";
 
   private final RemoteRequest request;
   private final String uploaded;
+  private final BooleanSupplier isOutputRead;
 
   public CommandEffect(RemoteRequest request) {
     this(request, "");
@@ -42,7 +42,12 @@ public final class CommandEffect extends Effect<Failure> {
 
   /** @param uploaded the SHA-256 of the request's upload */
   public CommandEffect(RemoteRequest request, String uploaded) {
+    this(request, uploaded, () -> true);
+  }
+
+  public CommandEffect(RemoteRequest request, String uploaded, BooleanSupplier isOutputRead) {
     super(Failure.class);
+    this.isOutputRead = isOutputRead;
     this.request = request;
     this.uploaded = uploaded;
   }
@@ -101,15 +106,16 @@ public final class CommandEffect extends Effect<Failure> {
 
   @Override
   public Optional<Value> value(Answer answer, Span at) {
-    var shown = answer instanceof Answer.Masked masked ? masked.shown() : answer;
-    if (!(shown instanceof Answer.OfCommand result)) {
-      return Optional.empty();
-    }
-    var fields = fields(result);
-    if (answer instanceof Answer.Masked) {
-      fields.keySet().retainAll(Set.of("code"));
-    }
-    return Optional.of(new Value.Fields("command_result", fields));
+    return answer.exitStatus().map(code -> new Value.Fields("command_result", switch (Results.usable(answer)) {
+      case Answer.OfCommand result -> fields(result);
+      case Answer.OnlyCode result -> IncompleteOutput.fields(result, node().name());
+      default -> Map.of("code", new Value.Int(code));
+    }));
+  }
+
+  @Override
+  Answer toRecord(Answer answer) {
+    return Results.isLarge(answer) && !isOutputRead.getAsBoolean() ? Results.unread(answer) : answer;
   }
 
   private Map<String, Value> fields(Answer.OfCommand result) {
@@ -117,10 +123,7 @@ public final class CommandEffect extends Effect<Failure> {
     fields.put("stdout", Value.text(result.stdout()));
     fields.put("stderr", Value.text(result.stderr()));
     fields.put("code", new Value.Int(result.code()));
-    fields.put("lines", Value.Items.ofTexts(result.stdout().lines().toList()));
-    if (result.truncated()) {
-      fields.put(TRUNCATED, Value.text(request.node().name()));
-    }
+    fields.put("lines", Value.Items.ofLines(result.stdout()));
     return fields;
   }
 
@@ -139,7 +142,7 @@ public final class CommandEffect extends Effect<Failure> {
             .ifPresent(attempt -> attempt.failed(failure.getMessage() + ": exit status " + result.code()));
         throw failure;
       }
-      return new Answer.OfCommand(result.code(), result.stdout(), result.stderr(), result.truncated());
+      return Results.answer(result);
     } catch (HostFailure e) {
       jobs.reached(machine, !e.isNoAnswer());
       var failure = CommandErrors.noExitCode(request, e, tail, dispatch.site(), dispatch.at());

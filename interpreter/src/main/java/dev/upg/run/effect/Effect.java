@@ -59,6 +59,11 @@ public abstract sealed class Effect<X extends Exception> permits CommandEffect, 
   /** The value of its answer; empty when the journal has an answer of another kind of effect in its place. */
   public abstract Optional<Value> value(Answer answer, Span at);
 
+  /** As much of its answer as a resume can need. */
+  Answer toRecord(Answer answer) {
+    return answer;
+  }
+
   /** Sends it and waits for the answer. Of a change that fails, the attempt is told how far it got. */
   abstract Answer send(Dispatch dispatch) throws X, InterruptedException;
 

@@ -65,7 +65,7 @@ public final class LiveEffects implements Effects {
       throw oldValueUnknown(effect, at);
     }
     var answer = ask(effect, site, at);
-    ledger.results().probed(key, request, position.purpose(), answer);
+    ledger.results().probed(key, request, position.purpose(), effect.toRecord(answer));
     return effect.value(answer, at).orElseThrow();
   }
 
@@ -97,7 +97,7 @@ public final class LiveEffects implements Effects {
     });
     try {
       var answer = send(effect, Optional.of(attempt), site, at);
-      attempt.succeeded(answer);
+      attempt.succeeded(effect.toRecord(answer));
       return effect.value(answer, at).orElseThrow();
     } catch (Failure failure) {
       throw ledger.history().keepsValues(key)

@@ -28,11 +28,15 @@ final class Commands {
   static Value run(Expression.RemoteCommand command, Frame frame) {
     var effects = frame.context().effects();
     if (!command.changes()) {
-      return effects.look(new CommandEffect(request(command, frame)), frame, command.span());
+      return effects.look(effect(command, frame), frame, command.span());
     }
     // A change is only as certain as the values in its command, so both are traced together.
-    return frame.context().interpreter().traced(() -> effects.change(new CommandEffect(request(command, frame)), frame,
+    return frame.context().interpreter().traced(() -> effects.change(effect(command, frame), frame,
         command.span(), command.onResume().orElse(OnResume.ASK))).value();
+  }
+
+  private static CommandEffect effect(Expression.RemoteCommand command, Frame frame) {
+    return new CommandEffect(request(command, frame), "", () -> !OutputUse.isUnread(command, frame.module().unit()));
   }
 
   private static RemoteRequest request(Expression.RemoteCommand command, Frame frame) {

@@ -114,9 +114,7 @@ public final class Evaluator {
         if (fields.get(CommandEffect.KNOWN_AFTER) instanceof Value.Str(var change) && name.equals("lines")) {
           throw new NotKnown(change);
         }
-        if (fields.get(CommandEffect.TRUNCATED) instanceof Value.Str(var node) && !name.equals("code")) {
-          throw IncompleteOutput.used(fields, node, member.name().span());
-        }
+        IncompleteOutput.require(fields, name, member.name().span());
         if (!fields.containsKey(name)) {
           throw IncompleteOutput.masked(member.name().span());
         }

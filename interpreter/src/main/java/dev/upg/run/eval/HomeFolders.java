@@ -75,7 +75,7 @@ final class HomeFolders {
   private static String ask(String home, Value.NodeRef node, Frame frame, Span at) {
     var probe = new CommandEffect(RemoteRequest.of(node, "printf '%s\\n' " + home, LIMIT));
     var result = (Value.Fields) frame.context().effects().look(probe, frame.unrecorded(), at);
-    var folder = result.values().get("stdout").show().strip();
+    var folder = result.values().getOrDefault("stdout", Value.text("")).show().strip();
     if (!folder.startsWith("/")) {
       throw Failure.of(Code.BAD_VALUE, "Can't expand `" + home + "` on `" + node.name() + "`", at,
           "the user doesn't exist or has no home directory");

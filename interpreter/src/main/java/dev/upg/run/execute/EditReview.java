@@ -17,15 +17,19 @@ import dev.upg.run.journal.Reason;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Request;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Before a resume with other sources or inputs: finds the completed changes that are different now, and has the operator decide. */
 final class EditReview {
@@ -49,7 +53,7 @@ final class EditReview {
   void run() {
     var completed = history.completed().filter(change -> history.isEarlier(change.key()) && !change.key().isOfScope())
         .toList();
-    var different = new ArrayList<>(completed.stream()
+    var different = new LinkedHashSet<>(completed.stream()
         .filter(
             change -> change.key().isRemoved() || (requests.containsKey(change.key()) && !isAt(change, change.key())))
         .toList());
@@ -58,18 +62,19 @@ final class EditReview {
     different.forEach(change -> Optional.ofNullable(requests.get(change.key())).filter(request -> request.isOn(change))
         .ifPresent(request -> edits.put(change, request)));
     var replaced = new HashSet<Entry.Intent>();
+    var firstRequests = new HashMap<Place, Request>();
+    requests.forEach((key, request) -> Stream.concat(Stream.of(Place.ROOT), key.items().stream())
+        .filter(any -> !key.isOfScope()).forEach(item -> firstRequests.putIfAbsent(item, request)));
+    var changedSince = history.completed().map(Entry.Intent::key)
+        .filter(key -> !key.isOfScope() && !history.isEarlier(key)).map(this::work).collect(Collectors.toSet());
     completed.stream()
         .collect(Collectors.groupingBy(change -> work(change.key()), LinkedHashMap::new, Collectors.toList()))
         .forEach((item, changes) -> {
-          var first = requests.entrySet().stream()
-              .filter(request -> request.getKey().isUnder(item) && !request.getKey().isOfScope()).findFirst();
-          if (history.isDone(item) && first.isPresent() && different.containsAll(changes)
-              && history.completed()
-                  .noneMatch(change -> work(change.key()).equals(item) && !change.key().isOfScope()
-                      && !history.isEarlier(change.key()))
+          var first = firstRequests.get(item);
+          if (history.isDone(item) && first != null && different.containsAll(changes) && !changedSince.contains(item)
               && changes.stream()
                   .noneMatch(change -> edits.containsKey(change) && edits.get(change).what().equals(change.what()))) {
-            changes.forEach(change -> edits.putIfAbsent(change, first.get().getValue()));
+            changes.forEach(change -> edits.putIfAbsent(change, first));
             replaced.addAll(changes);
           }
         });
@@ -86,11 +91,14 @@ final class EditReview {
   }
 
   /** Equal requests match wherever they stand. One whose statement was removed is found when the run reaches it. */
-  private void findMoved(List<Entry.Intent> different) {
+  private void findMoved(Set<Entry.Intent> different) {
+    var alike = different.stream().collect(Collectors.groupingBy(Request::likeness));
     var moves = new LinkedHashMap<Place, Entry.Intent>();
     for (var key : requests.keySet()) {
       if (history.answer(key).isEmpty() || history.intent(key).filter(own -> isAt(own, key)).isEmpty()) {
-        var same = different.stream().filter(change -> isAt(change, key)).findFirst();
+        var same = Stream.ofNullable(requests.get(key)).flatMap(Request::likenesses)
+            .flatMap(likeness -> alike.getOrDefault(likeness, List.of()).stream())
+            .filter(change -> different.contains(change) && isAt(change, key)).findFirst();
         same.ifPresent(different::remove);
         same.filter(change -> !change.key().isRemoved() && !history.isFinished(key))
             .ifPresent(change -> moves.put(key, change));

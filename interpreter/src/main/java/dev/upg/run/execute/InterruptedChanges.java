@@ -16,11 +16,11 @@ import dev.upg.run.effect.Stopped;
 import dev.upg.run.effect.Stopping;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
-import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
 import dev.upg.run.state.Ledger;
+import dev.upg.run.state.Results;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -159,8 +159,7 @@ final class InterruptedChanges {
 
   private void finished(Entry.Intent intent, CommandResult result) {
     if (intent.accept().contains(Integer.toString(result.code()))) {
-      var answer = ledger.results().stored(
-          new Answer.OfCommand(result.code(), result.stdout(), result.stderr(), result.truncated()));
+      var answer = ledger.results().stored(Results.answer(result));
       ledger.settle(now -> new Entry.Result(now, intent.key(), answer));
     } else {
       failed(intent, "exit status " + result.code());

@@ -13,6 +13,7 @@ import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
+import dev.upg.run.state.Request;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -70,7 +71,8 @@ final class LoopOrder {
       ledger.verdicts().takeProbes(item.place());
       var key = LoopItems.keys(loop, List.of(item.value()), own).getFirst();
       if (key.equals(Value.bool(false))
-          || Collections.disjoint(ledger.verdicts().takeProbes(item.place()), refused.get().probes())) {
+          || Collections.disjoint(ledger.verdicts().takeProbes(item.place()),
+              refused.get().probes().stream().map(Request::digestOf).toList())) {
         return false;
       }
     } catch (Failure failure) {

@@ -145,6 +145,10 @@ final class Loops {
   }
 
   private List<Value> downItems(Work work) {
+    // This is asked before each item of a list that may be long.
+    if (!work.loop().hasSlots() && !nodeFailures.isAnyDown() && ledger.history().givenUp().isEmpty()) {
+      return List.of();
+    }
     var all = values(work.all());
     var down = down(all);
     return all.stream().filter(item -> down.contains(item.show())
@@ -196,20 +200,18 @@ final class Loops {
    */
   private Optional<Value> run(Work whole, List<Item> items, List<Item> begun, int first) {
     var work = whole.of(Math.max(whole.total(), first + items.size()));
-    var all = values(work.all());
     var batches = new Batches(work.loop(), values(items), values(begun)::contains, work.total() + past(work),
         work.frame());
     var waiting = new ArrayList<>(items);
     while (!batches.isEmpty()) {
       int index = first + items.size() - waiting.size();
-      var down = down(all);
       var batch = new ArrayList<Item>();
       for (var value : batches.next(downItems(work))) {
         batch.add(waiting.remove(IntStream.range(0, waiting.size()).filter(at -> waiting.get(at).value().equals(value))
             .findFirst().orElseThrow()));
       }
       if (batch.isEmpty()) {
-        throw noRoom(work.loop(), down);
+        throw noRoom(work.loop(), down(values(work.all())));
       }
       approach(batches.waiting(batch.size()));
       var returned = turns.run(work, batch, index);

@@ -62,6 +62,10 @@ final class NodeFailures {
         .toList();
   }
 
+  synchronized boolean isAnyDown() {
+    return !down.isEmpty();
+  }
+
   /** What failed before a loop that stops after so many failures, when that is too much for it to begin. */
   synchronized List<NodeFailure> usedUp(long limit) {
     return names(counted).count() >= limit ? List.copyOf(counted) : List.of();

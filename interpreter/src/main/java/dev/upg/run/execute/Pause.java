@@ -6,6 +6,8 @@ import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.state.Ledger;
 import java.time.Duration;
 
 /** A person's wish that no node is begun for a while. Thread-safe. */
@@ -15,6 +17,7 @@ final class Pause {
 
   private final Clock clock;
   private final Reporter reporter;
+  private final Ledger ledger;
   private final Stopping stopping;
   private final HarmfulScopes harmful;
   private volatile boolean isWanted;
@@ -23,6 +26,7 @@ final class Pause {
     this.harmful = harmful;
     this.clock = run.clock();
     this.reporter = run.reporter();
+    this.ledger = run.ledger();
     this.stopping = run.stopping();
   }
 
@@ -45,6 +49,7 @@ final class Pause {
     while (isWanted) {
       stopping.sleep(SLICE, frame);
     }
+    ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.WENT_ON, node));
     reporter.report(now -> new RunEvent.WentOn(now, node, Duration.between(start, now)));
   }
 }

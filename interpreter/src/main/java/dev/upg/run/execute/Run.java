@@ -146,7 +146,7 @@ public final class Run implements Stoppable {
     try {
       var frame = Globals.firstFrame(context);
       window.begin(program.title());
-      ledger.results().unlock(key());
+      ledger.results().unlock(ledger.results().key().or(this::key));
       ledger.state().accepted().forEach(finding -> reporter.report(now -> finding));
       recording.instructions().givenUp().forEach((node, reason) -> ledger.giveUp(node, questions.operator(), reason,
           Optional.ofNullable(recording.history().givenUp().get(node)).map(Entry.GivenUp::notRestored)
@@ -240,10 +240,17 @@ public final class Run implements Stoppable {
         && question.bare().notes().stream().noneMatch(note -> note.name().equals("also"));
   }
 
+  /** For a key of the playbook's secrets whose derivation has begun. */
+  public void unlock(RunKey key) {
+    ledger.results().unlock(Optional.of(key));
+  }
+
+  /** A read-only run that nobody will resume saves no secret, so it needs none. */
   private Optional<RunKey> key() {
     return Stream.of(program.bound().secrets(), otherSecrets, program.bound().sudo().known())
-        .filter(secrets -> !secrets.isEmpty()).findFirst()
-        .map(secrets -> new RunKey(secrets, ledger.now().flatMap(all -> all.all(Entry.Opened.class).findFirst())));
+        .filter(
+            secrets -> !secrets.isEmpty() && !(recording.name().isEmpty() && program.bound().program().isReadOnly()))
+        .findFirst().map(secrets -> new RunKey(secrets, ledger.state().opened()));
   }
 
   private void requireComplete() {

@@ -4,9 +4,7 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One intent in the journal, as later entries have left it. */
@@ -33,8 +31,6 @@ final class ChangeAttempt {
   /** The check that has held since its result. */
   @Nullable
   Place confirmedBy;
-  /** The same, also if they have failed since. */
-  final Set<Place> everConfirmedBy = new HashSet<>();
   /** A check failed while it was unconfirmed. The checks of a scope's own setting then don't confirm it. */
   boolean isDoubted;
   /** No check has held since it began, whatever its result. */

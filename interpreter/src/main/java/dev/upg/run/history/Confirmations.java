@@ -2,15 +2,30 @@ package dev.upg.run.history;
 
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Follows which changes a check has confirmed. The others are in doubt as soon as one fails. */
 final class Confirmations {
   private final PlaceTree tree;
-  /** The attempts about which a check has something to say. */
-  private final Set<ChangeAttempt> waiting = new LinkedHashSet<>();
+  /** The attempts about which a check has something to say. Each is on several lists, so that a check needn't look at all. */
+  private final Map<Key, Set<ChangeAttempt>> waiting = new HashMap<>();
+  /** By check, what it has confirmed, also if it has failed since. */
+  private final Map<Place, List<ChangeAttempt>> everConfirmed = new HashMap<>();
+
+  private sealed interface Key {}
+
+  /** At any depth of an item, or of the root. */
+  private record Under(Place branch) implements Key {}
+
+  /** In an item or the root, outside of its loops. */
+  private record In(Place branch) implements Key {}
+
+  private record OfNode(String node) implements Key {}
 
   Confirmations(PlaceTree tree) {
     this.tree = tree;
@@ -18,31 +33,45 @@ final class Confirmations {
 
   /** An attempt has begun or completed. */
   void await(ChangeAttempt attempt) {
-    waiting.add(attempt);
+    keys(attempt).forEach(key -> waiting.computeIfAbsent(key, absent -> new HashSet<>()).add(attempt));
+  }
+
+  private static List<Key> keys(ChangeAttempt attempt) {
+    var keys = new ArrayList<Key>(List.of(new In(attempt.branch), new OfNode(attempt.node), new Under(Place.ROOT)));
+    attempt.key.items().forEach(item -> keys.add(new Under(item)));
+    return keys;
   }
 
   void held(Place gate) {
-    var branch = gate.branch();
+    var concerned = new HashSet<>(waiting(new Under(gate.branch())));
+    concerned.addAll(waiting(new In(Place.ROOT)));
+    gate.items().forEach(item -> concerned.addAll(waiting(new In(item))));
+    // In the work on a node, a check also speaks for what an earlier loop did there.
     var node = tree.node(gate);
-    waiting.removeIf(attempt -> {
-      // In the work on a node, a check also speaks for what an earlier loop did there.
-      boolean isConcerned = (attempt.key.isUnder(branch) || gate.isUnder(attempt.branch)
-          || (!node.isEmpty() && node.equals(attempt.node))) && !gate.isBefore(attempt.key)
-          && (!attempt.isDoubted || isBeside(gate, attempt.key));
-      if (isConcerned && attempt.isCompleted() && attempt.confirmedBy == null) {
+    if (!node.isEmpty()) {
+      concerned.addAll(waiting(new OfNode(node)));
+    }
+    concerned.removeIf(attempt -> gate.isBefore(attempt.key) || (attempt.isDoubted && !isBeside(gate, attempt.key)));
+    for (var attempt : concerned) {
+      if (attempt.isCompleted() && attempt.confirmedBy == null) {
         attempt.confirmedBy = gate;
-        attempt.everConfirmedBy.add(gate);
+        everConfirmed.computeIfAbsent(gate, absent -> new ArrayList<>()).add(attempt);
       }
-      attempt.isUnchecked &= !isConcerned;
-      return isConcerned;
-    });
+      attempt.isUnchecked = false;
+      keys(attempt).forEach(
+          key -> waiting.computeIfPresent(key, (same, list) -> list.remove(attempt) && list.isEmpty() ? null : list));
+    }
   }
 
-  void failed(Place gate, List<ChangeAttempt> all) {
-    all.stream().filter(attempt -> attempt.everConfirmedBy.contains(gate)).forEach(attempt -> {
+  private Set<ChangeAttempt> waiting(Key key) {
+    return waiting.getOrDefault(key, Set.of());
+  }
+
+  void failed(Place gate) {
+    for (var attempt : everConfirmed.getOrDefault(gate, List.of())) {
       attempt.isUnchecked = true;
-      waiting.add(attempt);
-    });
+      await(attempt);
+    }
     doubt(gate);
   }
 
@@ -57,14 +86,13 @@ final class Confirmations {
     tree.under(block).stream().flatMap(state -> state.attempts.stream())
         .filter(attempt -> gate.equals(attempt.confirmedBy)).forEach(attempt -> {
           attempt.confirmedBy = null;
-          waiting.add(attempt);
+          await(attempt);
         });
   }
 
   private void doubt(Place gate) {
-    var work = tree.work(gate);
-    waiting.forEach(attempt -> attempt.isDoubted |= attempt.isCompleted() && attempt.confirmedBy == null
-        && attempt.key.isUnder(work) && canBeDoubted(attempt.key, gate));
+    waiting(new Under(tree.work(gate))).forEach(attempt -> attempt.isDoubted |= attempt.isCompleted()
+        && attempt.confirmedBy == null && canBeDoubted(attempt.key, gate));
   }
 
   /** A scope's own changes are never in doubt outside of it, because it is entered again. */

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -42,6 +43,7 @@ final class Fold {
   final Map<Place, Entry.Edited> edited = new LinkedHashMap<>();
   final Map<String, String> files = new LinkedHashMap<>();
   final Map<String, Machine> machines = new HashMap<>();
+  Optional<Entry.Opened> opened = Optional.empty();
   boolean isRevised;
   /** The index of the last entry. */
   int index = PlaceState.NEVER;
@@ -50,7 +52,10 @@ final class Fold {
   void apply(Entry entry) {
     index++;
     switch (entry) {
-      case Entry.Opened run -> remaining.opened(run);
+      case Entry.Opened run -> {
+        opened = Optional.of(run);
+        remaining.opened(run);
+      }
       case Entry.Intent intent -> began(intent);
       case Entry.Result result -> completed(result);
       case Entry.Failed failed -> tree.at(failed.key()).lastAttempt()
@@ -273,7 +278,7 @@ final class Fold {
         });
       }
       case FAILED -> {
-        confirmations.failed(place, attempts);
+        confirmations.failed(place);
         items.forEach(
             item -> item.refusal = new PlaceState.Check(gate, item.refusal == null ? index : item.refusal.index()));
       }

@@ -29,6 +29,8 @@ public final class History {
   private final PlaceTree tree = fold.tree;
   private final Map<Place, History> replaced = new LinkedHashMap<>();
   private final Set<Place> forgotten = new HashSet<>();
+  /** The probes and changes whose statements an edit has removed. */
+  private final List<Place> removed;
 
   /**
    * The work in an item ended at a failed check, and an earlier check had held since its last change. The node was left in good order.
@@ -43,6 +45,8 @@ public final class History {
     this.probesAgain = probesAgain;
     entries.forEach(fold::apply);
     tree.all().forEach(fold.reopening::stopLeaving);
+    this.removed = tree.all().stream().filter(state -> isRevised() && state.place.isRemoved()).map(state -> state.place)
+        .toList();
     new KeptProbes(tree, probesAgain).forgetOthers();
   }
 
@@ -126,9 +130,9 @@ public final class History {
     return tree.find(key).map(state -> state.probe).map(probe -> probe.look);
   }
 
-  /** The answered probes with this fingerprint, in the order of the run. */
-  public synchronized List<Entry.Look> probes(Predicate<String> request) {
-    return tree.all().stream().filter(state -> state.answer != null).flatMap(state -> Stream.ofNullable(state.probe))
+  /** The answered probes with this fingerprint, in the order of the run: all of them, or those that an edit has removed. */
+  public synchronized List<Entry.Look> probes(boolean onlyRemoved, Predicate<String> request) {
+    return places(onlyRemoved).filter(state -> state.answer != null).flatMap(state -> Stream.ofNullable(state.probe))
         .filter(probe -> probe.look.request().filter(request).isPresent())
         .sorted(Comparator.comparingInt(probe -> probe.index)).map(probe -> probe.look).toList();
   }
@@ -138,8 +142,16 @@ public final class History {
   }
 
   /** The changes that have a result. */
-  public synchronized Stream<Entry.Intent> completed() {
-    return PlaceTree.changes(tree.all().stream().filter(state -> state.answer != null).toList()).toList().stream();
+  public Stream<Entry.Intent> completed() {
+    return completed(false);
+  }
+
+  public synchronized Stream<Entry.Intent> completed(boolean onlyRemoved) {
+    return PlaceTree.changes(places(onlyRemoved).filter(state -> state.answer != null).toList()).toList().stream();
+  }
+
+  private Stream<PlaceState> places(boolean onlyRemoved) {
+    return onlyRemoved ? removed.stream().flatMap(place -> tree.find(place).stream()) : tree.all().stream();
   }
 
   /** Whether a change or a loop's list is from before the operator last accepted other sources or inputs. */

@@ -17,6 +17,8 @@ final class KeptProbes {
   private final PlaceTree tree;
   private final boolean probesAgain;
   private final Map<Place, List<PlaceState>> changes = new HashMap<>();
+  private final Map<Place, Integer> lastResults = new HashMap<>();
+  private final Map<Place, List<PlaceState>> repeats = new HashMap<>();
 
   /** @param probesAgain whether values are probed again that only a failed change depended on */
   KeptProbes(PlaceTree tree, boolean probesAgain) {
@@ -39,18 +41,24 @@ final class KeptProbes {
         .filter(state -> !state.attempts.isEmpty() || state.lastResult != PlaceState.NEVER).toList()).stream();
   }
 
+  private int lastResult(Place place) {
+    return lastResults.computeIfAbsent(place,
+        absent -> changesUnder(place).mapToInt(change -> change.lastResult).max().orElse(PlaceState.NEVER));
+  }
+
   private boolean isKept(PlaceState.Probe probe) {
     var look = probe.look;
     var block = probe.owner();
     // Only the changes of its own function can use a value that a repeat there gets afresh, even if a `let` of the caller takes the result.
-    var function = changesUnder(block)
-        .filter(change -> !probe.isCheck() && change.isRepeated && isProbedAgain(look, change))
+    var function = repeats
+        .computeIfAbsent(block, absent -> changesUnder(block).filter(change -> change.isRepeated).toList())
+        .stream().filter(change -> !probe.isCheck() && isProbedAgain(look, change))
         .flatMap(change -> change.place.around(Step.Call.class::isInstance).reversed().stream().limit(1))
         .min(Comparator.comparingInt(Place::depth));
     var owner = function.filter(call -> call.isUnder(block)).orElse(block);
     var branch = function.isPresent() ? owner : followingBranch(owner.branch());
     if (!probe.isOutdated && ((probe.isClosed && function.isEmpty())
-        || changesUnder(branch).anyMatch(change -> change.lastResult > probe.index))) {
+        || lastResult(branch) > probe.index)) {
       return true;
     }
     // A check that failed without probing has rejected a variable.

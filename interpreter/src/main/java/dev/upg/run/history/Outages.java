@@ -5,6 +5,8 @@ import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +43,7 @@ final class Outages {
     }
 
     boolean isStopOf(Set<String> other) {
-      return cause == Cause.STOPPED && !other.isEmpty() && (subject.containsAll(other) || other.containsAll(subject));
+      return !other.isEmpty() && (subject.containsAll(other) || other.containsAll(subject));
     }
 
     String name() {
@@ -49,27 +51,32 @@ final class Outages {
     }
   }
 
-  private final List<Outage> outages = new ArrayList<>();
+  private final Map<Cause, List<Outage>> outages = new EnumMap<>(Cause.class);
   /** The stops and starts that have completed outside of loops. */
   private final List<ChangeAttempt> outsideLoops = new ArrayList<>();
   /** By item, its last change if nothing says that it leaves the server up. */
   private final Map<Place, ChangeAttempt> suspects = new HashMap<>();
 
   void add(ChangeAttempt change, Cause cause, String node) {
-    outages.add(new Outage(change, cause, Set.of(node)));
+    all(cause).add(new Outage(change, cause, Set.of(node)));
+  }
+
+  private List<Outage> all(Cause cause) {
+    return outages.computeIfAbsent(cause, absent -> new ArrayList<>());
   }
 
   /** Follows the stops and starts. */
   void began(ChangeAttempt change) {
     var subject = subject(change);
     var meaning = change.intent.meaning();
-    outages.forEach(outage -> outage.mayBeBack |= outage.isStopOf(subject));
+    var stops = all(Cause.STOPPED);
+    stops.forEach(outage -> outage.mayBeBack |= outage.isStopOf(subject));
     suspects.remove(change.branch);
     switch (meaning.kind()) {
-      case STARTS, RESTARTS -> outages.removeIf(outage -> outage.isStopOf(subject));
+      case STARTS, RESTARTS -> stops.removeIf(outage -> outage.isStopOf(subject));
       case STOPS, REBOOTS -> {
         if (!meaning.isMarked()) {
-          outages.add(new Outage(change, Cause.STOPPED, subject));
+          stops.add(new Outage(change, Cause.STOPPED, subject));
         }
       }
       default -> {
@@ -84,17 +91,17 @@ final class Outages {
     var place = gate.place();
     if (gate.findsUp()) {
       var names = names(place);
-      outages.removeIf(outage -> outage.cause == Cause.STOPPED && outage.mayBeBack
+      all(Cause.STOPPED).removeIf(outage -> outage.mayBeBack
           && (outage.isStopOf(names) || place.branch().equals(outage.change.branch)));
     } else if (gate.meaning() == CheckMeaning.STOPPED) {
       Optional.ofNullable(suspects.remove(place.branch())).filter(change -> change.key.isBefore(place))
-          .ifPresent(change -> outages.add(new Outage(change, Cause.STOPPED, subject(change))));
+          .ifPresent(change -> all(Cause.STOPPED).add(new Outage(change, Cause.STOPPED, subject(change))));
     }
   }
 
   /** Returns whether there was one. */
   boolean end(Cause cause, String node) {
-    return outages.removeIf(outage -> outage.cause == cause && outage.subject.contains(node));
+    return all(cause).removeIf(outage -> outage.subject.contains(node));
   }
 
   void clear() {
@@ -103,7 +110,7 @@ final class Outages {
 
   /** A change outside of loops has no work that could end. */
   void completedOutsideLoops(ChangeAttempt change) {
-    outages.removeIf(outage -> outage.cause == Cause.POSSIBLE && outage.change.key.equals(change.key));
+    all(Cause.POSSIBLE).removeIf(outage -> outage.change.key.equals(change.key));
     if (change.intent.meaning().takesDown() || change.intent.meaning().kind() == ChangeMeaning.Kind.STARTS) {
       outsideLoops.add(change);
     }
@@ -119,12 +126,13 @@ final class Outages {
 
   /** The changes since which a server may be down: for any cause, or because a check has failed on them. */
   Stream<ChangeAttempt> changes() {
-    return Stream.concat(outages.stream().map(outage -> outage.change).filter(ChangeAttempt::wasSent),
+    return Stream.concat(Stream.of(Cause.values()).flatMap(this::with).map(outage -> outage.change)
+        .sorted(Comparator.comparingInt(change -> change.index)),
         outsideLoops.stream().filter(change -> change.isDoubted && change.isUnchecked));
   }
 
   private Stream<Outage> with(Cause cause) {
-    return outages.stream().filter(outage -> outage.cause == cause && outage.change.wasSent());
+    return all(cause).stream().filter(outage -> outage.change.wasSent());
   }
 
   boolean has(Cause cause, String node) {

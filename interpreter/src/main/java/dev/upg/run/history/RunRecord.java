@@ -7,6 +7,7 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.DamagedJournal;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.GivenAnswer;
+import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunSummary;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -42,13 +44,15 @@ import java.util.stream.Stream;
  * @param waitingFor the {@code confirm} that its last process stopped at, if nothing else went wrong
  * @param options what else leads past its failure
  * @param inherited for a rollback: what the run that it undoes still has set
+ * @param files the SHA-256 of each local file that it has read, by name
+ * @param reached the nodes that its changes may have reached
  */
 public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> processes, State state, Instant last,
     String why, List<NodeState> nodes, List<OpenScope> scopes, List<Entry.Intent> cut, List<Entry.Skipped> skipped,
     List<GivenAnswer> answers, Optional<String> waits, boolean stopping, boolean isIncomplete, ClusterStatus status,
     List<Entry.GivenUp> givenUp, List<Entry.Edited> edited, Optional<Cause> cause, Optional<String> waitingFor,
     List<ClusterStatus.Option> options, Optional<WayBack> wayBack, List<String> inherited,
-    List<RunEvent.Accepted> accepted, List<RunEvent.Remarked> remarks) {
+    List<RunEvent.Accepted> accepted, List<RunEvent.Remarked> remarks, Map<String, String> files, Set<String> reached) {
 
   /** Before the name of a secret parameter among the facts of a run. */
   public static final String SECRET = "secret ";
@@ -65,14 +69,21 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     }
   }
 
+  /** A journal, and what it says. */
+  public record Reading(JournalFile.Contents contents, RunRecord record) {}
+
   /** @throws DamagedJournal when the journal can't be relied upon */
   public static RunRecord of(RunFiles folder) throws IOException {
+    return read(folder).record();
+  }
+
+  public static Reading read(RunFiles folder) throws IOException {
     boolean held = folder.isHeld();
     while (true) {
-      var entries = folder.contents().entries();
+      var contents = folder.contents();
       boolean isStillHeld = folder.isHeld();
       if (isStillHeld == held) {
-        return of(folder, entries, held);
+        return new Reading(contents, of(folder, contents.entries(), held));
       }
       // Its process came or ended meanwhile: what was read isn't all that it wrote.
       held = isStillHeld;
@@ -101,7 +112,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
         processes.isStopping && held, isIncomplete, run.status(held), run.givenUp(), run.edited(),
         ended.flatMap(Entry.Ended::cause).filter(any -> !held),
         ended.flatMap(Entry.Ended::waitingFor).filter(any -> !held), ended.map(Entry.Ended::options).orElse(List.of()),
-        run.wayBack(), run.inherited(), run.accepted(), run.remarks());
+        run.wayBack(), run.inherited(), run.accepted(), run.remarks(), run.files(), run.changedNodes(Place.ROOT));
   }
 
   public RunSummary summary() {

@@ -49,6 +49,11 @@ public final class RunState {
     return fold.processes;
   }
 
+  /** Empty for a run without a journal. */
+  public synchronized Optional<Entry.Opened> opened() {
+    return fold.opened;
+  }
+
   /** The SHA-256 of each local file that the run has read, by name. */
   public synchronized Map<String, String> files() {
     return new LinkedHashMap<>(fold.files);

@@ -281,6 +281,8 @@ public sealed interface Entry {
       QUESTION, ANSWER,
       /** A {@link GivenAnswer}. */
       ANSWERED,
+      /** A pause that the operator wanted has ended. */
+      WENT_ON,
       /** Who has asked the run to stop. */
       STOPPING,
       /** A node has passed a check after a disruptive change. */

@@ -1,6 +1,8 @@
 package dev.upg.run.journal;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -13,7 +15,10 @@ import java.util.Optional;
 
 /** Entries as JSON: {@code entry} is the record's name, the other fields are its components; empty ones are left out. */
 final class EntryCodec {
-  private static final JsonMapper MAPPER = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+  /** What can be written must be readable, however long it is. */
+  static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+      .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build()).build())
+      .enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
   private static final String KIND = "entry";
   private static final Map<String, Class<? extends Entry>> KINDS = RecordCodec.kinds(Entry.class);
   private static final RecordCodec CODEC = new RecordCodec(false,

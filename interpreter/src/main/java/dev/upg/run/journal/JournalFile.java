@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.CRC32C;
 
@@ -31,15 +32,16 @@ public final class JournalFile implements OpenJournal {
   private final RandomAccessFile file;
   /** Given back to a disk that is full, so that what is put back then is written all the same. */
   private final Path reserve;
-  /** The lines that were read so far. The file only grows, so each is decoded once. */
-  private final List<Entry> decoded = new ArrayList<>();
+  /** What was read so far. The file only grows, so each line is read once. */
+  private Contents known;
   private String last;
   private boolean broken;
 
-  private JournalFile(Path path, RandomAccessFile file, String last) throws IOException {
+  private JournalFile(Path path, RandomAccessFile file, Contents known) throws IOException {
     this.path = path;
     this.file = file;
-    this.last = last;
+    this.known = known;
+    this.last = known.lastDigits();
     this.reserve = reserve(path);
     var bytes = new byte[RESERVE];
     // Zeros take no room on some file systems.
@@ -51,14 +53,24 @@ public final class JournalFile implements OpenJournal {
    * What a file holds.
    *
    * @param entries with places as the latest sources have them
+   * @param lines the entries as they were written
    */
-  public record Contents(List<Entry> entries, long wholeBytes, String lastDigits) {
+  public record Contents(List<Entry> entries, List<Entry> lines, long wholeBytes, String lastDigits) {
+    public static final Contents NONE = new Contents(List.of(), List.of(), 0, "");
+
     public Contents {
+      lines = List.copyOf(lines);
       entries = List.copyOf(entries);
     }
 
     public Entry.Opened opened() {
       return (Entry.Opened) entries.getFirst();
+    }
+
+    /** What the run is of: as it began, or as a person accepted last. */
+    public Map<String, String> identity() {
+      var revisions = revisions();
+      return revisions.isEmpty() ? opened().identity() : revisions.getLast().identity();
     }
 
     /** The entries after a person accepted changes. */
@@ -78,7 +90,7 @@ public final class JournalFile implements OpenJournal {
    * @param file is empty, and for its owner only
    */
   public static JournalFile create(Path file, Entry.Opened opened) throws IOException {
-    return begun(file, open(file, Clock.system()), "", journal -> journal.keep(opened));
+    return begun(file, open(file, Clock.system()), Contents.NONE, journal -> journal.keep(opened));
   }
 
   /**
@@ -92,11 +104,11 @@ public final class JournalFile implements OpenJournal {
 
   static JournalFile append(Path file, Contents contents, Clock clock) throws IOException {
     var opened = open(file, clock);
-    if (!isStill(contents, bytes(opened))) {
+    if (!isStill(contents, bytes(opened, 0))) {
       opened.close();
       throw new HeldJournal(file);
     }
-    return begun(file, opened, contents.lastDigits(), journal -> journal.cut(contents.wholeBytes()));
+    return begun(file, opened, contents, journal -> journal.cut(contents.wholeBytes()));
   }
 
   /** Whether the whole lines are those that were read: the digits of the last one hold for all before it. */
@@ -122,10 +134,10 @@ public final class JournalFile implements OpenJournal {
     return newline >= 0 && !new String(bytes, from, newline - from, StandardCharsets.UTF_8).contains("\0");
   }
 
-  private static JournalFile begun(Path path, RandomAccessFile file, String last, Beginning beginning)
+  private static JournalFile begun(Path path, RandomAccessFile file, Contents known, Beginning beginning)
       throws IOException {
     try {
-      var journal = new JournalFile(path, file, last);
+      var journal = new JournalFile(path, file, known);
       beginning.with(journal);
       return journal;
     } catch (IOException e) {
@@ -162,16 +174,13 @@ public final class JournalFile implements OpenJournal {
 
   /** @throws DamagedJournal when it can't be relied upon; the message says where and why */
   public static Contents read(Path file) throws IOException {
-    return read(Files.readAllBytes(file), file, new ArrayList<>());
+    return read(Files.readAllBytes(file), file, Contents.NONE);
   }
 
   /** Whether the last line says that the run came to an end after which nothing is left to do: of many old runs, that is enough. */
   public static boolean isOver(Path file) {
     try (var opened = new RandomAccessFile(file.toFile(), "r")) {
-      long start = Math.max(0, opened.length() - LONGEST_END);
-      var bytes = new byte[Math.toIntExact(opened.length() - start)];
-      opened.seek(start);
-      opened.readFully(bytes);
+      var bytes = bytes(opened, Math.max(0, opened.length() - LONGEST_END));
       var lines = new String(bytes, StandardCharsets.UTF_8).split("\n");
       var last = lines[lines.length - 1];
       return last.length() > DIGITS && EntryCodec.read(last.substring(DIGITS + 1)) instanceof Entry.Ended ended
@@ -183,35 +192,41 @@ public final class JournalFile implements OpenJournal {
   }
 
   /** Not by another stream: closing that would give the operating system's lock back. */
-  private static byte[] bytes(RandomAccessFile file) throws IOException {
-    var bytes = new byte[Math.toIntExact(file.length())];
-    file.seek(0);
+  private static byte[] bytes(RandomAccessFile file, long from) throws IOException {
+    if (file.length() < from) {
+      throw new IOException("the journal was truncated");
+    }
+    var bytes = new byte[Math.toIntExact(file.length() - from)];
+    file.seek(from);
     file.readFully(bytes);
     return bytes;
   }
 
-  private static Contents read(byte[] bytes, Path file, List<Entry> decoded) throws IOException {
-    if (next(bytes, 0) < 0) {
+  private static Contents read(byte[] bytes, Path file, Contents before) throws IOException {
+    if (before.lines().isEmpty() && next(bytes, 0) < 0) {
       throw DamagedJournal.after(List.of(), file + " is empty: " + (isEmpty(file.resolveSibling(RunFiles.LOG))
           ? "the run died before its first change"
           : "see run.log in the same directory for what the run did"));
     }
-    return parse(bytes, file.toString(), "run.log in the same directory", decoded);
+    return parse(bytes, file.toString(), "run.log in the same directory", before);
   }
 
-  /** Parses a journal from any source. {@code file} and {@code log} name it and the run's log in messages. */
-  public static Contents parse(byte[] bytes, String file, String log) throws DamagedJournal {
-    return parse(bytes, file, log, new ArrayList<>());
-  }
-
-  private static Contents parse(byte[] bytes, String file, String log, List<Entry> decoded) throws DamagedJournal {
-    var entries = new ArrayList<Entry>();
-    var last = "";
+  /**
+   * Parses a journal from any source. {@code file} and {@code log} name it and the run's log in messages.
+   *
+   * @param before what precedes these bytes
+   */
+  public static Contents parse(byte[] bytes, String file, String log, Contents before) throws DamagedJournal {
+    if (bytes.length == 0 && !before.lines().isEmpty()) {
+      return before;
+    }
+    var entries = new ArrayList<>(before.lines());
+    var last = before.lastDigits();
     int start = 0;
     for (int end = next(bytes, start); end >= 0; end = next(bytes, start)) {
       var line = new String(bytes, start, end - start, StandardCharsets.UTF_8);
       var digits = line.length() > DIGITS && line.charAt(DIGITS) == ' ' ? line.substring(0, DIGITS) : "";
-      if (decoded.isEmpty()) {
+      if (entries.isEmpty()) {
         mustBeKnown(line, file);
       }
       if (digits.isEmpty() || !digits.equals(digits(last, line.substring(DIGITS + 1)))) {
@@ -223,10 +238,7 @@ public final class JournalFile implements OpenJournal {
             + " is corrupt. Check " + log + ", restore any temporary settings manually, then "
             + "start a new run");
       }
-      if (decoded.size() == entries.size()) {
-        decoded.add(entry(line.substring(DIGITS + 1), file, entries));
-      }
-      entries.add(decoded.get(entries.size()));
+      entries.add(entry(line.substring(DIGITS + 1), file, entries));
       last = digits;
       start = end + 1;
     }
@@ -234,7 +246,7 @@ public final class JournalFile implements OpenJournal {
       throw DamagedJournal.after(entries, file + " is empty");
     }
     var parts = entries.stream().flatMap(entry -> entry.parts().stream()).toList();
-    return new Contents(Renumbering.current(OlderFormats.current(parts)), start, last);
+    return new Contents(Renumbering.current(OlderFormats.current(parts)), entries, before.wholeBytes() + start, last);
   }
 
   private static boolean isEmpty(Path log) throws IOException {
@@ -308,7 +320,8 @@ public final class JournalFile implements OpenJournal {
   /** Read through the open file: to close another one would give the operating system's lock back. */
   @Override
   public synchronized List<Entry> entries() throws IOException {
-    return read(bytes(file), path, decoded).entries();
+    known = read(bytes(file, known.wholeBytes()), path, known);
+    return known.entries();
   }
 
   @Override

@@ -3,7 +3,9 @@ package dev.upg.run.journal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -17,6 +19,8 @@ public record Place(List<Step> steps) implements Comparable<Place> {
   public static final Place ROOT = new Place(List.of());
   private static final Pattern STEP = Pattern.compile("\\[([^]#]*)(?:#(\\d+))?]|#(\\d+)|/([^/\\[#]+)");
   private static final Pattern ESCAPE = Pattern.compile("%([0-9a-f]{2})");
+  /** A journal repeats few steps very often. */
+  private static final Map<String, Step> PARSED = new ConcurrentHashMap<>();
 
   public Place {
     steps = List.copyOf(steps);
@@ -26,7 +30,8 @@ public record Place(List<Step> steps) implements Comparable<Place> {
   public static Place parse(String text) {
     return new Place(text.startsWith("~")
         ? List.of(new Step.Global(text))
-        : STEP.matcher("/" + text).results().map(Place::step).toList());
+        : STEP.matcher("/" + text).results().map(found -> PARSED.computeIfAbsent(found.group(), any -> step(found)))
+            .toList());
   }
 
   private static Step step(MatchResult found) {
@@ -175,6 +180,12 @@ public record Place(List<Step> steps) implements Comparable<Place> {
   public Place pattern() {
     return new Place(steps.stream().filter(step -> !(step instanceof Step.Effect))
         .map(step -> step instanceof Step.Item ? Step.Item.ANY : step).toList());
+  }
+
+  /** Only the statements and functions on the way here, which a plan and a run have in common. */
+  public Place route() {
+    return new Place(steps.stream().filter(step -> step instanceof Step.Statement || step instanceof Step.Call)
+        .map(step -> step instanceof Step.Call call ? new Step.Call(call.function(), 0) : step).toList());
   }
 
   @Override

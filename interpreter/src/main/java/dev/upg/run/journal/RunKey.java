@@ -1,6 +1,5 @@
 package dev.upg.run.journal;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +9,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -17,9 +18,8 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
-import org.jspecify.annotations.Nullable;
 
-/** The key of a run, derived slowly from its secrets when it is first needed. Thread-safe. */
+/** The key of a run, derived slowly from its secrets when it is first needed, or ahead of that. Thread-safe. */
 public final class RunKey {
   /** The fact that overrides the number of rounds of a run's slow hashes. */
   public static final String ROUNDS = "hash-rounds";
@@ -28,13 +28,13 @@ public final class RunKey {
   private static final int NONCE_BYTES = 12;
   private static final int TAG_BITS = 128;
   private static final int KEY_BYTES = 32;
-  private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final String secrets;
   private final String salt;
   private final int rounds;
-  private byte @Nullable [] keys;
+  private final AtomicBoolean isPrepared = new AtomicBoolean();
+  private final CompletableFuture<byte[]> keys = new CompletableFuture<>();
 
   /** @param secrets at least one */
   public RunKey(Set<String> secrets, Optional<Entry.Opened> run) {
@@ -44,12 +44,31 @@ public final class RunKey {
     this.rounds = run.map(opened -> opened.facts().get(ROUNDS)).map(Integer::parseInt).orElse(USUAL_ROUNDS);
   }
 
+  /** Whether an entry was written with a key, which a resume is then likely to need. */
+  public static boolean isUsedBy(Entry entry) {
+    return switch (entry) {
+      case Entry.Intent change -> change.request().filter(fingerprint -> fingerprint.contains(".")).isPresent();
+      case Entry.Result result -> result.answer() instanceof Answer.Masked;
+      case Entry.Look look -> look.answer() instanceof Answer.Masked;
+      case Entry.ScopeEntered scope -> scope.saved().filter(Answer.Masked.class::isInstance).isPresent();
+      default -> false;
+    };
+  }
+
+  /** Starts the derivation beside other work. A process that ends doesn't wait for it. */
+  public void prepare() {
+    if (!isPrepared.getAndSet(true)) {
+      keys.completeAsync(this::derive, task -> Thread.ofPlatform().daemon().name("upg-key").start(task));
+    }
+  }
+
   /** AES-GCM, in Base64. */
   public String encrypt(Answer answer) {
     var nonce = new byte[NONCE_BYTES];
     RANDOM.nextBytes(nonce);
     try {
-      var text = cipher(Cipher.ENCRYPT_MODE, nonce).doFinal(MAPPER.writeValueAsBytes(ValueCodec.write(answer)));
+      var text = cipher(Cipher.ENCRYPT_MODE, nonce)
+          .doFinal(EntryCodec.MAPPER.writeValueAsBytes(ValueCodec.write(answer)));
       return Base64.getEncoder()
           .encodeToString(ByteBuffer.allocate(NONCE_BYTES + text.length).put(nonce).put(text).array());
     } catch (GeneralSecurityException | IOException e) {
@@ -62,7 +81,8 @@ public final class RunKey {
     var bytes = Base64.getDecoder().decode(encrypted);
     try {
       return Optional.of(ValueCodec.readAnswer(
-          MAPPER.readTree(cipher(Cipher.DECRYPT_MODE, bytes).doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES))));
+          EntryCodec.MAPPER
+              .readTree(cipher(Cipher.DECRYPT_MODE, bytes).doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES))));
     } catch (GeneralSecurityException | IOException e) {
       return Optional.empty();
     }
@@ -87,12 +107,18 @@ public final class RunKey {
   }
 
   /** One for encrypting, then one for hashing. */
-  private synchronized byte[] keys() throws GeneralSecurityException {
-    if (keys == null) {
-      var password = new PBEKeySpec(secrets.toCharArray(), salt.getBytes(StandardCharsets.UTF_8), rounds,
-          2 * KEY_BYTES * Byte.SIZE);
-      keys = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(password).getEncoded();
+  private byte[] keys() {
+    prepare();
+    return keys.join();
+  }
+
+  private byte[] derive() {
+    var password = new PBEKeySpec(secrets.toCharArray(), salt.getBytes(StandardCharsets.UTF_8), rounds,
+        2 * KEY_BYTES * Byte.SIZE);
+    try {
+      return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(password).getEncoded();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
     }
-    return keys;
   }
 }

@@ -27,6 +27,11 @@ final class ValueCodec {
         var json = JSON.objectNode().put("code", code).put("stdout", stdout).put("stderr", stderr);
         yield truncated ? json.put("truncated", true) : json;
       }
+      // To 0.2.0, these two are truncated output, which it refuses to use.
+      case Answer.OnlyCode(var code, var why) ->
+        JSON.objectNode().put("code", code).put("truncated", true).put("why", why.name());
+      case Answer.Compressed(var code, var data) ->
+        JSON.objectNode().put("code", code.orElse(null)).put("truncated", true).put("deflated", data);
       case Answer.OfValue(var value) -> JSON.objectNode().set("value", write(value));
       case Answer.Masked(var shown, var encrypted) ->
         JSON.objectNode().put("encrypted", encrypted.orElse("")).set("masked", write(shown));
@@ -37,6 +42,13 @@ final class ValueCodec {
     if (json.has("masked")) {
       return new Answer.Masked(readAnswer(json.get("masked")),
           Optional.of(json.path("encrypted").asText()).filter(text -> !text.isEmpty()));
+    }
+    if (json.has("why")) {
+      return new Answer.OnlyCode(json.path("code").asInt(), Answer.OnlyCode.Why.valueOf(json.get("why").asText()));
+    }
+    if (json.has("deflated")) {
+      return new Answer.Compressed(Optional.of(json.path("code")).filter(JsonNode::isInt).map(JsonNode::asInt),
+          json.get("deflated").asText());
     }
     return json.has("value")
         ? new Answer.OfValue(read(json.get("value")))

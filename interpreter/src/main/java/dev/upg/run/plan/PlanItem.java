@@ -1,5 +1,6 @@
 package dev.upg.run.plan;
 
+import dev.upg.run.journal.Place;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,10 +68,19 @@ public sealed interface PlanItem {
    *
    * @param title as people call it: the node's name, the scope's call, the step's title, the loop's header
    * @param facts more about it, by name
+   * @param loop present for a loop over nodes
    */
-  record Block(Kind kind, String title, Map<String, String> facts, List<PlanItem> items, Optional<String> since)
+  record Block(Kind kind, String title, Map<String, String> facts, List<PlanItem> items, Optional<String> since,
+      Optional<Loop> loop)
       implements
         PlanItem {
+    public Block(Kind kind, String title, Map<String, String> facts, List<PlanItem> items, Optional<String> since) {
+      this(kind, title, facts, items, since, Optional.empty());
+    }
+
+    /** @param waves the names of the nodes that work side by side */
+    public record Loop(Place route, List<List<String>> waves) {}
+
     /** A fact of a step, a guard or a scope that the library declares. */
     public static final String LIBRARY = "library";
     /** Facts of a scope: what {@code enter as} and {@code leave as} say. */

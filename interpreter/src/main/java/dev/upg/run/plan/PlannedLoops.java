@@ -50,8 +50,10 @@ final class PlannedLoops {
     if (loop.hasSlots() && (most > 1 || chosen.waves().stream().anyMatch(wave -> wave.limit().isPresent()))) {
       facts.put(Block.WAVES, chosen.waves().stream().map(PlannedLoops::text).collect(Collectors.joining("\n")));
     }
-    return foresight.block(Block.Kind.LOOP, "foreach " + loop.variable().text() + " in " + Lines.oneLine(loop.items()
-        .span().text()), facts, header.since(),
+    var title = "foreach " + loop.variable().text() + " in " + Lines.oneLine(loop.items().span().text());
+    var waves = new Block.Loop(frame.place().route(),
+        chosen.waves().stream().map(wave -> wave.items().stream().map(Value::show).toList()).toList());
+    return foresight.block(items -> new Block(Block.Kind.LOOP, title, facts, items, header.since(), Optional.of(waves)),
         () -> foresight.with(header.since(), () -> foreseeItems(loop, chosen, frame)));
   }
 

@@ -108,10 +108,9 @@ final class ClusterHold implements Permission {
 
   /**
    * @param record what the run has come to: while that is half done, others are told and kept out
-   * @param changed the nodes that any of its processes changed
    * @param warn reports the locks that were not released
    */
-  void end(RunRecord record, Set<String> changed, Consumer<String> warn) {
+  void end(RunRecord record, Consumer<String> warn) {
     boolean isStored = fencing.map(StoreFencing::finish).orElse(true);
     lock.filter(held -> !borrowed.giveBack(held)).ifPresent(held -> {
       if (record.isHalfDone() || (record.state().canGoOn() && !record.inherited().isEmpty())) {
@@ -119,7 +118,7 @@ final class ClusterHold implements Permission {
       } else if (!isStored) {
         held.leave("the end of its journal is not in the store yet");
       } else {
-        var left = held.close(nodes.of(changed, record.opened().identity()));
+        var left = held.close(nodes.of(record.reached(), record.opened().identity()));
         if (!left.isEmpty()) {
           warn.accept("Couldn't release the lock on " + String.join(", ", left)
               + ". If it blocks a later run, pass `--take-over " + record.folder().name() + "`.");

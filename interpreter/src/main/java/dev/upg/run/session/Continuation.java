@@ -3,7 +3,6 @@ package dev.upg.run.session;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.builtin.LocalFiles;
 import dev.upg.run.history.RunRecord;
-import dev.upg.run.history.RunState;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFiles;
@@ -31,12 +30,20 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
   public static Continuation of(RunFiles run, boolean aborting, boolean acceptChanges, boolean rerun)
       throws IOException {
     var contents = run.contents();
+    return of(new RunRecord.Reading(contents, RunRecord.of(run, contents.entries(), false)), aborting, acceptChanges,
+        rerun);
+  }
+
+  static Continuation of(RunRecord.Reading reading, boolean aborting, boolean acceptChanges, boolean rerun)
+      throws IOException {
+    var run = reading.record().folder();
+    var contents = reading.contents();
     var revisions = new ArrayList<Sources>();
     for (int i = 0; i <= contents.revisions().size(); i++) {
       revisions.add(Sources.read(run, i));
     }
-    return new Continuation(run, contents, Instructions.of(aborting, rerun), acceptChanges, revisions,
-        RunRecord.of(run, contents.entries(), false)).deciding(Entry.Edited.Choice.DEFAULT, Map.of());
+    return new Continuation(run, contents, Instructions.of(aborting, rerun), acceptChanges, revisions, reading.record())
+        .deciding(Entry.Edited.Choice.DEFAULT, Map.of());
   }
 
   /** @param givenUp the reason for each node that is dead for good */
@@ -98,7 +105,7 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
 
   /** By name, the old SHA-256 of each local file that has other content now. A missing one fails only when it is needed. */
   Map<String, String> replacedFiles() {
-    var files = new LinkedHashMap<>(aborting() ? Map.of() : new RunState(contents.entries()).files());
+    var files = new LinkedHashMap<>(aborting() ? Map.of() : record.files());
     files.entrySet().removeIf(file -> {
       try {
         return LocalFiles.OF_PROCESS.sha256(Path.of(file.getKey())).equals(file.getValue());
@@ -115,8 +122,7 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
 
   /** What the run is of: as it began, or as a person accepted last. */
   Map<String, String> identity() {
-    var revisions = contents.revisions();
-    return revisions.isEmpty() ? contents.opened().identity() : revisions.getLast().identity();
+    return contents.identity();
   }
 
   public Sources sources() {

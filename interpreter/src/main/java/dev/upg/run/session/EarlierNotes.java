@@ -66,9 +66,7 @@ public final class EarlierNotes implements Function<String, Stream<Discovery.Ear
       var notes = new ArrayList<Discovery.Earlier>();
       contents.entries().forEach(entry -> Notes.of(entry)
           .ifPresent(note -> notes.addFirst(new Discovery.Earlier(run.name(), note.getKey(), note.getValue()))));
-      return new Run(
-          contents.revisions().isEmpty() ? contents.opened().identity() : contents.revisions().getLast().identity(),
-          notes);
+      return new Run(contents.identity(), notes);
     } catch (IOException unreadable) {
       return new Run(Map.of(), List.of());
     }

@@ -7,7 +7,6 @@ import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
-import dev.upg.run.journal.RunSummary;
 import dev.upg.run.journal.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,18 +14,25 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 
 /** Finds and reads the runs of a store. */
 public final class EarlierRuns {
   private final RunStore store;
+  private final Consumer<RunFiles> reading;
 
   public EarlierRuns(Path directory) {
     this(new FolderStore(directory));
   }
 
   public EarlierRuns(RunStore store) {
+    this(store, run -> {});
+  }
+
+  /** @param reading is told before the journal of a run that is looked for is read, which may take a while */
+  public EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
     this.store = store;
+    this.reading = reading;
   }
 
   /** There is no such run, or it can't be used; the message is for the user. */
@@ -42,19 +48,11 @@ public final class EarlierRuns {
    * @param word what is the matter in one word: {@code damaged}, {@code unknown} for another upg's, {@code unreadable}
    * @param before what the journal says up to its damage
    */
-  public record Found(RunFiles folder, Optional<RunRecord> record, String word, String damage,
-      Optional<RunRecord> before) {}
-
-  /** The latest run of the playbook with this title that succeeded. It reads only the journals that may be that run's. */
-  public Optional<RunRecord> lastSuccess(String title) throws IOException {
-    Predicate<RunSummary> isWanted = run -> run.state().equals("succeeded") && run.title().equals(title);
-    for (var run : store.list("")) {
-      var found = run.summary().map(isWanted::test).orElse(true) ? read(run).record() : Optional.<RunRecord>empty();
-      if (found.map(RunRecord::summary).filter(isWanted).isPresent()) {
-        return found;
-      }
+  public record Found(RunFiles folder, Optional<RunRecord.Reading> reading, String word, String damage,
+      Optional<RunRecord> before) {
+    public Optional<RunRecord> record() {
+      return reading.map(RunRecord.Reading::record);
     }
-    return Optional.empty();
   }
 
   /** The runs that got the cluster, and have neither succeeded nor been aborted. */
@@ -62,10 +60,12 @@ public final class EarlierRuns {
     return first(Integer.MAX_VALUE, store.unfinished());
   }
 
-  private static List<Found> first(int count, List<RunFiles> runs) throws StoreException {
+  private List<Found> first(int count, List<RunFiles> runs) throws StoreException {
     var found = new ArrayList<Found>();
     for (var rest = runs.iterator(); rest.hasNext() && found.size() < count;) {
-      listed(rest.next()).ifPresent(found::add);
+      var run = rest.next();
+      reading.accept(run);
+      listed(run).ifPresent(found::add);
     }
     return found;
   }
@@ -114,7 +114,7 @@ public final class EarlierRuns {
 
   public static Found read(RunFiles folder) throws StoreException {
     try {
-      return new Found(folder, Optional.of(RunRecord.of(folder)), "", "", Optional.empty());
+      return new Found(folder, Optional.of(RunRecord.read(folder)), "", "", Optional.empty());
     } catch (StoreException e) {
       throw e;
     } catch (DamagedJournal e) {
@@ -156,7 +156,7 @@ public final class EarlierRuns {
           + "start a new run with `--on-failure rollback`");
     }
     if (record.rollsBack().isEmpty()) {
-      return Continuation.of(found.folder(), true, acceptChanges, false);
+      return Continuation.of(found.reading().orElseThrow(), true, acceptChanges, false);
     }
     if (record.state().canGoOn() && record.hasChangedNodes()) {
       throw new Unavailable("Run " + run + " is an unfinished rollback of run " + record.rollsBack().get()
@@ -207,7 +207,6 @@ public final class EarlierRuns {
     if (!reason.isEmpty()) {
       throw new Unavailable("Run " + run + " can't be " + (aborting ? "aborted" : "resumed") + ": " + reason);
     }
-    return Continuation.of(found.folder(),
-        aborting, acceptChanges, rerun);
+    return Continuation.of(found.reading().orElseThrow(), aborting, acceptChanges, rerun);
   }
 }

@@ -20,6 +20,9 @@ public interface FrontEnd {
   /** Something to know that doesn't prevent the run. */
   void hint(String text);
 
+  /** What upg is doing while that takes a moment. */
+  default void progress(String text) {}
+
   /** Why nothing was run, or why the run's records are incomplete. */
   void error(String text);
 

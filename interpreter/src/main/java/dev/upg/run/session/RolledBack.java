@@ -112,7 +112,7 @@ public record RolledBack(Continuation run, Bound bound, Path playbook) {
       }
       if (execution.failure().isEmpty()) {
         // The rollback has taken over only the locks of the nodes that it has changed.
-        ClusterLock.release(name(), nodes.of(journal.changedNodes(), now.contents().opened().identity()));
+        ClusterLock.release(name(), nodes.of(journal.record().reached(), now.contents().opened().identity()));
       }
       return execution.failure();
     } catch (AmbiguousEdits.Unresolved e) {

@@ -5,12 +5,10 @@ import dev.upg.run.execute.GroupLoops;
 import dev.upg.run.history.History;
 import dev.upg.run.history.RemainingNodes;
 import dev.upg.run.history.RunRecord;
-import dev.upg.run.history.RunState;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.OpenJournal;
-import dev.upg.run.journal.Place;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.journal.Sources;
@@ -23,7 +21,6 @@ import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -31,9 +28,10 @@ import java.util.function.Function;
  *
  * @param how see {@link Entry.Began}
  * @param accepted what a person accepted for this process
+ * @param earlier what the run had come to before this process
  */
 record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String how,
-    Optional<AcceptedChanges> accepted) implements AutoCloseable {
+    Optional<AcceptedChanges> accepted, RunRecord earlier) implements AutoCloseable {
 
   static RunJournal begin(RunRequest request, Function<Journal, Journal> writer, Instant now) throws IOException {
     var bound = request.bound();
@@ -52,15 +50,16 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
     var secrets = request.practice().isPresent() || request.isReadOnly()
         ? Optional.<String>empty()
         : SecretMark.of(bound, facts).map(SecretMark::text);
-    var file = folder.begin(new Entry.Opened(now, JournalFile.FORMAT, ThisProcess.upg(),
-        RunIdentity.of(bound), facts, secrets));
+    var opened = new Entry.Opened(now, JournalFile.FORMAT, ThisProcess.upg(), RunIdentity.of(bound), facts, secrets);
+    var file = folder.begin(opened);
+    var record = RunRecord.of(folder, List.of(opened), false);
     return new RunJournal(folder, file,
         new Recording(writer.apply(file), History.none(), request.isReadOnly() ? "" : folder.name() + "-1",
             new Instructions(false, false, Entry.Edited.Choice.DEFAULT, false, RunRequest.givenUp(request.facts()),
                 false),
             List.of(),
-            selector(folder), secretOptions(folder, file)),
-        "run", Optional.empty());
+            selector(folder), record.secretOptions()),
+        "run", Optional.empty(), record);
   }
 
   /** Stands in for the name of a cluster that has none. */
@@ -73,10 +72,8 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
   }
 
   static RunJournal resume(Continuation continuation, OpenJournal file, Optional<AcceptedChanges> accepted,
-      Function<Journal, Journal> writer)
-      throws IOException {
+      Function<Journal, Journal> writer) {
     var folder = continuation.folder();
-
     var entries = accepted.map(changes -> continuation.contents().revised(changes.entry())).orElse(continuation
         .contents().entries());
     // A store may lose entries, and a job name must never be used twice.
@@ -86,16 +83,13 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
     return new RunJournal(folder, file,
         new Recording(writer.apply(file), History.of(entries, continuation.instructions().rerun()),
             folder.name() + "-" + process, continuation.instructions(),
-            accepted.map(AcceptedChanges::lines).orElse(List.of()), selector(folder), secretOptions(folder, file)),
-        continuation.how(), accepted);
+            accepted.map(AcceptedChanges::lines).orElse(List.of()), selector(folder),
+            continuation.record().secretOptions()),
+        continuation.how(), accepted, continuation.record());
   }
 
   private static String selector(RunFiles run) {
     return run.storeOption().isEmpty() ? "" : " " + run.name() + run.storeOption();
-  }
-
-  private static String secretOptions(RunFiles folder, Journal file) throws IOException {
-    return RunRecord.of(folder, file.entries().subList(0, 1), false).secretOptions();
   }
 
   /** This process works on the run from now on. */
@@ -120,11 +114,6 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
   /** What the run has come to. */
   RunRecord record() throws IOException {
     return RunRecord.of(folder, file.entries(), false);
-  }
-
-  /** The nodes that any process of the run changed. */
-  Set<String> changedNodes() throws IOException {
-    return new RunState(file.entries()).changedNodes(Place.ROOT);
   }
 
   @Override

@@ -17,6 +17,7 @@ import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.Journal;
+import dev.upg.run.journal.RunKey;
 import dev.upg.run.journal.StoreException;
 import dev.upg.run.plan.Planning;
 import dev.upg.run.store.StoreJournal;
@@ -44,6 +45,8 @@ public final class RunSession {
   private final Clock clock;
   private final FrontEnd front;
   private final AmbiguousEdits ambiguous;
+  /** Present if earlier processes have used it. It is derived while this one prepares. */
+  private final Optional<RunKey> key;
 
   /**
    * @param connect makes a connector, which the session closes
@@ -60,6 +63,9 @@ public final class RunSession {
     this.clock = clock;
     this.front = front;
     this.ambiguous = new AmbiguousEdits(front);
+    this.key = continuation.map(Continuation::contents)
+        .filter(journal -> !bound.secrets().isEmpty() && journal.entries().stream().anyMatch(RunKey::isUsedBy))
+        .map(journal -> new RunKey(bound.secrets(), Optional.of(journal.opened())));
   }
 
   public RunResult execute() {
@@ -77,6 +83,7 @@ public final class RunSession {
       front.error(closed.get());
       return RunResult.REFUSED;
     }
+    key.ifPresent(RunKey::prepare);
     try {
       if (!isApproved("The playbook or its inputs changed since the run started", differences(),
           "Undo the changes, or continue anyway with `--accept-changes`.")) {
@@ -137,8 +144,9 @@ public final class RunSession {
   private RunResult lockAndRun(RunJournal journal, Connector connector, List<RunRecord> halfDone) throws IOException {
     if (!front.canConfirm() && !journal.recording().aborting()) {
       // That is better known now than when the first nodes are done.
-      OpenQuestions.warning(bound, natives, journal.record().answers(), front.approved()).ifPresent(front::hint);
+      OpenQuestions.warning(bound, natives, journal.earlier().answers(), front.approved()).ifPresent(front::hint);
     }
+    continuation.ifPresent(any -> front.progress("Connecting to the nodes…"));
     var status = new RunStatus();
     var me = ClusterHold.holder(bound.program().title(), journal, clock.now());
     var nodes = new LockNodes(request, connector, request.givenUp());
@@ -157,7 +165,7 @@ public final class RunSession {
         journal.refused();
         return RunResult.REFUSED;
       }
-      if (resumesStored && !isSameCluster(fencing.get(), journal.record())) {
+      if (resumesStored && !isSameCluster(fencing.get(), journal.earlier())) {
         return RunResult.REFUSED;
       }
       var lock = new ClusterLockRequest(front, new BorrowedLock(journal.folder(), me, request.store()), nodes, me,
@@ -171,7 +179,7 @@ public final class RunSession {
           return RunResult.REFUSED;
         }
         journal = recovered.get();
-        if (!journal.record().state().canGoOn()) {
+        if (!journal.earlier().state().canGoOn()) {
           return endedDuringOutage(journal, hold);
         }
       }
@@ -191,7 +199,7 @@ public final class RunSession {
       var lastLook = Optional.of(LAST_LOOK).filter(any -> !request.isReadOnly());
       return run(journal, new Cluster(connector, hold, request.practice(), lastLook), status, observer, fencing);
     } finally {
-      hold.end(journal.record(), journal.changedNodes(), front::hint);
+      hold.end(journal.record(), front::hint);
     }
   }
 
@@ -224,14 +232,14 @@ public final class RunSession {
       return recovered;
     } finally {
       if (recovered.isEmpty()) {
-        hold.endUnused(journal.record(), Set.of());
+        hold.endUnused(journal.earlier(), Set.of());
       }
     }
   }
 
   private RunResult endedDuringOutage(RunJournal journal, ClusterHold hold) throws IOException {
-    hold.end(journal.record(), journal.changedNodes(), front::hint);
-    boolean succeeded = journal.record().state() == RunRecord.State.SUCCEEDED;
+    hold.end(journal.earlier(), front::hint);
+    boolean succeeded = journal.earlier().state() == RunRecord.State.SUCCEEDED;
     front.hint("Run " + journal.folder().name() + (succeeded ? " succeeded" : " was aborted")
         + " while the store was unavailable. The store is now up to date.");
     return succeeded ? RunResult.SUCCEEDED : journal.recording().aborting() ? RunResult.ABORTED : RunResult.REFUSED;
@@ -259,6 +267,7 @@ public final class RunSession {
           status.on(event);
           observer.on(event);
         }, observer.operator(), journal.recording(), schedule(journal.recording().history().all(Entry.class).toList()));
+    key.ifPresent(run::unlock);
     request.rollsBack().ifPresent(undone -> run.rollsBack(abort -> undone.close(abort, clock, ambiguous,
         new LockNodes(request, cluster.connector(), request.givenUp()))));
     if (!front.attach(run)) {
@@ -340,7 +349,7 @@ public final class RunSession {
 
   /** What other runs did to the nodes of a run that is continued or rolled back; an abort that has nothing to restore can't undo it. */
   private boolean isStillWanted(ClusterHold hold, RunJournal journal) throws IOException, InterruptedException {
-    var own = journal.record();
+    var own = journal.earlier();
     var undone = request.rollsBack().filter(any -> continuation.isEmpty());
     if (continuation
         .map(run -> run.aborting() && own.scopes().isEmpty() && own.inherited().isEmpty() && own.cut().isEmpty())

@@ -3,6 +3,7 @@ package dev.upg.run.state;
 import dev.upg.machines.host.Connector;
 import dev.upg.machines.host.HostAddress;
 import dev.upg.machines.host.HostFailure;
+import dev.upg.run.history.History;
 import dev.upg.run.history.Machine;
 import dev.upg.run.journal.Entry;
 import java.util.LinkedHashSet;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class JobFolders {
   private final Ledger ledger;
   private final String run;
+  private final History earlier;
   private final Connector connector;
   private final AtomicLong count = new AtomicLong();
   private final Set<String> begun = ConcurrentHashMap.newKeySet();
@@ -29,10 +31,10 @@ public final class JobFolders {
   /** What couldn't be reached when it was used last. */
   private final Set<HostAddress> lost = ConcurrentHashMap.newKeySet();
 
-  /** @param run unique for each process that works on the run; empty for one that isn't journaled */
-  JobFolders(Ledger ledger, String run, Connector connector) {
+  JobFolders(Ledger ledger, Recording recording, Connector connector) {
     this.ledger = ledger;
-    this.run = run;
+    this.run = recording.name();
+    this.earlier = recording.history();
     this.connector = connector;
   }
 
@@ -80,7 +82,7 @@ public final class JobFolders {
 
   /** Whether the node of a job said so, to this process or to one before. */
   public boolean hasBegun(String job) {
-    return begun.contains(job) || ledger.history().hasBegun(job);
+    return begun.contains(job) || earlier.hasBegun(job);
   }
 
   /** A job's result is in the journal, unless that couldn't be written: its folder is removed with the others of its machine. */

@@ -19,8 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -32,6 +34,8 @@ public final class Ledger {
   private volatile History history;
   /** Held while the history is revised: the nodes of a batch do so side by side. */
   private final Object revision = new Object();
+  /** What the history lacks. It is built anew for them when it is next needed, which takes as long for one as for many. */
+  private final Queue<Entry> settled = new ConcurrentLinkedQueue<>();
   private final Reporter reporter;
   private final Clock clock;
   private final Instructions instructions;
@@ -67,7 +71,7 @@ public final class Ledger {
     this.clock = clock;
     this.verdicts = new Verdicts(this, reporter::hideSecrets);
     this.results = new Results(this, reporter);
-    this.jobs = new JobFolders(this, recording.name(), connector);
+    this.jobs = new JobFolders(this, recording, connector);
     history.scopes().forEach(scope -> unreached.add(scope.place()));
   }
 
@@ -125,6 +129,12 @@ public final class Ledger {
 
   /** What earlier processes did. */
   public History history() {
+    if (!settled.isEmpty()) {
+      synchronized (revision) {
+        history = settled.isEmpty() ? history : history.with(List.copyOf(settled));
+        settled.clear();
+      }
+    }
     return history;
   }
 
@@ -219,11 +229,11 @@ public final class Ledger {
   /** This process takes charge of a scope. Returns whether it is in force already. */
   public boolean reach(Place scope) {
     unreached.remove(scope);
-    return unfinished.remove(scope) || history.scope(scope).isPresent();
+    return unfinished.remove(scope) || history().scope(scope).isPresent();
   }
 
   public boolean isDone(Position at) {
-    return at.recorded() && history.isDone(at.place());
+    return at.recorded() && history().isDone(at.place());
   }
 
   /** Whether all that is under a position has completed. */
@@ -239,7 +249,7 @@ public final class Ledger {
 
   /** The error with which a {@code try} continues in its {@code rescue}. */
   public Optional<String> rescued(Position attempt) {
-    return attempt.recorded() ? history.rescued(attempt.place().then(Step.Part.RESCUE)) : Optional.empty();
+    return attempt.recorded() ? history().rescued(attempt.place().then(Step.Part.RESCUE)) : Optional.empty();
   }
 
   public void rescued(Position attempt, String text) {
@@ -275,14 +285,14 @@ public final class Ledger {
    * @throws Rerun to enter them again first
    */
   public void requireScopes(Position gate) {
-    if (gate.recorded() && history.isAskedAgain(gate.place())) {
+    if (gate.recorded() && history().isAskedAgain(gate.place())) {
       settle(now -> new Entry.Dropped(now, gate.place(), Reason.SCOPES_FIRST));
       throw new Rerun(List.of(gate.place().around(Step.Part.BODY::equals).getFirst().parent()));
     }
   }
 
   public boolean isGivenUp(String node) {
-    return history.givenUp().containsKey(node) || leader.filter(run -> run.isGivenUp(node)).isPresent();
+    return history().givenUp().containsKey(node) || leader.filter(run -> run.isGivenUp(node)).isPresent();
   }
 
   public void giveUp(String node, String by, String reason, List<String> notRestored) {
@@ -291,7 +301,7 @@ public final class Ledger {
 
   /** Adds to what couldn't be restored without a node that was given up. */
   public void notRestored(String node, String setting) {
-    var before = history.givenUp().get(node);
+    var before = history().givenUp().get(node);
     giveUp(node, before.by(), before.reason(),
         Stream.concat(before.notRestored().stream(), Stream.of(reporter.hideSecrets(setting))).distinct().toList());
   }
@@ -375,7 +385,7 @@ public final class Ledger {
 
   public void settle(List<Entry> found) {
     synchronized (revision) {
-      history = history.with(found);
+      settled.addAll(found);
     }
     keep(found);
   }
@@ -384,7 +394,7 @@ public final class Ledger {
   public void forget(Position at) {
     if (at.recorded()) {
       synchronized (revision) {
-        history.forget(at.place());
+        history().forget(at.place());
       }
     }
   }
@@ -392,20 +402,20 @@ public final class Ledger {
   /** A scope of an earlier process was restored outside its {@code with}. If this process reaches it, it enters it again. */
   public void leftOutOfPlace(Place scope) {
     synchronized (revision) {
-      history.replace(scope, History.none());
+      history().replace(scope, History.none());
     }
   }
 
   /** The same as {@link #forget}, for later processes too. */
   public void repeat(Place place, Reason why) {
-    if (history.isKnown(place)) {
+    if (history().isKnown(place)) {
       settle(now -> new Entry.Dropped(now, place, why));
     }
   }
 
   /** Whether the operator has skipped the statement here. */
   public boolean isSkipped(Position at) {
-    return at.recorded() && history.answer(at.place()).isPresent();
+    return at.recorded() && history().answer(at.place()).isPresent();
   }
 
   public void skip(Position at, String shown, String why) {
@@ -416,6 +426,7 @@ public final class Ledger {
   /** Before the replay begins: what this process has done so far counts as an earlier one's. */
   public void startOver() {
     now().ifPresent(all -> {
+      settled.clear();
       history = all;
       counts.clear();
       unfinished.clear();
@@ -429,7 +440,7 @@ public final class Ledger {
     var now = History.of(journal.entries(), instructions.rerun());
     for (var statement : statements) {
       synchronized (revision) {
-        history.replace(statement.place(), now);
+        history().replace(statement.place(), now);
       }
       counts.keySet().removeIf(statement::contains);
     }

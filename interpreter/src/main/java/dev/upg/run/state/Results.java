@@ -1,8 +1,10 @@
 package dev.upg.run.state;
 
 import dev.upg.language.value.Value;
+import dev.upg.machines.host.CommandResult;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.journal.Answer;
+import dev.upg.run.journal.Answer.OnlyCode.Why;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
@@ -24,6 +26,8 @@ import java.util.stream.Stream;
 public final class Results {
   private static final int DIGEST_BYTES = 12;
   private static final int LONG_LIST = 16;
+  /** An answer with more characters isn't recorded as it is. */
+  private static final int LARGE = 16 * 1024;
   /** Not a type of the language: its field {@code name} refers to a list of nodes. */
   private static final String SHARED = "(list)";
 
@@ -52,9 +56,11 @@ public final class Results {
   public Request request(String node, String what, List<String> parts) {
     var whole = joined(parts.stream());
     var masked = joined(parts.stream().map(reporter::hideInputs));
-    return new Request(node, what, digest(node + " " + masked)
-        + key.filter(any -> !masked.equals(whole)).map(secret -> "." + secret.hash("") + "." + secret.hash(whole))
-            .orElse(""));
+    var needed = key.filter(any -> !masked.equals(whole));
+    // A probe can do without the key, but the changes that follow it are likely to hold its secret too.
+    needed.ifPresent(RunKey::prepare);
+    return new Request(node, what, digest(node + " " + masked),
+        () -> needed.map(secret -> "." + secret.hash("") + "." + secret.hash(whole)).orElse(""));
   }
 
   private static String joined(Stream<String> parts) {
@@ -86,10 +92,10 @@ public final class Results {
     if (own.isEmpty() && (!history.isRevised() || purpose.isCheck() || request.node().isEmpty())) {
       return Optional.empty();
     }
-    return history.probes(request::isLike).stream().map(Entry.Look::key)
+    return history.probes(own.isEmpty(), request::isLike).stream().map(Entry.Look::key)
         .filter(other -> own.isPresent()
             ? uncounted(other).equals(uncounted(at))
-            : other.isRemoved() && other.itemName().equals(at.itemName()))
+            : other.itemName().equals(at.itemName()))
         .findFirst();
   }
 
@@ -100,7 +106,7 @@ public final class Results {
 
   public void probed(Place at, Request request, Position.Purpose purpose, Answer answer) {
     var stored = stored(answer);
-    ledger.write(now -> new Entry.Look(now, at, stored, Optional.of(request.fingerprint()),
+    ledger.write(now -> new Entry.Look(now, at, stored, Optional.of(request.digest()),
         Optional.of(purpose.owner()), Optional.of(purpose.use())));
   }
 
@@ -118,10 +124,7 @@ public final class Results {
 
   /** A completed change with this request, whose statement an edit has removed. */
   public Optional<Entry.Intent> removed(Request request) {
-    var history = ledger.history();
-    return history.isRevised()
-        ? history.completed().filter(change -> change.key().isRemoved() && request.isLike(change)).findFirst()
-        : Optional.empty();
+    return ledger.history().completed(true).filter(request::isLike).findFirst();
   }
 
   /** Records completed changes under new keys, and voids the old keys that aren't reused. */
@@ -148,34 +151,68 @@ public final class Results {
 
   /** The form of an answer in the journal. */
   public Answer stored(Answer answer) {
-    var whole = answer instanceof Answer.OfCommand(var code, var stdout, var stderr, var truncated) && truncated
-        ? new Answer.OfCommand(code, blankEnd(stdout), blankEnd(stderr), true)
-        : answer;
+    var whole = usable(answer);
     var shown = switch (whole) {
       case Answer.OfCommand(var code, var stdout, var stderr, var truncated) ->
         new Answer.OfCommand(code, reporter.hideSecrets(stdout), reporter.hideSecrets(stderr), truncated);
       case Answer.OfValue(var value) when value.parts().anyMatch(this::isSecret) -> new Answer.OfValue(Value.NOTHING);
       default -> whole;
     };
-    return shown.equals(whole) ? whole : new Answer.Masked(shown, key.map(secret -> secret.encrypt(whole)));
+    if (shown.equals(whole)) {
+      return isLarge(whole) ? Answer.Compressed.of(whole) : whole;
+    }
+    // It isn't compressed, because its length would then say something about the secret.
+    return new Answer.Masked(isLarge(whole) ? unread(shown) : shown, key.map(secret -> secret.encrypt(whole)));
   }
 
-  /** Truncated output may end in the start of a secret. Only its length is ever used, so that stays. */
-  private String blankEnd(String output) {
-    int cut = reporter.safeCut(output);
-    return output.substring(0, cut) + " ".repeat(output.length() - cut);
+  public static Answer answer(CommandResult result) {
+    return new Answer.OfCommand(result.code(), result.stdout(), result.stderr(), result.truncated());
+  }
+
+  /** A playbook can't read truncated output, so none of that is kept. */
+  public static Answer usable(Answer answer) {
+    // One character less is kept where a pair of surrogates would be split.
+    return answer instanceof Answer.OfCommand(var code, var stdout, var stderr, var truncated) && truncated
+        ? new Answer.OnlyCode(code,
+            Math.max(stdout.length(), stderr.length()) >= CommandResult.KEPT_CHARACTERS - 1
+                ? Why.TOO_LARGE
+                : Why.INCOMPLETE)
+        : answer;
+  }
+
+  /** The same for output that the playbook doesn't read. A small one is kept, since an edited playbook may. */
+  public static Answer unread(Answer answer) {
+    return usable(answer) instanceof Answer.OfCommand command && isLarge(command)
+        ? new Answer.OnlyCode(command.code(), Why.NOT_READ)
+        : answer;
+  }
+
+  public static boolean isLarge(Answer answer) {
+    return switch (answer) {
+      case Answer.OfCommand command -> command.stdout().length() + command.stderr().length() > LARGE;
+      case Answer.OfValue(var value) ->
+        value.parts().filter(Results::isText).mapToLong(text -> text.show().length()).sum() > LARGE;
+      default -> false;
+    };
+  }
+
+  private static boolean isText(Value part) {
+    return part instanceof Value.Str || part instanceof Value.Json;
   }
 
   private boolean isSecret(Value part) {
-    return part instanceof Value.Secret || ((part instanceof Value.Str || part instanceof Value.Json)
+    return part instanceof Value.Secret || (isText(part)
         && !reporter.hideSecrets(part.show()).equals(part.show()));
   }
 
   /** Stays masked if it can't be decrypted. */
   public Answer opened(Answer stored) {
-    return stored instanceof Answer.Masked masked
-        ? masked.encrypted().flatMap(text -> key.flatMap(secret -> secret.decrypt(text))).orElse(stored)
-        : stored;
+    return switch (stored) {
+      case Answer.Masked masked ->
+        masked.encrypted().flatMap(text -> key.flatMap(secret -> secret.decrypt(text))).orElse(stored);
+      case Answer.Compressed large -> large.whole();
+      default -> stored;
+    };
   }
 
   /** The form of a value that is recorded for each node. A long list of nodes in it is recorded only once. */

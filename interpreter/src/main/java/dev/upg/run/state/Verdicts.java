@@ -64,7 +64,7 @@ public final class Verdicts {
 
   public void probed(Position at, Request request) {
     probes.computeIfAbsent(at.purpose().owner().branch(), item -> ConcurrentHashMap.newKeySet())
-        .add(request.fingerprint());
+        .add(request.digest());
     probedNodes.computeIfAbsent(at.purpose().owner(), statement -> ConcurrentHashMap.newKeySet()).add(request.node());
   }
 

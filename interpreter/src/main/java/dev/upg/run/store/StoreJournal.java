@@ -31,6 +31,7 @@ public final class StoreJournal implements OpenJournal {
   private final AtomicInteger required = new AtomicInteger();
   private volatile Predicate<String> fallback = text -> false;
   private volatile int inFallback;
+  private volatile JournalFile.Contents known;
 
   /** Is called from another thread. */
   public interface Listener {
@@ -43,7 +44,9 @@ public final class StoreJournal implements OpenJournal {
   public enum Saved { IN_STORE, IN_FALLBACK, NOWHERE }
 
   /** @param leased a moment before the lease was taken */
-  StoreJournal(StoredRun run, Database database, Lease lease, List<Chunk> stored, Instant leased) {
+  StoreJournal(StoredRun run, Database database, Lease lease, List<Chunk> stored, JournalFile.Contents known,
+      Instant leased) {
+    this.known = known;
     this.run = run;
     this.database = database;
     this.lease = lease;
@@ -120,11 +123,12 @@ public final class StoreJournal implements OpenJournal {
    */
   public int recover(String saved) {
     var chunks = Chunk.unpack(saved);
+    var parsed = known;
     var lines = new ArrayList<>(backlog.journal());
     int before = lines.size();
     chunks.stream().filter(chunk -> chunk.isJournal() && chunk.number() >= before).forEach(lines::add);
     try {
-      run.parse(lines);
+      run.parse(lines, parsed);
     } catch (DamagedJournal stale) {
       return 0;
     }
@@ -193,7 +197,11 @@ public final class StoreJournal implements OpenJournal {
   }
 
   public JournalFile.Contents contents() throws DamagedJournal {
-    return run.parse(backlog.journal());
+    // Before the lines, because another thread may know more of them by then.
+    var before = known;
+    var now = run.parse(backlog.journal(), before);
+    known = now;
+    return now;
   }
 
   @Override

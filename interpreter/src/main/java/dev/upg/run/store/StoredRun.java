@@ -155,7 +155,7 @@ final class StoredRun implements RunFiles {
 
   @Override
   public JournalFile.Contents contents() throws IOException {
-    return parse(lines());
+    return parse(lines(), JournalFile.Contents.NONE);
   }
 
   private List<Chunk> lines() throws StoreException {
@@ -165,8 +165,10 @@ final class StoredRun implements RunFiles {
         row -> new Chunk(JOURNAL, row.getLong(1), row.getBytes(2)), name, JOURNAL);
   }
 
-  JournalFile.Contents parse(List<Chunk> lines) throws DamagedJournal {
-    return JournalFile.parse(join(lines), describe(JOURNAL), "`" + describe(LOG) + "`");
+  /** @param known the first of these lines, which aren't parsed again */
+  JournalFile.Contents parse(List<Chunk> lines, JournalFile.Contents known) throws DamagedJournal {
+    return JournalFile.parse(join(lines.subList(known.lines().size(), lines.size())), describe(JOURNAL),
+        "`" + describe(LOG) + "`", known);
   }
 
   @Override
@@ -179,7 +181,7 @@ final class StoredRun implements RunFiles {
     var asked = database.clock().now();
     var lease = new Lease(database, name, store.controller());
     if (lease.create(store.cluster().orElse(""))) {
-      writer = Optional.of(new StoreJournal(this, database, lease, List.of(), asked));
+      writer = Optional.of(new StoreJournal(this, database, lease, List.of(), JournalFile.Contents.NONE, asked));
     }
     return writer.isPresent();
   }
@@ -202,10 +204,12 @@ final class StoredRun implements RunFiles {
     var state = state();
     var lines = lines();
     var lease = new Lease(database, name, store.controller());
-    if (!parse(lines).lastDigits().equals(contents.lastDigits()) || !lease.acquire(state)) {
+    // The digits of the last line hold for all before it.
+    if (lines.size() != contents.lines().size()
+        || !Database.text(lines.getLast().data()).startsWith(contents.lastDigits()) || !lease.acquire(state)) {
       throw held();
     }
-    writer = Optional.of(new StoreJournal(this, database, lease, lines, asked));
+    writer = Optional.of(new StoreJournal(this, database, lease, lines, contents, asked));
     return writer.get();
   }
 

@@ -81,7 +81,7 @@ final class PackagesTest {
           eval: bind check clock command diagnostic effect event history host journal meaning source state tree type value
           builtin: dolphindb effect eval history host http state value
           execute: bind check clock diagnostic effect eval event history host journal meaning revision source state tree type value
-          plan: bind check clock diagnostic effect eval event host journal meaning source state tree value
+          plan: bind check clock diagnostic effect eval event history host journal meaning source state tree value
           worstcase: bind check effect eval source tree type value
           session: bind builtin check clock compile diagnostic effect eval event execute history host journal library lock plan revision source state store tree value worstcase
           practice: clock diagnostic dolphindb host local parse shell source

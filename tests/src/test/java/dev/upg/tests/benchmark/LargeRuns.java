@@ -10,11 +10,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What grows with a cluster and with a run: a plan for 10,000 nodes, and going on with a run that has made 1,000 changes. Whole processes. */
+/** What grows with a cluster: a plan for 10,000 nodes. Whole processes. */
 final class LargeRuns {
   private static final int RUNS = 5;
   private static final int NODES = 10_000;
-  private static final int CHANGES = 1_000;
 
   private LargeRuns() {}
 
@@ -24,7 +23,6 @@ final class LargeRuns {
     try (var work = new WorkFolder()) {
       tell("upg version", work.path(), List.of(upg, "version"), 0);
       plan(upg, work.path());
-      goOn(upg, work.path());
     }
   }
 
@@ -40,14 +38,6 @@ final class LargeRuns {
         }
         """);
     tell("upg plan, " + NODES + " nodes", folder, List.of(upg, "plan", "large.upg", "-i", "nodes.ini"), 0);
-  }
-
-  private static void goOn(String upg, Path folder) throws IOException, InterruptedException {
-    Files.writeString(folder.resolve("here.ini"), "[here]\nhere ansible_connection=local\n");
-    Files.writeString(folder.resolve("long.upg"), "playbook \"Long\"\ninventory { group here { nodes 1..1 } }\n"
-        + "remote here[0] timeout 1m \"true\"\n".repeat(CHANGES) + "remote here[0] timeout 1m \"false\"\n");
-    Watched.run(folder, List.of(upg, "run", "long.upg", "-i", "here.ini"), 3);
-    tell("upg resume, " + CHANGES + " changes made", folder, List.of(upg, "resume"), 3);
   }
 
   private static void tell(String name, Path folder, List<String> command, int exit)

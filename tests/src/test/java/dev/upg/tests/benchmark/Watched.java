@@ -17,8 +17,9 @@ import java.util.stream.Stream;
  * @param cpu seconds of processor time, of it and all its processes
  * @param hostCpu the same in the hosts
  * @param mebibytes the most of memory that belonged to these only, looked at 20 times a second
+ * @param silence seconds until its first output, looked at as often
  */
-record Watched(double seconds, double cpu, double hostCpu, double mebibytes) {
+record Watched(double seconds, double cpu, double hostCpu, double mebibytes, double silence) {
   private static final long LOOK_MILLIS = 50;
   private static final Pattern TIME = Pattern.compile("(\\d+)m([\\d.]+)s");
 
@@ -40,7 +41,9 @@ record Watched(double seconds, double cpu, double hostCpu, double mebibytes) {
           .toFile()).start();
       process.getOutputStream().close();
       double most = 0;
+      double silence = 0;
       while (!process.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        silence = Files.size(output) == 0 ? (System.nanoTime() - start) / 1e9 + LOOK_MILLIS / 1e3 : silence;
         most = Math.max(most, Stream.concat(Stream.of(process.toHandle()), process.descendants()).mapToDouble(
             Watched::mebibytes).sum());
       }
@@ -52,7 +55,7 @@ record Watched(double seconds, double cpu, double hostCpu, double mebibytes) {
       // The second line is about the children.
       return new Watched(seconds, TIME.matcher(Files.readAllLines(times).get(1)).results()
           .mapToDouble(time -> 60 * Double.parseDouble(time.group(1)) + Double.parseDouble(time.group(2))).sum(), 0,
-          most);
+          most, silence);
     } finally {
       Files.delete(times);
       Files.delete(output);
@@ -60,7 +63,7 @@ record Watched(double seconds, double cpu, double hostCpu, double mebibytes) {
   }
 
   Watched and(double inHosts) {
-    return new Watched(seconds, cpu, inHosts, mebibytes);
+    return new Watched(seconds, cpu, inHosts, mebibytes, silence);
   }
 
   static double median(List<Watched> runs, ToDoubleFunction<Watched> what) {

@@ -118,7 +118,7 @@ record MemoryStore(String name, Map<String, ByteArrayOutputStream> files, Invoca
 
   @Override
   public JournalFile.Contents contents() throws IOException {
-    return JournalFile.parse(existing(JOURNAL).toByteArray(), JOURNAL, LOG);
+    return JournalFile.parse(existing(JOURNAL).toByteArray(), JOURNAL, LOG, JournalFile.Contents.NONE);
   }
 
   @Override

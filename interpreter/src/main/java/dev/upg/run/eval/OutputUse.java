@@ -1,0 +1,46 @@
+package dev.upg.run.eval;
+
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.SourceUnit;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the commands whose output a program never reads. A result that is passed on in any way counts as read. */
+final class OutputUse {
+  private OutputUse() {}
+
+  static boolean isUnread(Expression.RemoteCommand command, SourceUnit unit) {
+    return Children.any(unit, node -> node instanceof Statement.Evaluate(var span, var result) && result.equals(command)
+        || isCodeOf(node, command::equals))
+        || Stream.<Node>concat(unit.declarations().stream(), Stream.of(unit)).flatMap(
+            owner -> variable(command, owner).map(name -> isOnlyCodeRead(name, owner)).stream()).findFirst()
+            .orElse(false);
+  }
+
+  private static boolean isCodeOf(Node node, Predicate<Expression> result) {
+    return node instanceof Expression.Member member && member.name().text().equals("code")
+        && result.test(member.target());
+  }
+
+  private static Optional<String> variable(Expression.RemoteCommand command, Node owner) {
+    var names = new ArrayList<String>();
+    Children.walk(owner, node -> {
+      if (node instanceof Statement.Let let && let.value().equals(command)) {
+        names.add(let.name().text());
+      }
+    });
+    return names.stream().findFirst();
+  }
+
+  private static boolean isOnlyCodeRead(String name, Node owner) {
+    Predicate<Node> isUse = node -> node instanceof Expression.NameUse use && use.name().equals(name);
+    var nodes = new ArrayList<Node>();
+    Children.walk(owner, nodes::add);
+    return nodes.stream().filter(isUse).count() == nodes.stream().filter(node -> isCodeOf(node, isUse::test)).count();
+  }
+}
