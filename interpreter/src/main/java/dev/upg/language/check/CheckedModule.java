@@ -31,6 +31,8 @@ import java.util.stream.Stream;
  * are checked later, one thread at a time does so or asks.
  */
 public final class CheckedModule {
+  private static final ModuleCache<Mark.Kind, Boolean> MARKED = new ModuleCache<>();
+
   private final String name;
   private final SourceUnit unit;
   private final boolean isLibrary;
@@ -170,7 +172,7 @@ public final class CheckedModule {
 
   /** Whether one of its functions has this mark. */
   public boolean marks(Mark.Kind kind) {
-    return functions.values().stream().anyMatch(function -> function.marks().has(kind));
+    return MARKED.get(this, kind, () -> functions.values().stream().anyMatch(function -> function.marks().has(kind)));
   }
 
   /** The {@link Depth} of each function that has been checked. */

@@ -43,7 +43,12 @@ public record Marks(List<Mark> all, List<Mistake> mistakes) {
   }
 
   public Optional<Mark> get(Mark.Kind kind) {
-    return all.stream().filter(mark -> mark.kind() == kind).findFirst();
+    for (var mark : all) {
+      if (mark.kind() == kind) {
+        return Optional.of(mark);
+      }
+    }
+    return Optional.empty();
   }
 
   public boolean has(Mark.Kind kind) {

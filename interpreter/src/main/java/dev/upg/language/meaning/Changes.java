@@ -39,7 +39,8 @@ public final class Changes {
 
   /** What its marks say that a function does. */
   public static Optional<Kind> of(CheckedFunction function) {
-    return MARKS.stream().filter(mark -> function.marks().has(mark.getKey())).map(Map.Entry::getValue).findFirst();
+    var marks = function.marks();
+    return MARKS.stream().filter(mark -> marks.has(mark.getKey())).map(Map.Entry::getValue).findFirst();
   }
 
   /**
