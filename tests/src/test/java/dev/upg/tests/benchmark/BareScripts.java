@@ -8,23 +8,23 @@ import java.util.List;
 
 /** Restarts three real members of etcd and of Redis under a writer: with a script that has the vendor's steps and no other check, and with upg. */
 final class BareScripts {
-  /** {@code on HOST} runs its input there; {@code halt PATTERN} stops the process that runs from the home directory. */
+  /** {@code on HOST} runs its input there; {@code halt PID} stops a process and waits for its end. */
   private static final String PRELUDE = """
       set -e
       config=$0
       on() {
         { echo 'halt() {
-            for pid in $(pgrep -f "$1"); do if [ "/proc/$pid/cwd" -ef . ]; then server=$pid; fi; done
-            kill "$server"
-            while [ -e "/proc/$server/cwd" ]; do sleep 0.2; done
-          }'; cat; } | ssh -F "$config" "$1" bash -e
+            kill "$1"
+            while [ -e "/proc/$1/cwd" ]; do sleep 0.2; done
+          }
+          redis() { bin/redis-cli -h "$ADDRESS" -p "$@" < /dev/null | tr -d "\\r"; }'; cat; } | ssh -F "$config" "$1" bash -e
       }
       """;
   private static final String ETCD = """
       for i in 1 2 3; do
         on "etcd-$i" <<'END'
           sh "$PRACTICE/move-leader" < /dev/null || true
-          halt '^./etcd '
+          for pid in $(pgrep -x etcd); do if [ "/proc/$pid/cwd" -ef . ]; then halt "$pid"; fi; done
           "$PRACTICE/start" < /dev/null
           until ./etcdctl --endpoints "http://$ADDRESS:$CLIENT_PORT" endpoint health --cluster < /dev/null; do sleep 0.2; done
       END
@@ -34,21 +34,21 @@ final class BareScripts {
   private static final String REDIS = """
       for i in 3 2 1; do
         on "redis-$i" <<'END'
-          role() { bin/redis-cli -h "$ADDRESS" -p "$PORT" info replication < /dev/null; }
+          role() { redis "$PORT" info replication; }
           if role | grep -q role:master; then
             until python3 "$PRACTICE/move-leader" < /dev/null; do sleep 0.2; done
             until role | grep -q master_link_status:up; do sleep 0.2; done
           fi
-          halt "redis-server $ADDRESS:$PORT"
+          halt "$(redis "$PORT" info server | sed -n 's/^process_id://p')"
           "$PRACTICE/start" server < /dev/null
           until role | grep -q master_link_status:up; do sleep 0.2; done
       END
       done
       for i in 1 2 3; do
         on "redis-$i" <<'END'
-          halt "redis-server .*:$SENTINEL_PORT"
+          halt "$(redis "$SENTINEL_PORT" info server | sed -n 's/^process_id://p')"
           "$PRACTICE/start" sentinel < /dev/null
-          until bin/redis-cli -h "$ADDRESS" -p "$SENTINEL_PORT" sentinel ckquorum mymaster < /dev/null | grep -q '^OK 3'; do sleep 0.2; done
+          until redis "$SENTINEL_PORT" sentinel ckquorum mymaster | grep -q '^OK 3'; do sleep 0.2; done
       END
       done
       """;
