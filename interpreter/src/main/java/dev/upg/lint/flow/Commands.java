@@ -21,6 +21,7 @@ import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Types;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -172,9 +173,11 @@ public final class Commands {
 
   /** The call that describes the server which a call is given, as in {@code service.stop(redis.server(node))}. */
   static Optional<Term> server(Term call) {
-    return call.arguments().stream().map(Term::byDefault)
+    // The user's function may pass on the library's, or make the record itself.
+    return call.arguments().stream().flatMap(given -> Stream.of(given.byDefault(), given.value()))
         .map(value -> value.declaration() instanceof Foreach loop ? value.at(loop.items()).byDefault() : value)
-        .filter(value -> value.called().filter(Commands::describesServer).isPresent()).findFirst();
+        .filter(value -> value.called().filter(Commands::describesServer).isPresent())
+        .min(Comparator.comparing(value -> value.called().orElseThrow().declaration() instanceof Declaration.RecordDeclaration));
   }
 
   /** Whether a function returns the library's record of a server or a host, or a list of them. */

@@ -87,7 +87,7 @@ final class Coverage {
   Optional<Flaw> byMarks(Term check) {
     var parts = check.parts(part -> !isClosed(part) && Nodes.around(part).isEmpty()
         && !(part.node() instanceof Expression.NameUse && part.declaration() instanceof Foreach));
-    return Flaw.ofAny(Stream.concat(parts.stream().filter(part -> !isClosed(part)).map(this::excuses),
+    return Flaw.ofAny(Stream.concat(parts.stream().filter(part -> !isClosed(part)).map(this::leavesOut),
         Stream.of(Flaw.ofAll(parts.stream().filter(Coverage::isClosed).map(this::probe)))));
   }
 
@@ -97,13 +97,16 @@ final class Coverage {
         && part.arguments().stream().limit(1).noneMatch(first -> first.node() instanceof Expression.Lambda);
   }
 
-  private Optional<Flaw> excuses(Term call) {
-    boolean excuses = !previous && call.marks().get(Mark.Kind.EXCUSES).stream().flatMap(mark -> mark.words().stream())
-        .flatMap(name -> call.argument(name).stream())
-        .anyMatch(given -> given.isAbout(loop)
-            || (given.value().declaration() instanceof Declaration.Group all && group.equals(Optional.of(all))));
-    return excuses
-        ? Flaw.of(call, LEAVES_OUT, "After the change, leave no node out.", Rounds.Doubt.MARKS)
+  /** A gate leaves out the nodes that it excuses, and those that its list lacks. The user's may see them from the others. */
+  private Optional<Flaw> leavesOut(Term call) {
+    boolean excuses = Nodes.excused(call).anyMatch(given -> given.isAbout(loop)
+        || (given.declaration() instanceof Declaration.Group all && group.equals(Optional.of(all))));
+    boolean lacks = call.marks().checksHealth() && !call.marks().isNodeGate() && call.arguments().stream().limit(1)
+        .anyMatch(list -> skipsItem(list) || (!list.isAbout(loop) && Nodes.groups(ownParts(list)).isEmpty()
+            && ownParts(list).stream().anyMatch(part -> part.node() instanceof Expression.ListLiteral some
+                && some.items().stream().anyMatch(item -> Nodes.around(part.at(item).value()).isPresent()))));
+    return !previous && (excuses || lacks)
+        ? Flaw.of(call, LEAVES_OUT, "After the change, leave no node out.", excuses || call.callee().isEmpty() ? Rounds.Doubt.MARKS : Rounds.Doubt.CHECKS)
         : Optional.empty();
   }
 
@@ -120,9 +123,6 @@ final class Coverage {
           false);
     }
     var given = call.arguments().stream().limit(1).filter(any -> !marks.isNodeGate()).toList();
-    if (!previous && given.stream().anyMatch(this::skipsItem)) {
-      return Flaw.of(call, LEAVES_OUT, help, Rounds.Doubt.MARKS);
-    }
     // A monitor's gate covers no node either, but its query may well be about the node.
     boolean hasBetter = function.get().module().functions().values().stream()
         .anyMatch(other -> other.marks().isClusterGate() && other.marks().covered().isEmpty());
@@ -133,7 +133,7 @@ final class Coverage {
         ? marks.covered().filter(List::isEmpty).isPresent() && new Trace(functions.commands(), Term.of(loop, module))
             .events().stream().anyMatch(event -> event.is(Mark.Step.START))
         : !covered.contains(group.orElse(null)) && group.isPresent();
-    return excuses(call).or(() -> hasBetter && elsewhere && !call.isAbout(loop)
+    return leavesOut(call).or(() -> hasBetter && elsewhere && !call.isAbout(loop)
         ? Flaw.of(call, "doesn't check the node that was changed", help, false)
         : Optional.empty());
   }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Whether the cluster was looked at before anything goes down. */
 public final class Looking implements Paths.Meaning<Boolean> {
@@ -68,7 +69,7 @@ public final class Looking implements Paths.Meaning<Boolean> {
   private boolean looks(Expression condition) {
     var term = Term.of(condition, module);
     if (term.calls("any") && Nodes.of(term.arguments().getFirst()).isPresent()
-        && Vocabulary.UP.names(term.arguments().getLast().lambdaBody().calledName())) {
+        && Stream.of(Vocabulary.UP, Vocabulary.LEADER).anyMatch(words -> words.names(term.arguments().getLast().lambdaBody().calledName()))) {
       return false;
     }
     return functions.effect(condition, module) != Effect.PURE || Children.any(condition,

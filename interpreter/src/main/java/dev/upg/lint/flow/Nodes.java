@@ -1,5 +1,6 @@
 package dev.upg.lint.flow;
 
+import dev.upg.language.check.Mark;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Declaration;
@@ -78,6 +79,12 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
     var path = List.of(name.split("\\.", 2));
     return call.argument(path.getFirst())
         .flatMap(given -> path.size() == 1 ? Optional.of(given) : given.byDefault().argument(path.getLast()));
+  }
+
+  /** What a gate is told to leave out. */
+  public static Stream<Term> excused(Term call) {
+    return call.marks().get(Mark.Kind.EXCUSES).stream().flatMap(mark -> mark.words().stream())
+        .flatMap(name -> call.argument(name).stream()).map(Term::value);
   }
 
   /** The nodes that a node is one of. */

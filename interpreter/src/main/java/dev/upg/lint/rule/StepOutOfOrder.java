@@ -40,9 +40,9 @@ final class StepOutOfOrder extends Rule {
       }
       return switch (step) {
         case PREFLIGHT, BACKUP -> Optional.of("comes only after the change").filter(any -> isLate(step));
-        case DRAIN ->
-          Optional.of("comes only after the stop").filter(any -> !event.isScope() && lastChange().isPresent()
-              && later().noneMatch(other -> trace.disrupts(other) && !other.is(Mark.Step.DRAIN)));
+        case DRAIN -> Optional.of("is never followed by a stop").filter(any -> !event.isScope()
+            && (lastChange().isPresent() || later().anyMatch(other -> other.is(Mark.Step.START)))
+            && later().noneMatch(other -> trace.disrupts(other) && !other.is(Mark.Step.DRAIN) && !other.is(Mark.Step.START)));
         // A server that is removed stays stopped.
         case STOP -> unstarted()
             .filter(any -> !event.inside(Foreach.class).isEmpty() && event.nodes().filter(Nodes::areMost).isPresent()

@@ -26,6 +26,8 @@ import java.util.stream.Stream;
 
 /** A health check that probably passes before the changed node is healthy. */
 final class WeakGate extends Rule {
+  private static final String TITLE = "The health check may pass before this node is healthy";
+
   WeakGate() {
     super(Code.WEAK_GATE, Profile.STANDARD);
   }
@@ -35,6 +37,7 @@ final class WeakGate extends Rule {
     on.each(Foreach.class, this::loop);
     on.each(Foreach.class, this::lastNode);
     on.each(Foreach.class, this::sameNode);
+    on.file(this::canary);
     on.each(Foreach.class, this::delayed);
     on.each(Statement.Guard.class, (guard, at) -> otherNode(guard.condition(), at));
     on.each(WaitUntil.class, (wait, at) -> otherNode(wait.condition(), at));
@@ -43,7 +46,7 @@ final class WeakGate extends Rule {
   private void loop(Foreach loop, Place at) {
     Stream.of(Rounds.Doubt.CHECKS, Rounds.Doubt.COMMANDS).flatMap(doubt -> Loops.gaps(code(), loop, doubt, at).stream())
         .filter(gap -> gap.flaw().isPresent()).forEach(gap -> at.report(gap.explain(
-            finding("The health check may pass before this node is healthy", gap.change().span(),
+            finding(TITLE, gap.change().span(),
                 "the next node may follow too early"),
             loop, "")));
   }
@@ -67,6 +70,19 @@ final class WeakGate extends Rule {
               finding("A round can end before its node is healthy", gap.change().span(),
                   "only the next round checks this node, and the last has none"),
               loop, "Add a `wait until` health check after the change.")));
+    }
+  }
+
+  /** A node that is restarted by itself, and that every check leaves out until the next one goes down. */
+  private void canary(Place at) {
+    var trace = at.trace();
+    for (var start : trace.events()) {
+      if (start.is(Mark.Step.START) && start.node().flatMap(Nodes::around).isPresent()) {
+        var checks = trace.after(start).takeWhile(event -> !trace.disrupts(event)).filter(event -> event.term().marks().checksHealth()).toList();
+        if (!checks.isEmpty() && checks.stream().allMatch(check -> Nodes.excused(check.term()).anyMatch(start::isNamedIn))) {
+          at.report(finding(TITLE, checks.getFirst().site(), "leaves out the node that was changed").help("After the change, leave no node out."));
+        }
+      }
     }
   }
 
