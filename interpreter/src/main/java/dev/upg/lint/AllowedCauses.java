@@ -2,15 +2,16 @@ package dev.upg.lint;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.Mark;
 import dev.upg.language.check.ModuleCache;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Undoing;
-
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -86,6 +87,11 @@ final class AllowedCauses {
 
   /** Whether an exception that covers these places matters to a caller. If so it isn't unused, even with no finding in its file. */
   boolean reachesCallers(Code rule, Predicate<Span> covered, CheckedModule module) {
+    // Released playbooks allow that a brief scope ends early, which is no longer reported.
+    if (rule == Code.SCOPE_ENDS_EARLY && Children.any(module.unit(),
+        node -> covered.test(node.span()) && Term.of(node, module).marks().has(Mark.Kind.BRIEF))) {
+      return true;
+    }
     return module.functions().values().stream().filter(function -> anywhere(function, covered))
         .anyMatch(function -> rule == Code.BACK_WHILE_DOWN && functions.commands().drains(function)
             || hazards(rule, function).stream().anyMatch(hazard -> causes(hazard, function, covered)));

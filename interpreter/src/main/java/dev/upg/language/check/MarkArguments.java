@@ -32,6 +32,7 @@ record MarkArguments(CheckedFunction function, Marks written) {
       case COVERS -> new Form(" PARAMETER[.FIELD], …", 1, MANY, Type.FIELD, Type.FIELD);
       case EXCUSES -> new Form(" PARAMETER, …", 1, MANY, Type.PARAMETER, Type.PARAMETER);
       case STEP -> new Form(" STEP", 1, 1, Type.STEP, Type.STEP);
+      case BRIEF -> new Form(" [NAME, …]", 0, MANY, Type.FUNCTION, Type.FUNCTION);
       case ORDER -> new Form(" GROUP, GROUP, …", 2, MANY, Type.TEXT, Type.TEXT);
       case LEADER_LAST -> new Form(" NAME [for GROUP, …]", 1, 1, Type.FUNCTION, Type.FUNCTION);
       case UNDO, SCOPE -> new Form(" NAME", 1, 1, Type.FUNCTION, Type.FUNCTION);

@@ -177,7 +177,8 @@ public final class Commands {
     return call.arguments().stream().flatMap(given -> Stream.of(given.byDefault(), given.value()))
         .map(value -> value.declaration() instanceof Foreach loop ? value.at(loop.items()).byDefault() : value)
         .filter(value -> value.called().filter(Commands::describesServer).isPresent())
-        .min(Comparator.comparing(value -> value.called().orElseThrow().declaration() instanceof Declaration.RecordDeclaration));
+        .min(Comparator
+            .comparing(value -> value.called().orElseThrow().declaration() instanceof Declaration.RecordDeclaration));
   }
 
   /** Whether a function returns the library's record of a server or a host, or a list of them. */

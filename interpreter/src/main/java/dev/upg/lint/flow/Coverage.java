@@ -106,7 +106,8 @@ final class Coverage {
             && ownParts(list).stream().anyMatch(part -> part.node() instanceof Expression.ListLiteral some
                 && some.items().stream().anyMatch(item -> Nodes.around(part.at(item).value()).isPresent()))));
     return !previous && (excuses || lacks)
-        ? Flaw.of(call, LEAVES_OUT, "After the change, leave no node out.", excuses || call.callee().isEmpty() ? Rounds.Doubt.MARKS : Rounds.Doubt.CHECKS)
+        ? Flaw.of(call, LEAVES_OUT, "After the change, leave no node out.",
+            excuses || call.callee().isEmpty() ? Rounds.Doubt.MARKS : Rounds.Doubt.CHECKS)
         : Optional.empty();
   }
 

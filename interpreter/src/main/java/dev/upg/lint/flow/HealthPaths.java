@@ -8,6 +8,7 @@ import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.Checks;
 import dev.upg.language.meaning.Gate;
 import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Tolerance;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Declaration;
@@ -145,7 +146,12 @@ public final class HealthPaths implements Paths.Meaning<Health> {
         && both.operator() == BinaryOperator.AND) {
       return checked(both.right(), true, checked(both.left(), true, before));
     }
-    return before.equals(Health.WHOLE) ? before : passed(Checks.gate(check, wanted), check, wanted, before);
+    if (before.equals(Health.WHOLE)) {
+      return before;
+    }
+    // An inverted gate is judged too, so that no later step relies on it.
+    boolean isInverted = readsMarks() && Tolerance.of(check, wanted) == Tolerance.INVERTED;
+    return passed(isInverted ? Gate.CLUSTER : Checks.gate(check, wanted), check, wanted, before);
   }
 
   private Health passed(Gate gate, Term check, boolean wanted, Health before) {

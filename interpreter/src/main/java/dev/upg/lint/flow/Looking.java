@@ -69,7 +69,8 @@ public final class Looking implements Paths.Meaning<Boolean> {
   private boolean looks(Expression condition) {
     var term = Term.of(condition, module);
     if (term.calls("any") && Nodes.of(term.arguments().getFirst()).isPresent()
-        && Stream.of(Vocabulary.UP, Vocabulary.LEADER).anyMatch(words -> words.names(term.arguments().getLast().lambdaBody().calledName()))) {
+        && Stream.of(Vocabulary.UP, Vocabulary.LEADER)
+            .anyMatch(words -> words.names(term.arguments().getLast().lambdaBody().calledName()))) {
       return false;
     }
     return functions.effect(condition, module) != Effect.PURE || Children.any(condition,

@@ -4,7 +4,6 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -17,16 +16,15 @@ public final class Rules {
           foundElsewhere(Code.UNUSED_ALLOWANCE, Profile.ESSENTIAL, Severity.WARNING),
           foundElsewhere(Code.OVER_WINDOW, Profile.ESSENTIAL, Severity.ERROR),
           foundElsewhere(Code.SHELLCHECK, Profile.STANDARD, Severity.WARNING),
-          new BadMark(), new NoGate(), new NodeGateOnly(), new GateTrueOnFailure(), new VacuousGate(),
-          new NoPrecondition(),
+          new BadMark(), new GateTrueOnFailure(), new VacuousGate(),
           new NewlineCompared(), new WeakGate(), new UncheckedChange(), new VersionAsText(), new MissingCheck(),
-          new MissedUndo(), new ScopeEndsEarly(), new FailureSwallowed(), new BackWhileDown(), new BatchTooLarge(),
-          new LeaderNotLast(), new RolesUnordered(), new FinalizedEarly(), new NoHandOver(), new StepOutOfOrder(),
+          new MissedUndo(), new FailureSwallowed(), new BatchTooLarge(), new StepOutOfOrder(),
           new RmMaybeEmpty(), new Bashism(), new NotReplaced(),
           NotRepeatable.WITHOUT_POLICY, NotRepeatable.RERUN, new StaleProbe(), new ProbeChanges(), new DestroysData(),
           new UnusedName()),
       Backups.RULES, FixedConditions.RULES, HardCoded.RULES, HiddenFailures.RULES, Logins.RULES, MarkedCalls.RULES,
-      Processes.RULES, RiskyLoops.RULES, SlowCommands.RULES, Timeouts.RULES, UnquotedValues.RULES)
+      Processes.RULES, Leaders.RULES, EarlyCalls.RULES, ScopesWhileDown.RULES, MissingGates.RULES, RiskyLoops.RULES,
+      SlowCommands.RULES, Timeouts.RULES, UnquotedValues.RULES)
       .flatMap(List::stream).sorted(Comparator.comparing(rule -> rule.code().id())).toList();
 
   private Rules() {}

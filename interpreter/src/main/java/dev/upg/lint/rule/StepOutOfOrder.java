@@ -2,14 +2,18 @@ package dev.upg.lint.rule;
 
 import dev.upg.language.check.Mark;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.lint.Listeners;
+import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Nodes;
 import dev.upg.lint.flow.Trace;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -19,12 +23,17 @@ final class StepOutOfOrder extends Rule {
   private static final Set<Mark.Step> FOR_ITS_NODE = Set.of(Mark.Step.HAND_OVER, Mark.Step.DRAIN, Mark.Step.INSTALL,
       Mark.Step.START, Mark.Step.VERIFY);
 
+  private static final Duration LONG = Duration.ofMinutes(5);
+
   StepOutOfOrder() {
     super(Code.STEP_OUT_OF_ORDER, Profile.STANDARD);
   }
 
   @Override
   public void listen(Listeners on) {
+    on.file(at -> at.trace().events().forEach(event -> event.inside(Statement.With.class)
+        .forEach(
+            with -> ((Statement.With) with.node()).scopes().forEach(scope -> inScope(event, with.at(scope), at)))));
     on.file(at -> at.trace().events().forEach(event -> event.step().ifPresent(step -> new Placed(event, at.trace())
         .mistake(step)
         .ifPresent(mistake -> at.report(finding(event.name() + " " + mistake, event.site(),
@@ -33,16 +42,40 @@ final class StepOutOfOrder extends Rule {
                 "The order is: preflight, backup; for each node drain, stop, install, start, check, verify; then conclude."))))));
   }
 
+  private void inScope(Trace.Event event, Term scope, Place at) {
+    var term = event.term();
+    var brief = scope.marks().get(Mark.Kind.BRIEF);
+    var help = "Move it after the block of `" + scope.calledName() + "`.";
+    if (brief.filter(mark -> mark.words().contains(term.calledName())).isPresent()
+        && Nodes.excused(term).findAny().isEmpty()
+        && at.trace().before(event).anyMatch(
+            start -> start.is(Mark.Step.START) && start.around().containsAll(event.inside(Statement.With.class)))) {
+      at.report(finding("This check can't pass inside `" + scope.calledName() + "`", event.site(),
+          "the scope keeps the cluster from recovering").help(help));
+    }
+    // A run leaves a harmful scope before it asks.
+    boolean isLong = term.node() instanceof Statement.Pause pause
+        && term.at(pause.duration()).byDefault().node() instanceof Expression.DurationLiteral length
+        && length.value().compareTo(LONG) > 0;
+    if (scope.marks().has(Mark.Kind.HARMFUL)
+        ? isLong
+        : (brief.isPresent() && (isLong || term.node() instanceof Statement.Confirm))) {
+      at.report(finding("A long wait is inside `" + scope.calledName() + "`", event.site(),
+          "the cluster stays weakened all that time").help(help));
+    }
+  }
+
   private record Placed(Trace.Event event, Trace trace) {
     Optional<String> mistake(Mark.Step step) {
-      if (FOR_ITS_NODE.contains(step) && isForOtherNode()) {
+      if (isForOtherNode(step)) {
         return Optional.of("isn't for the node of this round");
       }
       return switch (step) {
         case PREFLIGHT, BACKUP -> Optional.of("comes only after the change").filter(any -> isLate(step));
         case DRAIN -> Optional.of("is never followed by a stop").filter(any -> !event.isScope()
             && (lastChange().isPresent() || later().anyMatch(other -> other.is(Mark.Step.START)))
-            && later().noneMatch(other -> trace.disrupts(other) && !other.is(Mark.Step.DRAIN) && !other.is(Mark.Step.START)));
+            && later()
+                .noneMatch(other -> trace.disrupts(other) && !other.is(Mark.Step.DRAIN) && !other.is(Mark.Step.START)));
         // A server that is removed stays stopped.
         case STOP -> unstarted()
             .filter(any -> !event.inside(Foreach.class).isEmpty() && event.nodes().filter(Nodes::areMost).isPresent()
@@ -94,12 +127,18 @@ final class StepOutOfOrder extends Rule {
           && event.nodes().map(Nodes::group).equals(other.nodes().map(Nodes::group)));
     }
 
-    /** In a loop that takes its node down. An {@code if} may have found that the other node is that very one. */
-    private boolean isForOtherNode() {
+    /** In a loop over its node's group, or one that takes its node down. An {@code if} may have found that the other node is that very one. */
+    private boolean isForOtherNode(Mark.Step step) {
       var loops = event.inside(Foreach.class).stream().map(outer -> (Foreach) outer.node()).toList();
-      return !loops.isEmpty() && event.conditions().noneMatch(event::isNamedIn)
-          && loops.stream().noneMatch(event.term()::isAbout)
-          && trace.events().stream().anyMatch(other -> trace.disrupts(other) && other.term().isAbout(loops.getLast()));
+      if (loops.isEmpty() || event.conditions().anyMatch(event::isNamedIn)
+          || loops.stream().anyMatch(event.term()::isAbout)) {
+        return false;
+      }
+      var picked = event.node().flatMap(Nodes::around).map(Nodes::group);
+      return ((FOR_ITS_NODE.contains(step) || step == Mark.Step.BACKUP) && picked.isPresent()
+          && picked.equals(Nodes.traced(loops.getLast(), event.inside(Foreach.class).getLast()).map(Nodes::group)))
+          || (FOR_ITS_NODE.contains(step) && trace.events().stream()
+              .anyMatch(other -> trace.disrupts(other) && other.term().isAbout(loops.getLast())));
     }
   }
 }

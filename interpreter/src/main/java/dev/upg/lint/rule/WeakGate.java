@@ -78,9 +78,12 @@ final class WeakGate extends Rule {
     var trace = at.trace();
     for (var start : trace.events()) {
       if (start.is(Mark.Step.START) && start.node().flatMap(Nodes::around).isPresent()) {
-        var checks = trace.after(start).takeWhile(event -> !trace.disrupts(event)).filter(event -> event.term().marks().checksHealth()).toList();
-        if (!checks.isEmpty() && checks.stream().allMatch(check -> Nodes.excused(check.term()).anyMatch(start::isNamedIn))) {
-          at.report(finding(TITLE, checks.getFirst().site(), "leaves out the node that was changed").help("After the change, leave no node out."));
+        var checks = trace.after(start).takeWhile(event -> !trace.disrupts(event))
+            .filter(event -> event.term().marks().checksHealth()).toList();
+        if (!checks.isEmpty()
+            && checks.stream().allMatch(check -> Nodes.excused(check.term()).anyMatch(start::isNamedIn))) {
+          at.report(finding(TITLE, checks.getFirst().site(), "leaves out the node that was changed")
+              .help("After the change, leave no node out."));
         }
       }
     }

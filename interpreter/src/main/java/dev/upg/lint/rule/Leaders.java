@@ -1,0 +1,164 @@
+package dev.upg.lint.rule;
+
+import dev.upg.language.check.CheckedFunction;
+import dev.upg.language.check.Mark;
+import dev.upg.language.command.CommandTable.Trait;
+import dev.upg.language.command.Invocation;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.meaning.Term;
+import dev.upg.language.meaning.Vocabulary;
+import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.WaitUntil;
+import dev.upg.language.type.Signature;
+import dev.upg.lint.Place;
+import dev.upg.lint.Rule;
+import dev.upg.lint.flow.Commands;
+import dev.upg.lint.flow.Nodes;
+import dev.upg.lint.flow.Trace;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** How the leader of a cluster is taken down. */
+final class Leaders {
+  private static final String TITLE = "The leader isn't restarted last";
+
+  static final List<Rule> RULES = List.of(
+      // The leader goes down before its followers, so that leadership moves more than once, and to servers that aren't upgraded yet.
+      Rule.of(Code.LEADER_NOT_LAST, on -> {
+        on.each(Foreach.class, Leaders::loop);
+        on.file(Leaders::playbook);
+        on.file(Leaders::leftOut);
+      }),
+      // A server that may be the leader goes down before another has taken over.
+      Rule.of(Code.NO_HAND_OVER, on -> on.file(at -> at.trace().events().stream()
+          .filter(stop -> needsOne(stop, at) && !follows(stop))
+          .filter(stop -> at.trace().before(stop).noneMatch(event -> handsOver(event, stop, at))).findFirst()
+          .ifPresent(stop -> at.report(
+              Diagnostic
+                  .warning(Code.NO_HAND_OVER, "The leader may go down without a hand-over", stop.site(),
+                      "this node may still be the leader")
+                  .help(
+                      "Before this, move the leadership if the node has it: `move_leader`, or the database's failover."))))));
+
+  private Leaders() {}
+
+  private static void loop(Foreach loop, Place at) {
+    var items = at.term(loop.items()).byDefault();
+    var key = loop.orderBy().map(at::term).filter(one -> one.isAbout(loop))
+        .or(() -> items.calls("sort_by") ? Optional.of(items.arguments().getLast().lambdaBody()) : Optional.empty());
+    int order = key.map(Leadership::of).orElseGet(() -> items.node() instanceof Expression.Binary sum
+        ? Leadership.of(items.at(sum.right())) - Leadership.of(items.at(sum.left()))
+        : 0);
+    if (order < 0 && Loops.disrupts(Code.LEADER_NOT_LAST, loop, at)) {
+      at.report(Diagnostic
+          .warning(Code.LEADER_NOT_LAST, TITLE, loop.orderBy().orElse(loop.items()).span(), "puts the leader first")
+          .help("Reverse the order. In `order by`, `false` sorts before `true`."));
+    } else if (order == 0) {
+      // A function's list is known only at its calls.
+      var turns = at.trace().of(loop).stream().map(Trace.Event::term).toList();
+      (turns.isEmpty() ? List.of(at.term(loop)) : turns).forEach(turn -> unordered(turn, loop, at));
+    }
+  }
+
+  private static void unordered(Term turn, Foreach loop, Place at) {
+    var trace = new Trace(at.functions().commands(), turn);
+    for (var event : trace.events()) {
+      trace.marks(event, Mark.Kind.LEADER_LAST).map(mark -> mark.words().getFirst())
+          .filter(leads -> Leadership.of(turn) == 0 && Stream
+              .of(Optional.of(loop.items()), loop.where(), loop.orderBy().filter(key -> turn.at(key).isAbout(loop)))
+              .flatMap(Optional::stream)
+              .flatMap(clause -> turn.at(clause).parts().stream()).noneMatch(part -> part.calledName().equals(leads)))
+          .filter(any -> at.functions().commands().concerns(event.term(), loop)
+              && event.conditions().allMatch(branch -> Leadership.of(branch) == 0))
+          .forEach(leads -> at.report(Diagnostic
+              .warning(Code.LEADER_NOT_LAST, TITLE, loop.variable().span(), "the leader may come at any point")
+              .related(event.site(), "triggers an election each time it hits the leader")
+              .help("Add `order by " + leads + "(…)`: `false` sorts before `true`.")));
+    }
+  }
+
+  /** A release is installed on the followers, and nothing takes the leader down. */
+  private static void leftOut(Place at) {
+    var trace = at.trace();
+    Predicate<Trace.Event> isForFollowers = event -> Stream
+        .concat(event.conditions(), event.nodes().stream().flatMap(nodes -> nodes.filters().stream()))
+        .anyMatch(filter -> Leadership.of(filter) < 0);
+    trace.events().stream()
+        .filter(event -> event.is(Mark.Step.INSTALL)
+            || (trace.disrupts(event) && at.functions().commands().has(Trait.INSTALLS, event.term())))
+        .filter(isForFollowers).findFirst()
+        .filter(install -> trace.events().stream().filter(trace::disrupts).allMatch(other -> isForFollowers.test(other)
+            || other.nodes().filter(nodes -> !install.nodes().map(Nodes::group).equals(Optional.of(nodes.group())))
+                .isPresent()))
+        .ifPresent(install -> at.report(Diagnostic
+            .warning(Code.LEADER_NOT_LAST, "The leader is left out of the upgrade", install.site(),
+                "runs only for the followers")
+            .help("Include the leader and take it last: `order by leads(…)`.")));
+  }
+
+  /** The leader is restarted by itself or in a loop of its own, and its followers later. */
+  private static void playbook(Place at) {
+    var nodes = at.trace().events().stream().filter(at.trace()::disrupts).flatMap(event -> event.node().stream())
+        .filter(node -> node.module().equals(at.module()) && Leadership.of(node) != 0).toList();
+    nodes.stream().filter(node -> Leadership.of(node) < 0 && Leadership.of(nodes.getFirst()) > 0).findFirst()
+        .ifPresent(follower -> at.report(Diagnostic
+            .warning(Code.LEADER_NOT_LAST, TITLE, nodes.getFirst().node().span(), "the leader goes down first")
+            .related(follower.node().span(), "its followers come later")
+            .help("Restart the followers, move the leadership, then restart the old leader.")));
+  }
+
+  private static boolean needsOne(Trace.Event stop, Place at) {
+    var commands = at.functions().commands();
+    var trace = at.trace();
+    if (!trace.disrupts(stop) || stop.nodes().filter(Nodes::isSingle).isPresent()) {
+      return false;
+    }
+    // The user's own module shows that it has a leader by having a hand-over, and a loop by making one too late.
+    return trace.marks(stop, Mark.Kind.NEEDS).anyMatch(mark -> mark.rest().equals(Mark.Step.HAND_OVER.word()))
+        || trace.server(stop).map(CheckedFunction::module)
+            .filter(module -> !module.isLibrary() && module != at.module())
+            .stream().flatMap(module -> module.functions().values().stream())
+            .anyMatch(function -> function.signature().kind() == Signature.Kind.ACTION
+                && Vocabulary.HAND_OVER.names(function.signature().name()))
+        || (stop.term().called().isEmpty() && !stop.inside(Foreach.class).isEmpty() && trace.after(stop)
+            .anyMatch(later -> later.around().containsAll(stop.inside(Foreach.class))
+                && trace.mayBe(later, Mark.Step.HAND_OVER)))
+        || (commands.has(Trait.HAS_PRIMARY, stop.term())
+            && trace.events().stream().anyMatch(event -> Vocabulary.REPLICATION
+                .names(event.term().calledName() + commands.of(event.term()).stream().map(Invocation::text).toList())));
+  }
+
+  /** Whether its node is picked as a follower, or for being down. */
+  private static boolean follows(Trace.Event event) {
+    return event.isDown()
+        || Stream.concat(event.node().stream(), event.conditions())
+            .anyMatch(pick -> Leadership.of(pick) < 0);
+  }
+
+  /** Whatever is done only for a leader counts, and so does a check that the node no longer leads. */
+  private static boolean handsOver(Trace.Event event, Trace.Event stop, Place at) {
+    var term = event.term();
+    boolean isForLeader = event.conditions().anyMatch(branch -> Leadership.of(branch) > 0);
+    boolean moves = switch (term.node()) {
+      case Statement.Require check -> Leadership.of(term.at(check.condition())) < 0;
+      case Statement.Ensure check -> Leadership.of(term.at(check.condition())) < 0;
+      case WaitUntil check -> Leadership.of(term.at(check.condition())) < 0;
+      case Statement.Fail ignored -> isForLeader;
+      case Statement.Return ignored -> isForLeader;
+      case Statement.Confirm ignored -> isForLeader;
+      default -> Commands.isChange(term) && !follows(event) && !at.trace().disrupts(event)
+          && (event.is(Mark.Step.HAND_OVER)
+              ? stop.fits(event) || event.conditions().anyMatch(event::isNamedIn)
+              : isForLeader || at.trace().mayBe(event, Mark.Step.HAND_OVER));
+    };
+    // A hand-over before a loop over all nodes only moves the leadership to one that is still to come.
+    return moves && stop.node().filter(node -> Leadership.of(node) == 0).map(Term::declaration)
+        .filter(Foreach.class::isInstance)
+        .map(loop -> event.around().stream().anyMatch(outer -> outer.node().span().equals(loop.span()))).orElse(true);
+  }
+}
