@@ -15,7 +15,7 @@ final class OutputUse {
   private OutputUse() {}
 
   static boolean isUnread(Expression.RemoteCommand command, SourceUnit unit) {
-    return Children.any(unit, node -> node instanceof Statement.Evaluate(var span, var result) && result.equals(command)
+    return Children.any(unit, node -> (node instanceof Statement.Evaluate alone && alone.expression().equals(command))
         || isCodeOf(node, command::equals))
         || Stream.<Node>concat(unit.declarations().stream(), Stream.of(unit)).flatMap(
             owner -> variable(command, owner).map(name -> isOnlyCodeRead(name, owner)).stream()).findFirst()

@@ -32,6 +32,8 @@ public record Estimate(List<Sample> samples, List<String> unlike, boolean isLimi
   private static final int SAMPLES = 5;
 
   /**
+   * What one run says about the plan.
+   *
    * @param time of the plan at this run's pace
    * @param timed how many nodes have a turn in the run that counts
    * @param planned how many have one in the plan
@@ -39,7 +41,7 @@ public record Estimate(List<Sample> samples, List<String> unlike, boolean isLimi
    */
   public record Sample(String run, Duration time, long timed, int planned, List<String> changed) {}
 
-  /** @param facts those that a run of the plan would have */
+  /** Reads the runs of a store. {@code facts} are those that a run of the plan would have. */
   public static Estimate of(Plan plan, Bound bound, Map<String, String> facts, RunStore store) throws IOException {
     var identity = RunIdentity.of(bound);
     var work = new PlannedWork(plan);

@@ -40,7 +40,7 @@ final class LongRun {
   private static final String PLAYBOOK = """
       playbook "Long"
       inventory { group store { nodes 1.. } }
-      let tables = %s
+      let tables = TABLES
       scope quiet(node: node) {
         enter { remote node timeout 1m "true quiet" }
         leave { remote node timeout 1m "true loud" }
@@ -54,7 +54,7 @@ final class LongRun {
         with quiet(node) {
           foreach table in tables {
             compact(node, table)
-            %s
+            CHECK
           }
         }
         if node == store[store.size() - 1] { remote node timeout 1m "exit 1" }
@@ -67,7 +67,8 @@ final class LongRun {
   /** Each {@code upg resume} in the folder then replays it all, and fails at the same last command. */
   static void leave(List<String> upg, Path folder, int nodes, int changes, boolean isChecked)
       throws IOException, InterruptedException {
-    var text = PLAYBOOK.formatted(IntStream.range(0, changes / nodes - 2).boxed().toList(), isChecked ? CHECK : "");
+    var text = PLAYBOOK.replace("TABLES", IntStream.range(0, changes / nodes - 2).boxed().toList().toString())
+        .replace("CHECK", isChecked ? CHECK : "");
     var playbook = Files.writeString(folder.resolve("long.upg"), text);
     var hosts = Files.writeString(folder.resolve("nodes.ini"), IntStream.range(0, nodes)
         .mapToObj(i -> "node-" + i + " ansible_connection=local\n").collect(Collectors.joining("", "[store]\n", "")));

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** How a resume grows with its journal, and what large outputs cost. Whole processes. */
@@ -25,7 +27,8 @@ final class ResumeCost {
     }
     outputs(launcher, "100 MB", "remote here[0] timeout 5m \"seq 20000000 | head -c 100000000; true\"");
     outputs(launcher, "7 MB, not read", "remote here[0] timeout 5m \"seq 1000000\"");
-    outputs(launcher, "7 MB, read", "say \"${(remote here[0] timeout 5m \"seq 1000000\").lines.size()}\"");
+    outputs(launcher, "7 MB, read",
+        "let out%d = remote here[0] timeout 5m \"seq 1000000\"\nsay \"${out%<d.lines.size()}\"");
   }
 
   /** An unfinished run keeps its lock, so that goes into the folder. */
@@ -54,7 +57,8 @@ final class ResumeCost {
     try (var work = new WorkFolder()) {
       Files.writeString(work.path().resolve("here.ini"), "[here]\nhere ansible_connection=local\n");
       Files.writeString(work.path().resolve("loud.upg"),
-          "playbook \"Loud\"\ninventory { group here { nodes 1..1 } }\n" + (statement + "\n").repeat(3));
+          "playbook \"Loud\"\ninventory { group here { nodes 1..1 } }\n"
+              + IntStream.range(0, 3).mapToObj(statement::formatted).collect(Collectors.joining("\n", "", "\n")));
       var run = Watched.run(work.path(), upg(launcher, work.path(), "run", "loud.upg", "-i", "here.ini"));
       System.out.printf("run, three outputs of %s: %.0f MiB, journal %,d kB%n", name, run.mebibytes(),
           kilobytes(work.path()));
