@@ -1,6 +1,7 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.check.Mark;
+import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.meaning.Term;
@@ -39,8 +40,11 @@ final class EarlyCalls {
       // A cluster is committed to the new version, or a rollout is concluded, while some of its servers may still run the old one.
       Rule.of(Code.FINALIZED_EARLY, on -> {
         on.file(at -> at.trace().events().stream().filter(event -> Commands.isChange(event.term())).forEach(event -> {
-          if (at.functions().commands().finalizes(event.term())) {
+          if (at.functions().commands().finalizes(event.term()) || event.term().marks().has(Mark.Kind.DESTROYS)
+              || at.functions().commands().has(Trait.DESTROYS, event.term())) {
             askedLate(event, at);
+          }
+          if (at.functions().commands().finalizes(event.term())) {
             afterAll(event,
                 Diagnostic
                     .warning(Code.FINALIZED_EARLY, "The upgrade is finalized before every node has it", event.site(),
@@ -110,7 +114,7 @@ final class EarlyCalls {
       trace.after(event).filter(asks)
           .filter(question -> trace.after(question).noneMatch(later -> Commands.isChange(later.term()))).findFirst()
           .ifPresent(question -> at.report(Diagnostic
-              .warning(Code.FINALIZED_EARLY, "The upgrade is finalized before the operator is asked", event.site(),
+              .warning(Code.FINALIZED_EARLY, "The operator is asked only after an irreversible step", event.site(),
                   "can't be undone")
               .related(question.site(), "comes too late").help("Move the `confirm` before it.")));
     }

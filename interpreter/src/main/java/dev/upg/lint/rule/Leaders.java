@@ -20,7 +20,7 @@ import dev.upg.lint.flow.Nodes;
 import dev.upg.lint.flow.Trace;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /** How the leader of a cluster is taken down. */
@@ -82,23 +82,24 @@ final class Leaders {
     }
   }
 
-  /** A release is installed on the followers, and nothing takes the leader down. */
+  /** A release is installed only on the followers, or only on the leader. */
   private static void leftOut(Place at) {
     var trace = at.trace();
-    Predicate<Trace.Event> isForFollowers = event -> Stream
-        .concat(event.conditions(), event.nodes().stream().flatMap(nodes -> nodes.filters().stream()))
-        .anyMatch(filter -> Leadership.of(filter) < 0);
+    ToIntFunction<Trace.Event> picks = event -> Integer
+        .signum(Stream.concat(event.conditions(), event.nodes().stream().flatMap(nodes -> nodes.filters().stream()))
+            .mapToInt(Leadership::of).sum());
     trace.events().stream()
         .filter(event -> event.is(Mark.Step.INSTALL)
             || (trace.disrupts(event) && at.functions().commands().has(Trait.INSTALLS, event.term())))
-        .filter(isForFollowers).findFirst()
-        .filter(install -> trace.events().stream().filter(trace::disrupts).allMatch(other -> isForFollowers.test(other)
-            || other.nodes().filter(nodes -> !install.nodes().map(Nodes::group).equals(Optional.of(nodes.group())))
-                .isPresent()))
+        .filter(install -> picks.applyAsInt(install) != 0).findFirst()
+        .filter(install -> trace.events().stream().filter(trace::disrupts)
+            .allMatch(other -> picks.applyAsInt(other) == picks.applyAsInt(install)
+                || other.nodes().filter(nodes -> !install.nodes().map(Nodes::group).equals(Optional.of(nodes.group())))
+                    .isPresent()))
         .ifPresent(install -> at.report(Diagnostic
-            .warning(Code.LEADER_NOT_LAST, "The leader is left out of the upgrade", install.site(),
-                "runs only for the followers")
-            .help("Include the leader and take it last: `order by leads(…)`.")));
+            .warning(Code.LEADER_NOT_LAST, "Some servers are left out of the upgrade", install.site(),
+                "runs only for the " + (picks.applyAsInt(install) < 0 ? "followers" : "leader"))
+            .help("Include every server, and take the leader last: `order by leads(…)`.")));
   }
 
   /** The leader is restarted by itself or in a loop of its own, and its followers later. */

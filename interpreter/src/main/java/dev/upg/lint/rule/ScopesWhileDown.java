@@ -32,7 +32,8 @@ final class ScopesWhileDown {
   private ScopesWhileDown() {}
 
   private static void endsEarly(Statement.With with, Place at) {
-    if (with.scopes().stream().anyMatch(scope -> at.term(scope).marks().has(Mark.Kind.BRIEF))) {
+    if (with.scopes().stream()
+        .anyMatch(scope -> at.term(scope).marks().has(Mark.Kind.BRIEF) && at.term(scope).marks().step().isEmpty())) {
       var trace = new Trace(at.functions().commands(), at.term(with.body()));
       if (trace.events().reversed().stream().filter(event -> trace.disrupts(event) || event.is(Mark.Step.START))
           .limit(1)

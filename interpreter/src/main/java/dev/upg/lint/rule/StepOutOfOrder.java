@@ -44,24 +44,33 @@ final class StepOutOfOrder extends Rule {
 
   private void inScope(Trace.Event event, Term scope, Place at) {
     var term = event.term();
+    var trace = at.trace();
     var brief = scope.marks().get(Mark.Kind.BRIEF);
-    var help = "Move it after the block of `" + scope.calledName() + "`.";
+    var help = "Move it out of the block of `" + scope.calledName() + "`.";
+    boolean drains = scope.marks().step().isPresent();
+    // Before the server goes down, a check may still pass, and so may one of a node that isn't drained.
     if (brief.filter(mark -> mark.words().contains(term.calledName())).isPresent()
         && Nodes.excused(term).findAny().isEmpty()
-        && at.trace().before(event).anyMatch(
-            start -> start.is(Mark.Step.START) && start.around().containsAll(event.inside(Statement.With.class)))) {
-      at.report(finding("This check can't pass inside `" + scope.calledName() + "`", event.site(),
-          "the scope keeps the cluster from recovering").help(help));
+        && (drains
+            ? scope.arguments().stream().skip(1)
+                .anyMatch(given -> given.text().equals(term.arguments().getLast().text()))
+            : trace.disrupts(event) || trace.before(event).anyMatch(start -> start.is(Mark.Step.START)
+                && start.around().containsAll(event.inside(Statement.With.class))))) {
+      at.report(finding(event.name() + " can't succeed inside `" + scope.calledName() + "`", event.site(),
+          "the scope keeps the server from recovering").help(help));
     }
-    // A run leaves a harmful scope before it asks.
     boolean isLong = term.node() instanceof Statement.Pause pause
         && term.at(pause.duration()).byDefault().node() instanceof Expression.DurationLiteral length
         && length.value().compareTo(LONG) > 0;
-    if (scope.marks().has(Mark.Kind.HARMFUL)
-        ? isLong
-        : (brief.isPresent() && (isLong || term.node() instanceof Statement.Confirm))) {
-      at.report(finding("A long wait is inside `" + scope.calledName() + "`", event.site(),
-          "the cluster stays weakened all that time").help(help));
+    boolean isRollout = brief.isPresent() && term.node() instanceof Foreach && scope.module().equals(at.module())
+        && !Loops.disruptions(code(), term, at).isEmpty();
+    // A run leaves a harmful scope before it asks.
+    boolean asks = term.node() instanceof Statement.Confirm && !scope.marks().has(Mark.Kind.HARMFUL);
+    if ((isLong && scope.marks().has(Mark.Kind.HARMFUL))
+        || (brief.isPresent() && !drains && (isLong || asks || isRollout))) {
+      at.report(finding("`" + scope.calledName() + "` stays in effect for long",
+          isRollout ? scope.node().span() : event.site(), "the cluster is weakened all that time")
+          .help(isRollout ? "Enter the scope for each node, inside the loop." : help));
     }
   }
 
