@@ -67,7 +67,7 @@ public record FileChange(Kind kind, String source, String target) {
 
   /** A single file counts by its name alone: a data directory has others too. */
   public boolean deletesData(CommandTable table) {
-    return kind == Kind.DELETES_TREE || (kind == Kind.DELETES_FILE && source.matches(".*/\\*(\\.log)?"))
+    return (kind == Kind.DELETES_TREE || (kind == Kind.DELETES_FILE && source.matches(".*/\\*(\\.log)?")))
         ? isData(source, table)
         : kind == Kind.DELETES_FILE && isData(source, table) && isData(source.replaceAll(".*/", ""), table);
   }

@@ -56,7 +56,8 @@ final class Backups {
     var commands = at.functions().commands();
     var own = commands.files(at.term(text.command()));
     var earlier = Stream.concat(at.trace().events().stream().map(Trace.Event::term)
-        .takeWhile(term -> term.node() != text.command()).flatMap(term -> commands.files(term).stream()),
+        .takeWhile(term -> !term.node().span().equals(text.command().span()))
+        .flatMap(term -> commands.files(term).stream()),
         own.stream().takeWhile(file -> file.kind() != FileChange.Kind.EDITS))
         .filter(file -> file.kind() == FileChange.Kind.COPIES).map(FileChange::source).toList();
     return own.stream().filter(file -> file.kind() == FileChange.Kind.EDITS)
@@ -70,10 +71,10 @@ final class Backups {
 
   /** Into a folder that the same text doesn't make. */
   private static boolean unpacksOver(ShellCommand one, CommandText text) {
-    boolean unpacks = one.program().equals("tar") && !one.arguments().isEmpty()
-        && one.arguments().getFirst().text().matches("-?[a-zA-Z]*x[a-zA-Z]*|--extract")
-        || one.program().equals("unzip")
-            && one.arguments().stream().anyMatch(word -> word.text().matches("-[a-z]*o[a-z]*"));
+    boolean unpacks = (one.program().equals("tar") && !one.arguments().isEmpty()
+        && one.arguments().getFirst().text().matches("-?[a-zA-Z]*x[a-zA-Z]*|--extract"))
+        || (one.program().equals("unzip")
+            && one.arguments().stream().anyMatch(word -> word.text().matches("-[a-z]*o[a-z]*")));
     return unpacks && text.commands().stream().noneMatch(other -> other.program().equals("mkdir")
         || other.program().equals("cp") || other.program().equals("mv"));
   }

@@ -3,6 +3,7 @@ package dev.upg.lint.rule;
 import dev.upg.language.check.Mark;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.FileChange;
+import dev.upg.language.command.ShellCommand;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.meaning.Vocabulary;
@@ -17,6 +18,7 @@ import dev.upg.lint.Rule;
 import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.Trace;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Data is deleted, nobody is asked first, and nothing restores it. */
@@ -41,6 +43,12 @@ final class DestroysData extends Rule {
     for (var event : trace.events().stream().filter(one -> Commands.isChange(one.term())).toList()) {
       var term = event.term();
       boolean isHere = term.module() == at.module();
+      if (followsUncheckedCopy(event, trace, at)) {
+        at.report(finding("This deletes data even if its copy has failed", isHere ? term.node().span() : event.site(),
+            "the copy's failure is ignored")
+            .help("Let a failed copy stop the run: join the commands with `&&`, and remove `|| true` or `accept`."));
+        continue;
+      }
       deletion(term, commands)
           // Lint of its own file reports what a command deletes whatever the arguments are, and a marked call stands for its commands.
           .filter(any -> isHere || deletion(Term.of(term.node(), term.module()), commands).isEmpty())
@@ -52,6 +60,36 @@ final class DestroysData extends Rule {
               isHere ? term.node().span() : event.site(), label)
               .help("Keep the data, or move it aside. If it must go, ask first: `confirm \"Delete …?\"`.")));
     }
+  }
+
+  private static boolean followsUncheckedCopy(Trace.Event event, Trace trace, Place at) {
+    var commands = at.functions().commands();
+    var deleted = commands.files(event.term()).stream()
+        .filter(file -> file.kind() == FileChange.Kind.DELETES_TREE || file.kind() == FileChange.Kind.DELETES_FILE)
+        .map(file -> file.source().replace("/*", "")).toList();
+    boolean isData = deletion(event.term(), commands).isPresent();
+    return (isData || !deleted.isEmpty()) && Stream.concat(Stream.of(event), trace.before(event))
+        .filter(copy -> (isData && commands.has(Trait.BACKS_UP, copy.term())) || commands.files(copy.term()).stream()
+            .anyMatch(
+                file -> file.kind() == FileChange.Kind.COPIES && deleted.contains(file.source().replace("/*", ""))))
+        .anyMatch(copy -> ignoresFailure(copy, trace, at));
+  }
+
+  private static boolean ignoresFailure(Trace.Event copy, Trace trace, Place at) {
+    if (!(copy.term().node() instanceof Expression.RemoteCommand command)) {
+      return false;
+    }
+    var script = at.functions().text(command).unwrapped();
+    boolean stops = script.stream()
+        .anyMatch(one -> one.program().equals("set") && (one.hasFlag('e') || one.hasArgument("errexit")));
+    return (command.accept().isPresent()
+        && trace.after(copy).limit(1).anyMatch(next -> next.term().node() instanceof Statement.Evaluate))
+        || IntStream.range(0, script.size() - 1).filter(
+            i -> script.get(i).program().matches("cp|rsync|scp|tar|.*(dump|backup).*") && !script.get(i).condition())
+            .anyMatch(i -> script.get(i).after() == ShellCommand.Joint.OR
+                ? script.get(i + 1).program().matches("true|:|echo")
+                    && script.stream().noneMatch(one -> one.program().equals("exit"))
+                : script.get(i).after() == ShellCommand.Joint.SEQUENCE && !stops);
   }
 
   /** Says what a change deletes. A path with an empty value is a matter for {@code rm-maybe-empty}. */
@@ -78,7 +116,9 @@ final class DestroysData extends Rule {
   }
 
   private static boolean isInSameRound(Trace.Event event, Trace.Event other) {
-    return loop(event).map(loop -> other.around().stream().anyMatch(outer -> outer.node() == loop.node())).orElse(true);
+    return loop(event)
+        .map(loop -> other.around().stream().anyMatch(outer -> outer.node().span().equals(loop.node().span())))
+        .orElse(true);
   }
 
   /** One question for all nodes must name the deletion. */

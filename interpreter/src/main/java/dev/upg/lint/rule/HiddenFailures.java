@@ -49,8 +49,8 @@ final class HiddenFailures {
     for (int i = 0; i < commands.size(); i++) {
       var one = commands.get(i);
       boolean isLast = i == commands.size() - 1;
-      boolean hides = NOTHING.contains(one.program()) || one.program().equals("exit") && one.hasArgument("0")
-          && one.before() != ShellCommand.Joint.AND;
+      boolean hides = NOTHING.contains(one.program()) || (one.program().equals("exit") && one.hasArgument("0")
+          && one.before() != ShellCommand.Joint.AND);
       if (hides && one.before() == ShellCommand.Joint.OR && !one.substituted() && !one.condition()) {
         at.report(Diagnostic.warning(Code.ERROR_SWALLOWED, "This hides the command's failure", text.span(one),
             "always succeeds")
@@ -74,9 +74,9 @@ final class HiddenFailures {
   private static boolean losesMessages(ShellCommand one) {
     boolean silent = one.redirects().stream().anyMatch(redirect -> redirect.target().text().equals("/dev/null")
         && (redirect.operator().equals("2>") || redirect.operator().equals("&>")))
-        || one.redirects().stream().anyMatch(redirect -> redirect.operator().equals("2>&"))
+        || (one.redirects().stream().anyMatch(redirect -> redirect.operator().equals("2>&"))
             && one.redirects().stream().anyMatch(redirect -> redirect.operator().startsWith(">")
-                && redirect.target().text().equals("/dev/null"));
+                && redirect.target().text().equals("/dev/null")));
     // A daemon must let go of all three.
     boolean letsGo = one.redirects().stream().anyMatch(redirect -> redirect.operator().equals("<"));
     return silent && !letsGo && !one.isAsked() && !one.substituted() && one.before() != ShellCommand.Joint.OR

@@ -69,7 +69,7 @@ final class SlowCommands {
       case "curl" -> one.hasArgument("-O", "-o", "--output", "--remote-name") && !one.hasArgument("-m", "--max-time");
       case "tar" -> !one.arguments().isEmpty() && !one.arguments().getFirst().text().matches("-{0,2}(t.*|list)");
       default -> LONG.contains(program)
-          || LONG_WHEN_RECURSIVE.contains(program) && (one.hasFlag('r') || one.hasFlag('R') || one.hasFlag('a'));
+          || (LONG_WHEN_RECURSIVE.contains(program) && (one.hasFlag('r') || one.hasFlag('R') || one.hasFlag('a')));
     };
   }
 

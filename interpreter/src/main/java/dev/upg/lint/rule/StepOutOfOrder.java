@@ -34,6 +34,7 @@ final class StepOutOfOrder extends Rule {
     on.file(at -> at.trace().events().forEach(event -> event.inside(Statement.With.class)
         .forEach(
             with -> ((Statement.With) with.node()).scopes().forEach(scope -> inScope(event, with.at(scope), at)))));
+    on.file(at -> new CommandOrder(at).check());
     on.file(at -> at.trace().events().forEach(event -> event.step().ifPresent(step -> new Placed(event, at.trace())
         .mistake(step)
         .ifPresent(mistake -> at.report(finding(event.name() + " " + mistake, event.site(),

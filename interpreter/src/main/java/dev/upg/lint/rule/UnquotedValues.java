@@ -36,7 +36,7 @@ final class UnquotedValues {
     if (constant instanceof Expression.Conditional choice) {
       return isKnown(choice.then(), at) && isKnown(choice.otherwise(), at);
     }
-    return FixedConditions.isLiteral(constant) || constant instanceof Expression.NameUse use && isOneOf(use, at);
+    return FixedConditions.isLiteral(constant) || (constant instanceof Expression.NameUse use && isOneOf(use, at));
   }
 
   private static boolean isOneOf(Expression.NameUse use, Place at) {
