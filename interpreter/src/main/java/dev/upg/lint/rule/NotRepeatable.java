@@ -9,6 +9,7 @@ import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.WaitUntil;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Profile;
@@ -59,8 +60,10 @@ final class NotRepeatable extends Rule {
 
   /** What probably goes wrong the second time, in a script that tests nothing first. */
   private static Optional<String> doubt(CommandText text, Place at) {
-    if (at.module().isLibrary() || at.isInside(Statement.Ensure.class::isInstance) || text.commands().stream()
-        .anyMatch(one -> one.condition() || one.after() == ShellCommand.Joint.OR || TESTS.contains(one.program()))) {
+    if (at.module().isLibrary() || at.isInside(node -> node instanceof Statement.Ensure || node instanceof WaitUntil)
+        || text.commands().stream()
+            .anyMatch(
+                one -> one.condition() || one.after() == ShellCommand.Joint.OR || TESTS.contains(one.program()))) {
       return Optional.empty();
     }
     var commands = at.functions().commands();

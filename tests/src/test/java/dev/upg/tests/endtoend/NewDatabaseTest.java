@@ -26,6 +26,9 @@ final class NewDatabaseTest {
   @CsvSource({"mysql, mysql", "teams/My-DB, my_db", "redis, redis"})
   void itPassesLintAndItsTests(String directory, String module) throws IOException {
     expect(0, "`" + module + "`", "new", "database", directory);
+    var settings = folder.resolve(directory).resolve(".upg-lint.yml");
+    assertEquals("profile: production", Files.readAllLines(settings).getLast());
+    Files.delete(settings);
     assertEquals(files(Programs.ROOT.resolve("interpreter/src/main/resources/new/database")).stream()
         .map(name -> name.replace("mydb", module)).sorted().toList(), files(folder.resolve(directory)));
     expect(0, "no problems in 5 files", "lint", "--profile", "strict", directory);
