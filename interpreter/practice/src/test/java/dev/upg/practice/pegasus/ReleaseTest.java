@@ -58,7 +58,7 @@ class ReleaseTest {
     assertEquals(7, PegasusLayout.of(shape(null, null, null, 3)).nodes().size());
     assertEquals("`--practice-nodes` has `2`, but a practice Pegasus cluster has 3 to 30 replica servers",
         refusal(shape(null, null, null, 2)));
-    assertTrue(refusal(shape(null, null, null, 31)).contains("has `10`"));
+    assertTrue(refusal(shape(null, null, null, 31)).contains("has `31`"));
     assertEquals("practice Pegasus 2.4.0: 3 meta servers, 4 replica servers, 1 collector",
         PegasusLayout.of(shape(null, null, null, 4)).description());
   }
