@@ -81,7 +81,7 @@ final class NewDatabaseTest {
     expect(2, "upg new database NAME", "new", "databse", "kv");
     expect(2, "upg new database NAME", "new", "database", "kv", "--from", "etcd/upgrade");
     expect(0, "Created database.upg", "new", "database");
-    assertEquals(List.of("database.ini", "database.upg"), files(folder));
+    assertEquals(List.of(".upg-lint.yml", "database.ini", "database.upg"), files(folder));
   }
 
   private void practice(String job, String pattern) {
