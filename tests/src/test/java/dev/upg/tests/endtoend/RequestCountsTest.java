@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,13 +69,13 @@ final class RequestCountsTest {
   }
 
   private static List<String> measure(Line line, Path folder) throws Exception {
-    boolean isModel = !line.counts().getLast().equals(NOT_COUNTED);
+    boolean isTraced = !line.counts().getLast().equals(NOT_COUNTED);
     var trace = folder.resolve("programs");
     var arguments = Stream
         .concat(Stream.of("run", Programs.ROOT.resolve("playbooks/" + line.database() + "/upgrade.upg").toString(),
             "--practice", "--yes", "--format", "json"), line.options().stream())
         .toArray(String[]::new);
-    try (var upg = isModel ? UpgProcess.startTraced(folder, trace, arguments) : UpgProcess.start(folder, arguments)) {
+    try (var upg = isTraced ? UpgProcess.startTraced(folder, trace, arguments) : UpgProcess.start(folder, arguments)) {
       assertEquals(0, upg.end(), () -> upg.seen().substring(Math.max(0, upg.seen().length() - 4000)));
       int first = 0;
       int all = 0;
@@ -95,9 +96,12 @@ final class RequestCountsTest {
           }
         }
       }
-      return List.of(Integer.toString(first / nodes.size()),
-          isModel ? Integer.toString(all / nodes.size()) : NOT_COUNTED,
-          isModel ? Integer.toString(Files.readAllLines(trace).size() / nodes.size()) : NOT_COUNTED);
+      var totals = List.of(first, all, isTraced ? Files.readAllLines(trace).size() : 0);
+      return IntStream.range(0, totals.size())
+          .mapToObj(i -> line.counts().get(i).equals(NOT_COUNTED)
+              ? NOT_COUNTED
+              : Integer.toString(totals.get(i) / nodes.size()))
+          .toList();
     }
   }
 
