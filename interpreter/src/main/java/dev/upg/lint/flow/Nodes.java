@@ -81,7 +81,7 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
         .flatMap(given -> path.size() == 1 ? Optional.of(given) : given.byDefault().argument(path.getLast()));
   }
 
-  /** What a gate is told to leave out. */
+  /** The nodes that a call of a gate excludes. */
   public static Stream<Term> excused(Term call) {
     return call.marks().get(Mark.Kind.EXCUSES).stream().flatMap(mark -> mark.words().stream())
         .flatMap(name -> call.argument(name).stream()).map(Term::value);

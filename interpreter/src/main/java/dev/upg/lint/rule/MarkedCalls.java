@@ -25,7 +25,7 @@ final class MarkedCalls {
 
   /** An action for which the library has a scope. */
   private static void useScope(Expression.Call call, Place at) {
-    // In a scope it is put back; the module itself keeps what its scopes hold.
+    // A scope restores the setting, and a module is responsible for its own scopes.
     at.called(call).filter(function -> function.module() != at.module())
         .filter(function -> at.declaration().filter(Declaration.Scope.class::isInstance).isEmpty())
         .ifPresent(function -> function.marks().get(Mark.Kind.SCOPE).ifPresent(mark -> at.report(

@@ -95,7 +95,7 @@ final class NotRepeatable extends Rule {
   }
 
   private static boolean onlyOnce(ShellCommand one, List<ShellCommand> all) {
-    // After a question to the machine, or made anew each time because it is deleted first.
+    // A test guards it, or its target is deleted first and so created again each time.
     boolean isGuarded = all.stream()
         .anyMatch(other -> other.start() < one.start() && (other.condition() || other.program().equals("rm")));
     return !one.substituted() && !isGuarded && switch (one.program()) {

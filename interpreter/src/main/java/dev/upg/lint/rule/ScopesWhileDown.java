@@ -21,7 +21,7 @@ import java.util.List;
 /** Scopes that are left while a server is down. */
 final class ScopesWhileDown {
   static final List<Rule> RULES = List.of(
-      // A setting that is put back while the server for which it was made is still down.
+      // A setting that is restored while the server that needs it is still down.
       Rule.of(Code.SCOPE_ENDS_EARLY, on -> {
         on.each(Statement.With.class, ScopesWhileDown::endsEarly);
         on.each(Statement.With.class, ScopesWhileDown::beforeTheRestart);

@@ -46,7 +46,7 @@ final class Timeouts {
             .help("End the block with `fail \"…\"`, or ask the operator with `confirm`.")));
   }
 
-  /** Whether a path through it only tells: neither mends, asks, ends nor looks again. */
+  /** Whether a path through it only reports: it doesn't fix, confirm, fail or check again. */
   private static boolean goesOn(Block otherwise) {
     return otherwise.statements().stream().allMatch(statement -> statement instanceof Statement.Say
         || statement instanceof Statement.Pause);

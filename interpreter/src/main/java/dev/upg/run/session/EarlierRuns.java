@@ -29,7 +29,7 @@ public final class EarlierRuns {
     this(store, run -> {});
   }
 
-  /** @param reading is told before the journal of a run that is looked for is read, which may take a while */
+  /** @param reading is called before the requested run's journal is read, which may take a while */
   public EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
     this.store = store;
     this.reading = reading;
