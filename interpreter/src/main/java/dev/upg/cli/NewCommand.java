@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "  upg new upgrades/kv.upg       creates the directory if needed",
             "  upg new kafka/upgrade         a copy, with its example inventory",
             "  upg new ours --from kafka/upgrade",
-            "  upg new database mysql        a directory with a module, four playbooks,",
+            "  upg new database mariadb      a directory with a module, four playbooks,",
             "                                tests, and a practice cluster of toy servers", "",
             "Existing files are never overwritten.", "",
             "Exit status: 0 created, 2 not created."})

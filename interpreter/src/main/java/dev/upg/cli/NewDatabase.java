@@ -32,7 +32,7 @@ record NewDatabase(Environment environment, Path directory) {
     var module = name.toLowerCase(Locale.ROOT).replaceAll("[-. ]", "_");
     if (!module.matches("[a-z][a-z0-9_]*")) {
       return environment.refuse("`" + name + "` can't be the name of a module\n"
-          + "Start with a letter, and use only a-z, digits and `_`, as in `upg new database mysql`.");
+          + "Start with a letter, and use only a-z, digits and `_`, as in `upg new database mariadb`.");
     }
     var files = files(module);
     if (!compiles(files)) {

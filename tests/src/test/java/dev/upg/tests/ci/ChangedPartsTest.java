@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Gate
 final class ChangedPartsTest {
   private static final ProjectCopy REPOSITORY = new ProjectCopy(Programs.ROOT);
+  private static final String ALL = "cassandra,dolphindb,etcd,kafka,mongodb,mysql,openmldb,opensearch,patroni,pegasus,redis,redis_cluster,zookeeper";
   private static final String LIBRARY = "stdlib/src/main/resources/upg/";
   private static final String EVERYTHING = "properties long rehearsals servers machines";
 
@@ -47,10 +48,11 @@ final class ChangedPartsTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
-      "rolling/steps.upg | cassandra,dolphindb,etcd,kafka,openmldb,patroni,pegasus,redis,zookeeper",
-      "service/systemd.upg | cassandra,dolphindb,etcd,kafka,openmldb,patroni,pegasus,redis,zookeeper",
-      "proc/proc.upg | cassandra,dolphindb,etcd,kafka,openmldb,patroni,pegasus,redis,zookeeper",
-      "http/http.upg | openmldb,patroni"})
+      "rolling/steps.upg | " + ALL,
+      "service/systemd.upg | " + ALL,
+      "proc/proc.upg | " + ALL,
+      "http/http.upg | openmldb,opensearch,patroni", "redis/redis.upg | redis,redis_cluster",
+      "redis_cluster/preflight.upg | redis_cluster"})
   void aModuleStandsForTheDatabasesThatUseItDirectlyOrNot(String file, String databases) throws Exception {
     var parts = parts(LIBRARY + file);
     assertTrue(parts.contains("rehearsals:" + databases), parts::toString);

@@ -49,6 +49,8 @@ final class EveryDatabaseTest {
       new Database("openmldb", "tablet-2", List.of("tablet-2", "apiserver-1")),
       new Database("pegasus", "replica-2", List.of("replica-2", "collector-1")),
       new Database("dolphindb", "HActl44", List.of("host-2")));
+  /** The gate has no time for these. {@code servers.txt} has the same disasters for them. */
+  private static final List<String> IN_THE_SWEEP = List.of("mongodb", "mysql", "redis_cluster", "opensearch");
   private static final int HEALTH_CHECKS = 120;
 
   @TempDir
@@ -85,7 +87,16 @@ final class EveryDatabaseTest {
       assertEquals(
           modules.map(module -> module.getFileName().toString())
               .filter(name -> Files.exists(new Database(name, "", List.of()).playbook())).collect(Collectors.toSet()),
-          DATABASES.stream().map(Database::name).collect(Collectors.toSet()));
+          Stream.concat(DATABASES.stream().map(Database::name), IN_THE_SWEEP.stream()).collect(Collectors.toSet()));
+    }
+  }
+
+  @Test
+  void theSweepHasTheDisastersOfTheOthers() {
+    for (var name : IN_THE_SWEEP) {
+      var scenarios = RealServersTest.cases().stream().filter(one -> one.directory().equals(name))
+          .filter(one -> one.file().equals("upgrade.upg")).map(RealServersTest.Case::scenario).toList();
+      assertTrue(scenarios.containsAll(List.of("undisturbed", "never-starts", "down", "killed")), name);
     }
   }
 
@@ -100,10 +111,7 @@ final class EveryDatabaseTest {
       var upg = new UpgOverSsh(folder);
       var run = new ArrayList<>(UpgOverSsh.run(database.playbook(), cluster, parameters));
       database.limit().forEach(node -> run.addAll(List.of("--limit", node)));
-      var resume = new ArrayList<>(UpgOverSsh.RESUME);
-      if (parameters.containsKey("password")) {
-        resume.addAll(List.of("--set", "password=" + parameters.get("password")));
-      }
+      var resume = UpgOverSsh.resume(parameters);
       control.inject(ClusterControl.NEVER_STARTS, database.broken());
 
       var output = upg.kill(run, UpgOverSsh.STOP, 1);

@@ -97,8 +97,8 @@ class RealServersTest {
         case "undisturbed", "withstood" -> upg(0, run);
         case "down" -> repair(run, cluster);
         case "refused" -> refuseAndFix(run, cluster, test.option("says").orElseThrow()) + upg(0, run);
-        case "never-starts" -> failAndFix(run, cluster) + upg(0, UpgOverSsh.RESUME);
-        case "killed" -> kill(run, test.option("kill-at")) + upg(0, UpgOverSsh.RESUME);
+        case "never-starts" -> failAndFix(run, cluster) + upg(0, UpgOverSsh.resume(parameters));
+        case "killed" -> kill(run, test.option("kill-at")) + upg(0, UpgOverSsh.resume(parameters));
         default -> throw new AssertionError("unknown scenario: " + test);
       };
       double seconds = (System.nanoTime() - start) / 1e9;

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 final class UpgOverSsh {
   /** Matches the title of the step that stops a server, in every ready-made playbook. */
   static final String STOP = "stop|shut down|restart";
-  static final List<String> RESUME = List.of("resume", "--yes");
   private static final Duration LIMIT = Duration.ofMinutes(20);
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -57,6 +56,13 @@ final class UpgOverSsh {
         "--ssh-config", cluster.sshConfig().toString()));
     parameters.forEach((name, value) -> run.addAll(List.of("--set", name + "=" + value)));
     return run;
+  }
+
+  /** The arguments that resume that run. Its password isn't stored. */
+  static List<String> resume(Map<String, String> parameters) {
+    return parameters.containsKey("password")
+        ? List.of("resume", "--yes", "--set", "password=" + parameters.get("password"))
+        : List.of("resume", "--yes");
   }
 
   /** The nodes that a run's output lists as failed. */

@@ -30,10 +30,10 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What "The four jobs" in {@code playbooks/README.md} promises, for the nine databases and for the one in "Your own database". */
+/** What "The four jobs" in {@code playbooks/README.md} promises, for every database and for the one in "Your own database". */
 @ParameterizedClass
 @ValueSource(strings = {"pegasus", "dolphindb", "openmldb", "kafka", "redis", "patroni", "etcd", "zookeeper",
-    "cassandra", "mongodb"})
+    "cassandra", "mongodb", "mysql", "redis_cluster", "opensearch", "manual"})
 class JobsContractTest {
   private static final List<String> WAYS = List.of("version: string", "archive: path", "install_command: string",
       "packages: list<string>", "image: string");
@@ -64,7 +64,7 @@ class JobsContractTest {
       assertEquals(List.of(), Stream.of("prepare", "verify", "conclude")
           .filter(step -> !Term.of(program.unit(), program.module())
               .reaches(function -> function.signature().name().equals(step)
-                  && function.module().name().equals("rolling for " + database)))
+                  && function.module().name().equals("rolling for " + module())))
           .toList(), job);
     }
   }
@@ -112,7 +112,7 @@ class JobsContractTest {
 
   @Test
   void theModuleIsSmallAndHasTheCommonNames() {
-    var documented = Objects.requireNonNull(job("upgrade").module().uses().get(database)).offered()
+    var documented = Objects.requireNonNull(job("upgrade").module().uses().get(module())).offered()
         .filter(one -> Docs.isListed(one.doc())).map(one -> one.name().text()).filter(name -> !name.matches("[A-Z].*"))
         .toList();
     assertTrue(documented.size() <= 40, documented::toString);
@@ -134,7 +134,11 @@ class JobsContractTest {
   }
 
   private boolean isOfManual() {
-    return database.equals("mongodb");
+    return database.equals("manual");
+  }
+
+  private String module() {
+    return isOfManual() ? "mongodb" : database;
   }
 
   private CheckedProgram job(String name) {
