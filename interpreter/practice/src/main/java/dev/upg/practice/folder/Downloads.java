@@ -19,14 +19,15 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /** The download cache. The registries' clients verify what they fetch; a list of checksums, written last, detects incomplete or changed entries. */
 record Downloads(Workspace workspace, PracticeFolders.Context context, String database) {
-  private static final String SUMS = "SHA256SUMS";
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
   boolean has(Release.Packages release) {
-    return Files.exists(entry(release).resolve(SUMS));
+    return Files.isDirectory(entry(release)) && Files.exists(list(entry(release)));
   }
 
   /** Returns a directory with a subdirectory for each registry. */
@@ -39,7 +40,7 @@ record Downloads(Workspace workspace, PracticeFolders.Context context, String da
           context.progress().accept("Waiting for another upg that is using " + entry + "…");
           lock.lock();
         }
-        if (!has(release) || !Workspace.text(entry.resolve(SUMS)).equals(sums(entry))) {
+        if (!has(release) || !Workspace.text(list(entry)).equals(sums(entry))) {
           download(release, entry);
         }
       }
@@ -64,6 +65,7 @@ record Downloads(Workspace workspace, PracticeFolders.Context context, String da
     if (has(release)) {
       context.progress().accept("Checksum mismatch in " + entry + "; discarding it.");
     }
+    Files.deleteIfExists(list(entry));
     WorkFolder.remove(entry);
     Files.createDirectories(entry);
     for (var source : release.packages().entrySet()) {
@@ -75,7 +77,11 @@ record Downloads(Workspace workspace, PracticeFolders.Context context, String da
               Map.of("TARGET", entry.resolve(registry.key()).toString(), "SUITE", release.debian().orElse("")), TIMEOUT)
           .require(what, "Check that `" + registry.client() + "` can reach its repositories.\n" + Release.ARCHIVE_HELP);
     }
-    Files.writeString(entry.resolve(SUMS), sums(entry));
+    Files.writeString(list(entry), sums(entry));
+  }
+
+  private static Path list(Path entry) {
+    return Path.of(entry + ".crc32c");
   }
 
   private Path entry(Release.Packages release) {
@@ -86,13 +92,16 @@ record Downloads(Workspace workspace, PracticeFolders.Context context, String da
     return cache.toAbsolutePath().resolve("upg/practice/" + release.name() + "-" + hash);
   }
 
-  /** Python rewrites its bytecode cache when it runs, so that is left out. */
+  /** Every start reads up to a gigabyte, for which SHA-256 is too slow. Python rewrites its bytecode cache, so that is left out. */
   private static String sums(Path entry) throws IOException {
     var text = new StringBuilder();
     try (var files = Files.walk(entry)) {
       for (var file : files.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)).sorted().toList()) {
-        if (!file.equals(entry.resolve(SUMS)) && !file.getParent().endsWith("__pycache__")) {
-          text.append(checksum(file, "SHA-256")).append("  ").append(entry.relativize(file)).append('\n');
+        if (!file.getParent().endsWith("__pycache__")) {
+          try (var in = new CheckedInputStream(Files.newInputStream(file), new CRC32C())) {
+            in.transferTo(OutputStream.nullOutputStream());
+            text.append(in.getChecksum().getValue()).append("  ").append(entry.relativize(file)).append('\n');
+          }
         }
       }
     }
