@@ -1,7 +1,7 @@
 # Three shards. The odd hosts start as primaries, and each is followed by its replica.
 name: Redis Cluster
 groups:
-  redis: [redis-1, redis-2, redis-3, redis-4, redis-5, redis-6]
+  redis_cluster: [redis-1, redis-2, redis-3, redis-4, redis-5, redis-6]
 ports: [PORT, BUS_PORT]
 variables:
   start_command: $PRACTICE/start

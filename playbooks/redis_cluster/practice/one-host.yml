@@ -1,7 +1,7 @@
 # Like cluster.yml, with all six servers on one address, and from one `home`.
 name: Redis Cluster on one host
 groups:
-  redis: [redis-1, redis-2, redis-3, redis-4, redis-5, redis-6]
+  redis_cluster: [redis-1, redis-2, redis-3, redis-4, redis-5, redis-6]
 host_ports: [PORT, BUS_PORT]
 variables:
   home: $SHARED/redis

@@ -1,7 +1,7 @@
 # Like cluster.yml, with mutual TLS for clients, replication and the cluster bus.
 name: Redis Cluster with TLS
 groups:
-  redis: [redis-1, redis-2, redis-3, redis-4, redis-5, redis-6]
+  redis_cluster: [redis-1, redis-2, redis-3, redis-4, redis-5, redis-6]
 ports: [PORT, BUS_PORT]
 variables:
   start_command: $PRACTICE/start
