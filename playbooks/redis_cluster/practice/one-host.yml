@@ -19,6 +19,7 @@ from: 7.4.7
 to: 8.6.2
 software:
   7.4.7: { conda: [redis-server=7.4.7] }
+  8.6.1: { conda: [redis-server=8.6.1] }
   8.6.2: { conda: [redis-server=8.6.2] }
 needs:
   python3: command -v python3
