@@ -106,6 +106,10 @@ final class Mutator {
       case "paused" -> new Setting(
           "remote node timeout 1m \"curl -fsS -X PATCH -d '{\\\"pause\\\": %s}' ${node.host}:${node.port}/config\"",
           "true", "null");
+      case "primaries_only" -> new Setting(
+          "remote node timeout 1m \"curl -fsS -X PUT -d '{\\\"persistent\\\": {\\\"cluster.routing.allocation.enable\\\": %s}}' "
+              + "${node.host}:${node.port}/_cluster/settings\"",
+          "\\\"primaries\\\"", "null");
       default -> throw new AssertionError("add the statement that replaces the scope " + scope);
     };
   }
