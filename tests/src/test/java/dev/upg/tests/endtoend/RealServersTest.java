@@ -87,7 +87,8 @@ class RealServersTest {
     try (var cluster = start(test)) {
       if (test.scenario().equals("rolled-back")) {
         new WayBack(cluster, test.playbook(), folder, this::upg)
-            .prove(List.of(System.getProperty("positions", "first,middle,last").split(",")));
+            .prove(List.of(System.getProperty("positions", test.option("positions").orElse("first,middle,last"))
+                .split(",")));
         return;
       }
       var parameters = parameters(test, cluster);
