@@ -19,7 +19,7 @@
     <module>grammar</module>
     <module>stdlib</module>
     <module>interpreter</module>
-    <module>interpreter/practice</module>
+    <module>interpreter/clusters</module>
     <module>tests</module>
   </modules>
 
@@ -54,7 +54,7 @@
       <dependency><groupId>dev.upg</groupId><artifactId>upg-grammar</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.upg</groupId><artifactId>upg-stdlib</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.upg</groupId><artifactId>upg-interpreter</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.upg</groupId><artifactId>upg-practice</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.upg</groupId><artifactId>upg-clusters</artifactId><version>${project.version}</version></dependency>
       <!-- The parser generated from grammar/ needs it. -->
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>${antlr.version}</version></dependency>
       <!-- SSH client: the fastest start and the fewest threads of the Java ones measured; BouncyCastle is left out, the JDK does all key types we need. -->
@@ -219,7 +219,7 @@
   </build>
 
   <profiles>
-    <!-- For .package/build: the SBOM. interpreter/practice has the rest of this profile. -->
+    <!-- For .package/build: the SBOM. interpreter/clusters has the rest of this profile. -->
     <profile>
       <id>notices</id>
       <properties><notices>${maven.multiModuleProjectDirectory}/target/notices</notices></properties>

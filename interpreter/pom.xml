@@ -108,7 +108,7 @@
               <executable>java</executable>
               <arguments>
                 <argument>-classpath</argument><argument>${project.build.outputDirectory}</argument>
-                <argument>dev.upg.machines.host.ScriptCompactor</argument>
+                <argument>dev.upg.transport.host.ScriptCompactor</argument>
                 <argument>${project.basedir}/src/main/resources/node</argument><argument>${project.build.outputDirectory}</argument>
               </arguments>
             </configuration>

@@ -7,7 +7,7 @@
   <name>upg: tests</name>
   <dependencies>
     <dependency><groupId>dev.upg</groupId><artifactId>upg-interpreter</artifactId></dependency>
-    <dependency><groupId>dev.upg</groupId><artifactId>upg-practice</artifactId></dependency>
+    <dependency><groupId>dev.upg</groupId><artifactId>upg-clusters</artifactId></dependency>
     <!-- dev.upg.Golden and the printer of trees. -->
     <dependency><groupId>dev.upg</groupId><artifactId>upg-interpreter</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>

@@ -2,8 +2,7 @@ package dev.upg;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
-import dev.upg.machines.clock.Clock;
-
+import dev.upg.run.clock.Clock;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 

@@ -1,5 +1,10 @@
 package dev.upg.cases;
 
+import dev.upg.inventory.Inventory;
+import dev.upg.inventory.InventoryReader;
+import dev.upg.inventory.InventoryUse;
+import dev.upg.inventory.ansible.AnsibleConfig;
+import dev.upg.inventory.vault.VaultKeys;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostic;
@@ -10,15 +15,9 @@ import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.SourceUnit;
-import dev.upg.machines.ansible.AnsibleConfig;
-import dev.upg.machines.host.HostAddress;
-import dev.upg.machines.inventory.Inventory;
-import dev.upg.machines.inventory.InventoryReader;
-import dev.upg.machines.inventory.InventoryUse;
-import dev.upg.machines.vault.VaultKeys;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
-
+import dev.upg.transport.host.HostAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.upg.cases;
 
-import dev.upg.show.report.Xml;
-
+import dev.upg.show.findings.Xml;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.upg.cases;
 
-import dev.upg.machines.host.HostFailure;
-
+import dev.upg.transport.host.HostFailure;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;

@@ -1,15 +1,14 @@
 package dev.upg.cases;
 
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
-import dev.upg.machines.host.Connector;
-import dev.upg.machines.host.Host;
-import dev.upg.machines.host.HostAddress;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.JobAnswer;
-import dev.upg.machines.host.OutputListener;
-
+import dev.upg.run.clock.Clock;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.JobAnswer;
+import dev.upg.transport.host.OutputListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,10 @@
 package dev.upg.cli;
 
+import dev.upg.cli.commands.BugReport;
+import dev.upg.cli.commands.UpgCommand;
+import dev.upg.cli.running.Parts;
+import dev.upg.cli.terminal.Environment;
+
 /** The program. */
 public final class Main {
   private Main() {}

@@ -1,5 +1,6 @@
 package dev.upg.cli;
 
+import dev.upg.cli.terminal.Environment;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -18,7 +19,7 @@ import java.util.List;
  */
 public final class WarmUp {
   /** It is in the jar of the practice clusters, which this one doesn't depend on. */
-  private static final String HOST = "dev.upg.practice.host.SingleHost";
+  private static final String HOST = "dev.upg.clusters.host.SingleHost";
 
   private static final String PLAYBOOK = """
       playbook "Warm-up"

@@ -1,5 +1,7 @@
 package dev.upg.lsp;
 
+import dev.upg.inventory.Inventory;
+import dev.upg.inventory.InventoryNode;
 import dev.upg.language.check.BuiltInModules;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Inspection;
@@ -15,8 +17,6 @@ import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Types;
 import dev.upg.lint.rule.Rules;
-import dev.upg.machines.inventory.Inventory;
-import dev.upg.machines.inventory.InventoryNode;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

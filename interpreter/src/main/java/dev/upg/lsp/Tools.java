@@ -1,14 +1,13 @@
 package dev.upg.lsp;
 
+import dev.upg.inventory.Inventory;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.source.SourceFile;
 import dev.upg.lint.Finding;
-import dev.upg.machines.inventory.Inventory;
 import dev.upg.run.worstcase.WorstCase;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package dev.upg.practice;
 
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
-import dev.upg.machines.host.HostAddress;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.OutputListener;
-import dev.upg.machines.local.ChildProcess;
-import dev.upg.machines.shell.CommandRunner;
-import dev.upg.machines.shell.Machine;
-import dev.upg.machines.shell.ShellProfile;
-import dev.upg.machines.shell.StartedCommand;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.local.ChildProcess;
+import dev.upg.transport.shell.CommandRunner;
+import dev.upg.transport.shell.Machine;
+import dev.upg.transport.shell.ShellProfile;
+import dev.upg.transport.shell.StartedCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

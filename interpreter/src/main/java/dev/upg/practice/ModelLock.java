@@ -1,8 +1,8 @@
 package dev.upg.practice;
 
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
-import dev.upg.machines.host.NodeScript;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.NodeScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.upg.practice;
 
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package dev.upg.practice;
 
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.OutputListener;
-import dev.upg.machines.host.ShellQuote;
-import dev.upg.machines.shell.StartedCommand;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.ShellQuote;
+import dev.upg.transport.shell.StartedCommand;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.FileInputStream;

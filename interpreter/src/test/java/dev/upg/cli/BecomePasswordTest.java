@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.SudoServer;
 import dev.upg.Thorough;
-import dev.upg.machines.host.SudoPasswords;
+import dev.upg.cli.options.SudoOption;
+import dev.upg.cli.terminal.Exit;
+import dev.upg.cli.terminal.PassphrasePrompt;
+import dev.upg.transport.host.SudoPasswords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,7 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Signals;
-import dev.upg.machines.host.ShellQuote;
-
+import dev.upg.transport.host.ShellQuote;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

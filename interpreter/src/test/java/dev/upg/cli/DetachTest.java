@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.Golden;
 import dev.upg.Thorough;
+import dev.upg.cli.terminal.Exit;
 import dev.upg.run.journal.Entry;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
+import dev.upg.cli.commands.DocCommand;
+import dev.upg.cli.running.Parts;
+import dev.upg.cli.terminal.Exit;
 import dev.upg.language.check.BuiltInModules;
 import dev.upg.language.check.FunctionSignature;
 import dev.upg.language.check.ModuleSignature;

@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.upg.machines.clock.Clock;
+import dev.upg.cli.terminal.Exit;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.journal.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;

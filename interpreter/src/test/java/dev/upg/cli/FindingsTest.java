@@ -3,6 +3,7 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

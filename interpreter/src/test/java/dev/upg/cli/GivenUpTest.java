@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.cli.terminal.Exit;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunFolder;
 import java.io.IOException;

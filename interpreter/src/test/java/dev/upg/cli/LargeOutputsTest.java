@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.machines.host.CommandResult;
+import dev.upg.cli.terminal.Exit;
 import dev.upg.run.history.History;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunFolder;
+import dev.upg.transport.host.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;

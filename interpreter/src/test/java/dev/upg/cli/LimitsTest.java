@@ -1,5 +1,6 @@
 package dev.upg.cli;
 
+import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -5,15 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.upg.Golden;
+import dev.upg.cli.linting.LintConfig;
+import dev.upg.cli.linting.Shellcheck;
 import dev.upg.language.diagnostic.Code;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The pages of the rules that need more than a file: the sample under "Wrong" gives the page's code and no other, the one under "Right" none. */
 final class LintPagesTest {

@@ -1,5 +1,6 @@
 package dev.upg.cli;
 
+import dev.upg.cli.terminal.Environment;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,6 +1,9 @@
 package dev.upg.cli;
 
-import dev.upg.machines.clock.Clock;
+import dev.upg.cli.options.RunOptions;
+import dev.upg.cli.running.Parts;
+import dev.upg.cli.terminal.Environment;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Journal;
 import java.io.IOException;

@@ -2,15 +2,15 @@ package dev.upg.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.cli.terminal.NodeShell;
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.HostAddress;
-import org.junit.jupiter.api.Test;
-
+import dev.upg.transport.host.HostAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 /** The shell that a person opens on a node: which command it is, and to whom the terminal belongs meanwhile. */
 final class NodeShellTest {

@@ -3,20 +3,16 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.upg.cli.terminal.Exit;
+import dev.upg.inventory.InventoryReader;
+import dev.upg.inventory.InventoryUse;
+import dev.upg.inventory.ansible.AnsibleConfig;
+import dev.upg.inventory.vault.AnsibleSettings;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
-import dev.upg.machines.ansible.AnsibleConfig;
-import dev.upg.machines.inventory.InventoryReader;
-import dev.upg.machines.inventory.InventoryUse;
-import dev.upg.machines.vault.AnsibleSettings;
 import dev.upg.run.bind.Binder;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProjectValuesTest extends InProject {
   private static final Path VAULT = Path.of("src/test/resources/cli/vault/group_vars/all/vault.yml");

@@ -5,11 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
+import dev.upg.cli.files.ReadyMade;
+import dev.upg.cli.terminal.Exit;
 import dev.upg.language.tree.Docs;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ReadyMadeTest extends CommandsInFolder {
   private static final Path PLAYBOOKS = Path.of("../playbooks");
@@ -110,7 +111,8 @@ final class ReadyMadeTest extends CommandsInFolder {
   private int installed(String... arguments) throws Exception {
     var lib = folder.resolve("usr/lib/upg");
     try (var code = Objects.requireNonNull(ReadyMade.class.getResourceAsStream("ReadyMade.class"))) {
-      Files.write(Files.createDirectories(lib.resolve("dev/upg/cli")).resolve("ReadyMade.class"), code.readAllBytes());
+      Files.write(Files.createDirectories(lib.resolve("dev/upg/cli/files")).resolve("ReadyMade.class"),
+          code.readAllBytes());
     }
     var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin/java").toString(),
         "-XX:TieredStopAtLevel=1", "-cp", lib + File.pathSeparator + System.getProperty("java.class.path"),

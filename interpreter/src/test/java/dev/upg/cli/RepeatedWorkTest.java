@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
+import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;

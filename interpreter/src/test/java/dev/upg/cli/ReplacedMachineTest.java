@@ -3,6 +3,7 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Sshd;
+import dev.upg.cli.terminal.Exit;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,13 +3,13 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.cli.terminal.Exit;
 import dev.upg.run.journal.RunFolder;
-import org.junit.jupiter.api.BeforeEach;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 
 /** Tests on two servers {@code a} and {@code b}. Each is a folder: its version, its weight in the load balancer, whether it is up, and a log of what was done to it. */
 abstract class ServersInFolders extends CommandsInFolder {

@@ -1,6 +1,10 @@
 package dev.upg.cli;
 
-import dev.upg.machines.clock.Clock;
+import dev.upg.cli.options.RunOptions;
+import dev.upg.cli.running.Parts;
+import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.TerminalSize;
+import dev.upg.run.clock.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
+import dev.upg.cli.files.Git;
 import dev.upg.language.compile.ModuleLock;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,14 +3,14 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Gate;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-
+import dev.upg.cli.terminal.Exit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** What earlier runs look like, and how they go on: {@code runs}, {@code show}, and the drift that {@code resume} tells. */
 @Timeout(120)

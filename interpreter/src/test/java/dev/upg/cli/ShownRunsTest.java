@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
+import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.Exit;
+import dev.upg.cli.terminal.Person;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;

@@ -2,6 +2,7 @@ package dev.upg.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.cli.terminal.StopSignals;
 import dev.upg.run.effect.Stoppable;
 import java.time.Instant;
 import java.util.ArrayList;

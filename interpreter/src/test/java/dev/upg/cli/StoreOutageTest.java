@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.upg.Thorough;
-import dev.upg.machines.postgres.FaultyRelay;
-import dev.upg.machines.postgres.PostgresServer;
+import dev.upg.run.store.postgres.FaultyRelay;
+import dev.upg.run.store.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import org.junit.jupiter.api.Test;
-
+import dev.upg.cli.terminal.TerminalInput;
+import dev.upg.cli.terminal.TypedLine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PipedInputStream;
@@ -12,6 +12,7 @@ import java.io.PipedOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 final class TerminalInputTest {
   /** What was typed before a question was there must not retry, skip or stop anything. */

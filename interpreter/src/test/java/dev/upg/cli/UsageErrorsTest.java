@@ -3,12 +3,12 @@ package dev.upg.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Golden;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
+import dev.upg.cli.terminal.Exit;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class UsageErrorsTest {
   @TempDir

@@ -1,8 +1,11 @@
 package dev.upg.practice;
 
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.NodeScript;
-import dev.upg.machines.host.OutputListener;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.NodeScript;
+import dev.upg.transport.host.OutputListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,9 +15,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 final class ModelLockTest {
   @Test

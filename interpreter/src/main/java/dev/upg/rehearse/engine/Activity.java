@@ -1,8 +1,8 @@
 package dev.upg.rehearse.engine;
 
-import dev.upg.machines.clock.TimeText;
 import dev.upg.rehearse.RehearsalListener;
 import dev.upg.rehearse.plan.Trace;
+import dev.upg.run.clock.TimeText;
 import dev.upg.run.event.RunEvent;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

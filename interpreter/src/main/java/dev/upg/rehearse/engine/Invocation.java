@@ -2,8 +2,8 @@ package dev.upg.rehearse.engine;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
-import dev.upg.machines.clock.Clock;
 import dev.upg.rehearse.inject.KillSwitch;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Stoppable;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;

@@ -1,8 +1,7 @@
 package dev.upg.rehearse.engine;
 
+import dev.upg.inventory.InventoryReader;
 import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.PracticeCluster;
@@ -13,6 +12,7 @@ import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.check.MarkedFunctions;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.RolledBack;

@@ -2,7 +2,6 @@ package dev.upg.rehearse.engine;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Label;
-import dev.upg.machines.clock.Clock;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeState;
 import dev.upg.rehearse.Disaster;
@@ -19,6 +18,7 @@ import dev.upg.rehearse.plan.Baseline;
 import dev.upg.rehearse.plan.Catalog;
 import dev.upg.rehearse.plan.Scenario;
 import dev.upg.rehearse.plan.SourceMap;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.WayBack;
 import dev.upg.run.journal.Entry;

@@ -1,16 +1,16 @@
 package dev.upg.rehearse.inject;
 
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
-import dev.upg.machines.host.Host;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.JobAnswer;
-import dev.upg.machines.host.OutputListener;
-import dev.upg.machines.host.Way;
-import dev.upg.machines.local.LocalHost;
 import dev.upg.practice.DirectHost;
 import dev.upg.rehearse.plan.Point;
 import dev.upg.rehearse.plan.Strike;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.JobAnswer;
+import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.Way;
+import dev.upg.transport.local.LocalHost;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.upg.rehearse.inject;
 
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.OutputListener;
-import dev.upg.machines.host.ShellQuote;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.ShellQuote;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,5 @@
 package dev.upg.rehearse.inject;
 
-import dev.upg.machines.host.Connector;
-import dev.upg.machines.host.Host;
-import dev.upg.machines.host.HostAddress;
 import dev.upg.practice.DirectHost;
 import dev.upg.rehearse.plan.Point;
 import dev.upg.rehearse.plan.Scenario;
@@ -10,6 +7,9 @@ import dev.upg.rehearse.plan.Strike;
 import dev.upg.rehearse.plan.Trace;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Journal;
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostAddress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.upg.rehearse.inject;
 
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;

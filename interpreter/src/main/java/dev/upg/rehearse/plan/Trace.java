@@ -1,11 +1,11 @@
 package dev.upg.rehearse.plan;
 
 import dev.upg.language.diagnostic.Cells;
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

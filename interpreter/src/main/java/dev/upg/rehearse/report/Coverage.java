@@ -1,12 +1,12 @@
 package dev.upg.rehearse.report;
 
 import dev.upg.language.source.Span;
-import dev.upg.machines.clock.TimeText;
 import dev.upg.rehearse.Outage;
 import dev.upg.rehearse.RehearsalResult;
 import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.TrialResult.Verdict;
-import dev.upg.show.runreport.RunReport;
+import dev.upg.run.clock.TimeText;
+import dev.upg.show.report.RunReport;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

@@ -2,8 +2,8 @@ package dev.upg.rehearse.report;
 
 import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.TrialResult.Verdict;
-import dev.upg.show.report.Xml;
-import dev.upg.show.runreport.JunitReport;
+import dev.upg.show.findings.Xml;
+import dev.upg.show.report.JunitReport;
 import dev.upg.show.view.Screen;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.upg.rehearse.report;
 
 import dev.upg.language.diagnostic.Cells;
-import dev.upg.machines.clock.TimeText;
 import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.RehearsalListener;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.TrialResult;
-import dev.upg.show.runreport.RunReport;
+import dev.upg.run.clock.TimeText;
+import dev.upg.show.report.RunReport;
 import dev.upg.show.view.Screen;
 import java.io.PrintWriter;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.upg.rehearse.report;
 
 import dev.upg.language.source.Span;
-import dev.upg.machines.host.ShellQuote;
 import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.RehearsalRequest.Selection;
 import dev.upg.rehearse.RehearsalResult;
 import dev.upg.rehearse.TrialResult;
+import dev.upg.transport.host.ShellQuote;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

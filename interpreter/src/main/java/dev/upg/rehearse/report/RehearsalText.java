@@ -5,7 +5,7 @@ import dev.upg.language.source.Span;
 import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.TrialResult.Verdict;
-import dev.upg.show.runreport.RunReport;
+import dev.upg.show.report.RunReport;
 import dev.upg.show.view.Screen;
 import dev.upg.show.view.Screen.Style;
 import dev.upg.show.view.Table;

@@ -1,11 +1,11 @@
 package dev.upg.run.bind;
 
+import dev.upg.inventory.InventoryNode;
+import dev.upg.inventory.Variable;
 import dev.upg.language.type.Type;
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.SudoPasswords;
-import dev.upg.machines.inventory.InventoryNode;
-import dev.upg.machines.inventory.Variable;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.SudoPasswords;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package dev.upg.run.bind;
 
+import dev.upg.inventory.Inventory;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
@@ -8,8 +9,7 @@ import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.tree.Docs;
 import dev.upg.language.type.Type;
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.SudoPasswords;
-import dev.upg.machines.inventory.Inventory;
+import dev.upg.transport.host.SudoPasswords;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.upg.run.bind;
 
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.HostAddress;
-import dev.upg.machines.host.SudoPasswords;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.SudoPasswords;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

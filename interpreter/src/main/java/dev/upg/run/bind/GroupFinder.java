@@ -1,13 +1,13 @@
 package dev.upg.run.bind;
 
+import dev.upg.inventory.Inventory;
+import dev.upg.inventory.InventoryNode;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Spelling;
-import dev.upg.machines.host.ShellQuote;
-import dev.upg.machines.inventory.Inventory;
-import dev.upg.machines.inventory.InventoryNode;
+import dev.upg.transport.host.ShellQuote;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

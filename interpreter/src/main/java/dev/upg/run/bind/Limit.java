@@ -1,13 +1,12 @@
 package dev.upg.run.bind;
 
+import dev.upg.inventory.Inventory;
+import dev.upg.inventory.InventoryNode;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.value.Value;
-import dev.upg.machines.inventory.Inventory;
-import dev.upg.machines.inventory.InventoryNode;
-
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,15 +1,14 @@
 package dev.upg.run.bind;
 
+import dev.upg.inventory.Numeral;
+import dev.upg.inventory.Unevaluated;
+import dev.upg.inventory.Values;
+import dev.upg.inventory.Vaulted;
+import dev.upg.inventory.vault.VaultFailure;
 import dev.upg.language.type.Type;
 import dev.upg.language.value.Quantities;
 import dev.upg.language.value.Value;
 import dev.upg.language.value.Version;
-import dev.upg.machines.inventory.Numeral;
-import dev.upg.machines.inventory.Unevaluated;
-import dev.upg.machines.inventory.Values;
-import dev.upg.machines.inventory.Vaulted;
-import dev.upg.machines.vault.VaultFailure;
-
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

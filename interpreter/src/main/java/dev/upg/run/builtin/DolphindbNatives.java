@@ -1,15 +1,14 @@
 package dev.upg.run.builtin;
 
 import dev.upg.language.value.Value;
-import dev.upg.machines.dolphindb.DolphindbConnection;
-import dev.upg.machines.dolphindb.Login;
-import dev.upg.machines.dolphindb.ServerFailure;
-import dev.upg.machines.host.HostFailure;
 import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
-
+import dev.upg.transport.dolphindb.DolphindbConnection;
+import dev.upg.transport.dolphindb.Login;
+import dev.upg.transport.dolphindb.ServerFailure;
+import dev.upg.transport.host.HostFailure;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package dev.upg.run.builtin;
 
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.Way;
-import dev.upg.machines.http.HttpFailure;
-import dev.upg.machines.http.HttpReply;
-import dev.upg.machines.http.HttpRequest;
-import dev.upg.machines.http.Tls;
 import dev.upg.run.effect.NativeEffect;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.Way;
+import dev.upg.transport.http.HttpFailure;
+import dev.upg.transport.http.HttpReply;
+import dev.upg.transport.http.HttpRequest;
+import dev.upg.transport.http.Tls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

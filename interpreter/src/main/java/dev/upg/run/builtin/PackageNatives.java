@@ -1,12 +1,12 @@
 package dev.upg.run.builtin;
 
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.ShellQuote;
-import dev.upg.machines.host.Upload;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.effect.RemoteRequest;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
+import dev.upg.transport.host.ShellQuote;
+import dev.upg.transport.host.Upload;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

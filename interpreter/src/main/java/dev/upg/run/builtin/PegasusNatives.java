@@ -1,12 +1,11 @@
 package dev.upg.run.builtin;
 
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.Repl;
-import dev.upg.machines.host.ShellQuote;
 import dev.upg.run.effect.RemoteRequest;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
-
+import dev.upg.transport.host.Repl;
+import dev.upg.transport.host.ShellQuote;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

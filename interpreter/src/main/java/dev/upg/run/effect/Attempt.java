@@ -1,11 +1,11 @@
 package dev.upg.run.effect;
 
-import dev.upg.machines.host.HostAddress;
-import dev.upg.machines.host.HostFailure;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.HostFailure;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -1,9 +1,8 @@
 package dev.upg.run.effect;
 
 import dev.upg.language.source.Span;
-import dev.upg.machines.host.OutputListener;
 import dev.upg.run.event.RunEvent;
-
+import dev.upg.transport.host.OutputListener;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.IntConsumer;

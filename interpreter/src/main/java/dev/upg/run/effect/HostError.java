@@ -1,7 +1,7 @@
 package dev.upg.run.effect;
 
 import dev.upg.language.diagnostic.Code;
-import dev.upg.machines.host.HostFailure;
+import dev.upg.transport.host.HostFailure;
 
 /** The code and headline of what went wrong with a node: the same in a run, in a plan and before a run begins. */
 public record HostError(Code code, String title) {

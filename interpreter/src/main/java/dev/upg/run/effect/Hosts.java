@@ -1,11 +1,10 @@
 package dev.upg.run.effect;
 
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.Connector;
-import dev.upg.machines.host.Host;
-import dev.upg.machines.host.HostAddress;
-import dev.upg.machines.host.SudoPasswords;
-
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.SudoPasswords;
 import java.util.Map;
 
 /**

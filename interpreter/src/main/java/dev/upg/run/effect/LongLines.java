@@ -1,7 +1,7 @@
 package dev.upg.run.effect;
 
-import dev.upg.machines.host.OutputListener;
 import dev.upg.run.event.Reporter;
+import dev.upg.transport.host.OutputListener;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;

@@ -2,13 +2,12 @@ package dev.upg.run.effect;
 
 import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.Connector;
-import dev.upg.machines.host.HostAddress;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.OutputListener;
-import dev.upg.machines.host.Way;
 import dev.upg.run.journal.Answer;
-
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.Way;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,7 @@ package dev.upg.run.effect;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
-import dev.upg.machines.host.OutputListener.Stream;
-
+import dev.upg.transport.host.OutputListener.Stream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package dev.upg.run.effect;
 
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

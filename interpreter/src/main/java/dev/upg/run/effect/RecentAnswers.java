@@ -1,6 +1,6 @@
 package dev.upg.run.effect;
 
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,13 +1,13 @@
 package dev.upg.run.effect;
 
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
-import dev.upg.machines.host.Host;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.JobAnswer;
-import dev.upg.machines.host.OutputListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.JobAnswer;
+import dev.upg.transport.host.OutputListener;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package dev.upg.run.effect;
 
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.Repl;
-import dev.upg.machines.host.Upload;
+import dev.upg.transport.host.Repl;
+import dev.upg.transport.host.Upload;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

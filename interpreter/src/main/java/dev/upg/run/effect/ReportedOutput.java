@@ -1,7 +1,6 @@
 package dev.upg.run.effect;
 
-import dev.upg.machines.host.OutputListener.Stream;
-
+import dev.upg.transport.host.OutputListener.Stream;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BiConsumer;

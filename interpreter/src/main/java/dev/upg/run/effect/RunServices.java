@@ -1,6 +1,6 @@
 package dev.upg.run.effect;
 
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.history.History;

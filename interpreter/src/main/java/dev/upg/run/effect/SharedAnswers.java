@@ -1,7 +1,7 @@
 package dev.upg.run.effect;
 
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.clock.WorkLatch;
+import dev.upg.run.clock.Clock;
+import dev.upg.run.clock.WorkLatch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -51,7 +51,7 @@ public interface Site {
   /** Whether another node of this batch, or of a batch around it, has failed. */
   BooleanSupplier cancelled();
 
-  /** When the innermost wait times out, by {@link dev.upg.machines.clock.Clock#awake}. */
+  /** When the innermost wait times out, by {@link dev.upg.run.clock.Clock#awake}. */
   Optional<Instant> deadline();
 
   /** The outermost first; none while settings are restored. */

@@ -1,11 +1,11 @@
 package dev.upg.run.effect;
 
-import dev.upg.machines.clock.Awake;
-import dev.upg.machines.clock.TimeText;
-import dev.upg.machines.host.Connector;
-import dev.upg.machines.host.HostAddress;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.Way;
+import dev.upg.run.clock.TimeText;
+import dev.upg.transport.host.Awake;
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.Way;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

@@ -3,11 +3,10 @@ package dev.upg.run.eval;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.value.Value;
-import dev.upg.machines.clock.WorkLatch;
+import dev.upg.run.clock.WorkLatch;
 import dev.upg.run.effect.Asking;
 import dev.upg.run.effect.Limits;
 import dev.upg.run.effect.PlanAnswers;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -18,7 +18,7 @@ import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
 import dev.upg.language.value.Value;
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Asking;
 import dev.upg.run.effect.Observation;
 import dev.upg.run.effect.Site;

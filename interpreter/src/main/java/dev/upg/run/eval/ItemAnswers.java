@@ -1,11 +1,10 @@
 package dev.upg.run.eval;
 
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.clock.WorkLatch;
+import dev.upg.run.clock.Clock;
+import dev.upg.run.clock.WorkLatch;
 import dev.upg.run.effect.Asking;
 import dev.upg.run.effect.PlanAnswers;
 import dev.upg.run.effect.Stopped;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.value.Show;
 import dev.upg.language.value.Value;
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Limits;
 import dev.upg.run.effect.Observation;

@@ -1,8 +1,8 @@
 package dev.upg.run.event;
 
-import dev.upg.machines.host.ShellQuote;
 import dev.upg.run.json.JsonField;
 import dev.upg.run.json.JsonField.Written;
+import dev.upg.transport.host.ShellQuote;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

@@ -3,8 +3,7 @@ package dev.upg.run.event;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Lines;
 import dev.upg.language.value.Value;
-import dev.upg.machines.clock.Clock;
-
+import dev.upg.run.clock.Clock;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;

@@ -2,9 +2,9 @@ package dev.upg.run.event;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
-import dev.upg.machines.host.OutputListener.Stream;
 import dev.upg.run.json.JsonField;
 import dev.upg.run.json.JsonField.Written;
+import dev.upg.transport.host.OutputListener.Stream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

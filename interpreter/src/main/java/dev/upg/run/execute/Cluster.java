@@ -1,7 +1,6 @@
 package dev.upg.run.execute;
 
-import dev.upg.machines.host.Connector;
-
+import dev.upg.transport.host.Connector;
 import java.time.Duration;
 import java.util.Optional;
 

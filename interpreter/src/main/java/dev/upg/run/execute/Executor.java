@@ -10,7 +10,7 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.value.Value;
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.LiveEffects;
 import dev.upg.run.effect.RunServices;

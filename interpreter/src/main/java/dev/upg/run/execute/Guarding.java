@@ -7,7 +7,7 @@ import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Show;
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Site;
@@ -19,7 +19,6 @@ import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Watch;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

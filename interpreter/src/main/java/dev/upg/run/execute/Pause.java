@@ -1,6 +1,6 @@
 package dev.upg.run.execute;
 
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Frame;

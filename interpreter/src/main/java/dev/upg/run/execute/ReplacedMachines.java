@@ -2,8 +2,6 @@ package dev.upg.run.execute;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
-import dev.upg.machines.host.HostAddress;
-import dev.upg.machines.host.HostFailure;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
@@ -15,6 +13,8 @@ import dev.upg.run.history.NodeState;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.HostFailure;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.upg.run.execute;
 
 import dev.upg.language.value.Quantities;
-import dev.upg.machines.clock.DailyWindow;
-import dev.upg.machines.clock.TimeText;
+import dev.upg.run.clock.DailyWindow;
+import dev.upg.run.clock.TimeText;
 import dev.upg.run.history.RunState;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.state.Ledger;

@@ -1,7 +1,6 @@
 package dev.upg.run.journal;
 
-import dev.upg.machines.clock.Clock;
-
+import dev.upg.run.clock.Clock;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;

@@ -1,7 +1,7 @@
 package dev.upg.run.lock;
 
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.host.HostFailure;
+import dev.upg.run.clock.Clock;
+import dev.upg.transport.host.HostFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -1,7 +1,6 @@
 package dev.upg.run.lock;
 
-import dev.upg.machines.host.HostFailure;
-
+import dev.upg.transport.host.HostFailure;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package dev.upg.run.lock;
 
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.NodeScript;
-import dev.upg.machines.host.OutputListener;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.NodeScript;
+import dev.upg.transport.host.OutputListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

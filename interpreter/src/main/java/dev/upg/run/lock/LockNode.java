@@ -1,7 +1,6 @@
 package dev.upg.run.lock;
 
-import dev.upg.machines.host.Host;
-
+import dev.upg.transport.host.Host;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,6 @@
 package dev.upg.run.lock;
 
-import dev.upg.machines.host.HostFailure;
-import org.jspecify.annotations.Nullable;
-
+import dev.upg.transport.host.HostFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renews the cluster lock on its keepers. Every change waits for a renewal in progress, even one that restores a setting, so a keeper that hangs is

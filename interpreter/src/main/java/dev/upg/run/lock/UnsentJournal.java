@@ -1,9 +1,8 @@
 package dev.upg.run.lock;
 
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
-import dev.upg.machines.host.NodeScript;
-
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.NodeScript;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,7 @@ package dev.upg.run.plan;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.value.Value;
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.host.Connector;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Hosts;
 import dev.upg.run.effect.RunServices;
@@ -15,6 +14,7 @@ import dev.upg.run.eval.Globals;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.state.Recording;
+import dev.upg.transport.host.Connector;
 import java.util.List;
 import java.util.Optional;
 

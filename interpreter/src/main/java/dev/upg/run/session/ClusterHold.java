@@ -2,7 +2,7 @@ package dev.upg.run.session;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.value.Value;
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.execute.Permission;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunStore;

@@ -1,9 +1,9 @@
 package dev.upg.run.session;
 
-import dev.upg.machines.host.HostAddress;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.RunStore;
+import dev.upg.transport.host.HostAddress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

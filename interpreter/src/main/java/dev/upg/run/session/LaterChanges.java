@@ -1,7 +1,7 @@
 package dev.upg.run.session;
 
 import dev.upg.language.diagnostic.Names;
-import dev.upg.machines.clock.TimeText;
+import dev.upg.run.clock.TimeText;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;

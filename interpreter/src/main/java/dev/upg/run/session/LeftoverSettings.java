@@ -1,11 +1,11 @@
 package dev.upg.run.session;
 
-import dev.upg.machines.host.ShellQuote;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
+import dev.upg.transport.host.ShellQuote;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

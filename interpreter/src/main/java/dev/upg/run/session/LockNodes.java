@@ -1,12 +1,12 @@
 package dev.upg.run.session;
 
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.Connector;
-import dev.upg.machines.host.HostAddress;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.LockFailure;
 import dev.upg.run.lock.LockNode;
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.HostAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.LinkedHashMap;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.diagnostic.Diagnostic;
-import dev.upg.machines.clock.Clock;
 import dev.upg.run.bind.Acceptances;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.execute.RolledBackRun;
 import dev.upg.run.execute.Run;
 import dev.upg.run.history.RunRecord;

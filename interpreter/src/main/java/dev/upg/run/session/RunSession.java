@@ -2,9 +2,8 @@ package dev.upg.run.session;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.FileErrors;
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.host.Connector;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent;
@@ -21,6 +20,7 @@ import dev.upg.run.journal.RunKey;
 import dev.upg.run.journal.StoreException;
 import dev.upg.run.plan.Planning;
 import dev.upg.run.store.StoreJournal;
+import dev.upg.transport.host.Connector;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.upg.run.session;
 
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Run;
 import dev.upg.run.journal.RunFiles;
@@ -12,7 +12,6 @@ import dev.upg.run.lock.LockFailure;
 import dev.upg.run.lock.LockNode;
 import dev.upg.run.lock.UnsentJournal;
 import dev.upg.run.store.StoreJournal;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

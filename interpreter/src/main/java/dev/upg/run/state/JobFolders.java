@@ -1,11 +1,11 @@
 package dev.upg.run.state;
 
-import dev.upg.machines.host.Connector;
-import dev.upg.machines.host.HostAddress;
-import dev.upg.machines.host.HostFailure;
 import dev.upg.run.history.History;
 import dev.upg.run.history.Machine;
 import dev.upg.run.journal.Entry;
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.HostFailure;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package dev.upg.run.state;
 
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.host.Connector;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.History;
@@ -13,6 +12,7 @@ import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.Step;
 import dev.upg.run.journal.StoreException;
+import dev.upg.transport.host.Connector;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

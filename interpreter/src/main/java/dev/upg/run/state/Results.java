@@ -1,7 +1,6 @@
 package dev.upg.run.state;
 
 import dev.upg.language.value.Value;
-import dev.upg.machines.host.CommandResult;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Answer.OnlyCode.Why;
@@ -10,6 +9,7 @@ import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.RunKey;
 import dev.upg.run.journal.Step;
+import dev.upg.transport.host.CommandResult;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

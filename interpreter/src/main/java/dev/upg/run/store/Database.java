@@ -1,11 +1,10 @@
 package dev.upg.run.store;
 
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.clock.TimeText;
-import dev.upg.machines.postgres.PostgresAddress;
-import dev.upg.machines.postgres.PostgresException;
+import dev.upg.run.clock.Clock;
+import dev.upg.run.clock.TimeText;
 import dev.upg.run.journal.StoreException;
-
+import dev.upg.run.store.postgres.PostgresAddress;
+import dev.upg.run.store.postgres.PostgresException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,12 +1,12 @@
 package dev.upg.run.store;
 
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.host.ShellQuote;
-import dev.upg.machines.postgres.PostgresAddress;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.journal.RunSummary;
 import dev.upg.run.journal.StoreException;
+import dev.upg.run.store.postgres.PostgresAddress;
+import dev.upg.transport.host.ShellQuote;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

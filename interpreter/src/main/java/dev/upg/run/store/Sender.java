@@ -1,8 +1,7 @@
 package dev.upg.run.store;
 
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.journal.RunSummary;
-
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.upg.run.store;
 
-import dev.upg.machines.clock.TimeText;
+import dev.upg.run.clock.TimeText;
 import dev.upg.run.journal.DamagedJournal;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.HeldJournal;
@@ -8,7 +8,6 @@ import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunSummary;
 import dev.upg.run.journal.StoreException;
-
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package dev.upg.show.evidence;
 
-import dev.upg.machines.host.OutputListener;
-
+import dev.upg.transport.host.OutputListener;
 import java.time.Instant;
 import java.util.List;
 

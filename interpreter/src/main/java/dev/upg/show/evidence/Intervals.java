@@ -1,9 +1,8 @@
 package dev.upg.show.evidence;
 
-import dev.upg.machines.host.OutputListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.show.evidence.Evidence.Time;
-
+import dev.upg.transport.host.OutputListener;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

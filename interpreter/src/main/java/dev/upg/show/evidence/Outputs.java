@@ -1,8 +1,7 @@
 package dev.upg.show.evidence;
 
-import dev.upg.machines.host.OutputListener.Stream;
 import dev.upg.run.event.RunEvent;
-
+import dev.upg.transport.host.OutputListener.Stream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -1,5 +1,10 @@
 /**
- * What was found in files, in the formats that CI systems read: one class each, chosen by {@link dev.upg.show.report.Format}. Knows neither the command line nor files: who calls says which
- * folder paths are relative to.
+ * What became of a run, for those who weren't there: {@link dev.upg.show.report.RunReport} puts its journal and its evidence together, and each
+ * form has a renderer: {@link dev.upg.show.report.HtmlReport} one page that needs nothing else, {@link dev.upg.show.report.JsonReport},
+ * {@link dev.upg.show.report.JunitReport}. What lint found is told by {@code report}.
+ *
+ * <p>Everything that is shown may be hostile: the outputs of commands, the names of nodes. {@link dev.upg.show.report.Html} escapes it all.
+ *
+ * <p>
  */
 package dev.upg.show.report;

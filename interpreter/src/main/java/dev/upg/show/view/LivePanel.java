@@ -2,7 +2,7 @@ package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Names;
-import dev.upg.machines.clock.TimeText;
+import dev.upg.run.clock.TimeText;
 import dev.upg.show.view.Screen.Mark;
 import dev.upg.show.view.Screen.Style;
 import java.time.Duration;

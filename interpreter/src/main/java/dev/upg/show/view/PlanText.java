@@ -2,7 +2,7 @@ package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Names;
-import dev.upg.machines.clock.TimeText;
+import dev.upg.run.clock.TimeText;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.plan.Plan;
 import dev.upg.run.plan.PlanItem;

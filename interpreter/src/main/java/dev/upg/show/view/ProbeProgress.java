@@ -1,8 +1,7 @@
 package dev.upg.show.view;
 
-import dev.upg.machines.clock.TimeText;
+import dev.upg.run.clock.TimeText;
 import dev.upg.run.event.RunEvent;
-
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,8 @@
 package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
-import dev.upg.machines.clock.TimeText;
+import dev.upg.run.clock.TimeText;
 import dev.upg.run.event.RunEvent;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Names;
-import dev.upg.machines.clock.TimeText;
+import dev.upg.run.clock.TimeText;
 import dev.upg.run.event.Cause;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.RunEvent;

@@ -1,10 +1,9 @@
 package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
-import dev.upg.machines.clock.TimeText;
+import dev.upg.run.clock.TimeText;
 import dev.upg.run.event.RunEvent;
 import dev.upg.show.view.Screen.Mark;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.machines.host.OutputListener.Stream;
-import org.junit.jupiter.api.Test;
-
+import dev.upg.transport.host.OutputListener.Stream;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 final class ReportedOutputTest {
   private final List<String> told = new ArrayList<>();

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.Host;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.OutputListener;
-import dev.upg.machines.local.LocalHost;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.local.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.machines.host.Host;
+import dev.upg.transport.host.Host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

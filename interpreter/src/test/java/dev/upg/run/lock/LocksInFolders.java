@@ -1,13 +1,13 @@
 package dev.upg.run.lock;
 
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
-import dev.upg.machines.host.Host;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.JobAnswer;
-import dev.upg.machines.host.OutputListener;
-import dev.upg.machines.local.LocalHost;
+import dev.upg.run.clock.Clock;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.JobAnswer;
+import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.local.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

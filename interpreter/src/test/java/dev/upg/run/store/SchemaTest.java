@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.postgres.PostgresServer;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.StoreException;
+import dev.upg.run.store.postgres.PostgresServer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,13 +1,13 @@
 package dev.upg.run.store;
 
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.postgres.PostgresAddress;
-import dev.upg.machines.postgres.PostgresServer;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.journal.Step;
+import dev.upg.run.store.postgres.PostgresAddress;
+import dev.upg.run.store.postgres.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;

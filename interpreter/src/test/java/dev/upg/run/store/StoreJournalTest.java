@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
-import dev.upg.machines.postgres.FaultyRelay;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.StoreException;
+import dev.upg.run.store.postgres.FaultyRelay;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
-import dev.upg.machines.host.OutputListener.Stream;
 import dev.upg.run.event.RunEvent;
+import dev.upg.transport.host.OutputListener.Stream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

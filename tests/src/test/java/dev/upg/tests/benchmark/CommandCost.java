@@ -1,14 +1,13 @@
 package dev.upg.tests.benchmark;
 
 import dev.upg.Sshd;
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.Host;
-import dev.upg.machines.host.HostAddress;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.OutputListener;
-import dev.upg.machines.ssh.MachineConnector;
-import dev.upg.machines.ssh.SshOptions;
-
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.ssh.MachineConnector;
+import dev.upg.transport.ssh.SshOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

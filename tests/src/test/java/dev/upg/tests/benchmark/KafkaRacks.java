@@ -1,12 +1,12 @@
 package dev.upg.tests.benchmark;
 
-import dev.upg.machines.clock.Clock;
+import dev.upg.clusters.folder.ScriptedCluster;
+import dev.upg.clusters.host.WorkFolder;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeFolders;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
-import dev.upg.practice.folder.ScriptedCluster;
-import dev.upg.practice.host.WorkFolder;
+import dev.upg.run.clock.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

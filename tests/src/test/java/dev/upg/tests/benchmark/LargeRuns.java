@@ -1,7 +1,6 @@
 package dev.upg.tests.benchmark;
 
-import dev.upg.practice.host.WorkFolder;
-
+import dev.upg.clusters.host.WorkFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

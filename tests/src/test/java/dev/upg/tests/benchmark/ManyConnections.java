@@ -1,9 +1,8 @@
 package dev.upg.tests.benchmark;
 
+import dev.upg.clusters.host.SshHosts;
+import dev.upg.clusters.host.WorkFolder;
 import dev.upg.practice.CommandWatcher;
-import dev.upg.practice.host.SshHosts;
-import dev.upg.practice.host.WorkFolder;
-
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,7 +1,7 @@
 package dev.upg.tests.benchmark;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.upg.practice.host.WorkFolder;
+import dev.upg.clusters.host.WorkFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;

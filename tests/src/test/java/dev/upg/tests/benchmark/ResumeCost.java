@@ -1,6 +1,6 @@
 package dev.upg.tests.benchmark;
 
-import dev.upg.practice.host.WorkFolder;
+import dev.upg.clusters.host.WorkFolder;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.lock.LockNode;
 import java.io.IOException;

@@ -3,14 +3,11 @@ package dev.upg.tests.bind;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Golden;
+import dev.upg.inventory.InventoryReader;
 import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.tests.check.Programs;
-import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.TestFactory;
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
 
 /**
  * The golden files under {@code bind/}: a playbook, an inventory {@code .ini} or {@code .yml} (none: run without one), a

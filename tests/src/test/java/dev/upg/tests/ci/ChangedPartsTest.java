@@ -32,8 +32,8 @@ final class ChangedPartsTest {
       LIBRARY + "etcd/health.upg | long:etcd,lint,mutation rehearsals:etcd servers:etcd machines:etcd",
       LIBRARY + "haproxy/haproxy.upg | long:library,lint", LIBRARY + "core/list.upg | " + EVERYTHING,
       "playbooks/kafka/practice/start | long:kafka,lint,mutation rehearsals:kafka servers:kafka",
-      "interpreter/practice/src/main/java/dev/upg/practice/pegasus/model/Leader.java"
-          + " | properties:practice long:pegasus,lint,mutation rehearsals:pegasus",
+      "interpreter/clusters/src/main/java/dev/upg/clusters/pegasus/model/Leader.java"
+          + " | properties:clusters long:pegasus,lint,mutation rehearsals:pegasus",
       "interpreter/src/main/java/dev/upg/run/execute/Run.java | " + EVERYTHING, "a new folder/a file | " + EVERYTHING,
       "tests/src/test/java/dev/upg/tests/endtoend/FaultsTest.java | long:FaultsTest",
       "tests/src/test/java/dev/upg/tests/endtoend/Tmux.java | long:LiveTerminalTest",

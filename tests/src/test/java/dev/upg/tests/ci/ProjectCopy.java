@@ -1,6 +1,6 @@
 package dev.upg.tests.ci;
 
-import dev.upg.practice.script.ScriptFiles;
+import dev.upg.clusters.script.ScriptFiles;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

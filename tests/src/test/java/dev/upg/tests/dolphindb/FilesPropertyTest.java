@@ -2,31 +2,24 @@ package dev.upg.tests.dolphindb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.inventory.Inventory;
+import dev.upg.inventory.InventoryReader;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.inventory.Inventory;
-import dev.upg.machines.inventory.InventoryReader;
-import dev.upg.machines.ssh.MachineConnector;
-import dev.upg.machines.ssh.SshOptions;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.builtin.Natives;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
 import dev.upg.run.state.Recording;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-
+import dev.upg.transport.ssh.MachineConnector;
+import dev.upg.transport.ssh.SshOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,6 +29,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
 
 /** What is written into `cluster.nodes` and `*.cfg` is read back, whatever blanks and other lines stand around it. */
 class FilesPropertyTest {

@@ -2,7 +2,7 @@ package dev.upg.tests.dolphindb;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.upg.practice.dolphindb.script.Versions;
+import dev.upg.clusters.dolphindb.script.Versions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,19 +1,18 @@
 package dev.upg.tests.endtoend;
 
 import dev.upg.cases.ListJournal;
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.dolphindb.DolphindbConnection;
-import dev.upg.machines.dolphindb.Login;
-import dev.upg.machines.local.LocalHost;
+import dev.upg.clusters.dolphindb.DolphindbLayout;
+import dev.upg.clusters.dolphindb.DolphindbPractice;
+import dev.upg.clusters.dolphindb.DolphindbSnapshot;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
-import dev.upg.practice.dolphindb.DolphindbLayout;
-import dev.upg.practice.dolphindb.DolphindbPractice;
-import dev.upg.practice.dolphindb.DolphindbSnapshot;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.state.Recording;
-
+import dev.upg.transport.dolphindb.DolphindbConnection;
+import dev.upg.transport.dolphindb.Login;
+import dev.upg.transport.local.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
-import dev.upg.machines.clock.Clock;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeState;
+import dev.upg.run.clock.Clock;
 import dev.upg.tests.check.Programs;
 import dev.upg.tests.crash.Rehearsal;
 import java.io.IOException;

@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
-import dev.upg.practice.dolphindb.DolphindbSnapshot;
-import dev.upg.practice.dolphindb.DolphindbSnapshot.NodeState;
+import dev.upg.clusters.dolphindb.DolphindbSnapshot;
+import dev.upg.clusters.dolphindb.DolphindbSnapshot.NodeState;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -16,11 +20,6 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-
-import java.io.IOException;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
 
 /** One host, back again, then all, then none left to do: four runs on one practice DolphinDB cluster that is written to. */
 @Gate

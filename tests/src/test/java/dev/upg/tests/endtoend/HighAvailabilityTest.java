@@ -5,22 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
+import dev.upg.clusters.pegasus.model.PegasusSnapshot;
+import dev.upg.clusters.pegasus.model.PegasusSnapshot.LeaderState;
+import dev.upg.clusters.pegasus.model.PegasusSnapshot.NodeState;
 import dev.upg.practice.Measurement;
-import dev.upg.practice.pegasus.model.PegasusSnapshot;
-import dev.upg.practice.pegasus.model.PegasusSnapshot.LeaderState;
-import dev.upg.practice.pegasus.model.PegasusSnapshot.NodeState;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +22,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** One server with {@code high-availability.upg}, then all with {@code upgrade.upg}, then none left to do: three runs on one practice cluster. */
 @TestInstance(Lifecycle.PER_CLASS)

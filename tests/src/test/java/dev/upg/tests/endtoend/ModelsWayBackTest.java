@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
-import dev.upg.machines.clock.Clock;
 import dev.upg.practice.PracticeOptions;
+import dev.upg.run.clock.Clock;
 import dev.upg.tests.check.Programs;
 import dev.upg.tests.crash.Rehearsal;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
 import dev.upg.Thorough;
-import dev.upg.machines.clock.Clock;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.cases.ListJournal;
-import dev.upg.practice.openmldb.OpenmldbSnapshot;
+import dev.upg.clusters.openmldb.OpenmldbSnapshot;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.history.History;

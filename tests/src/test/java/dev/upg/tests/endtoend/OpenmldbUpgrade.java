@@ -1,13 +1,13 @@
 package dev.upg.tests.endtoend;
 
-import dev.upg.machines.clock.Clock;
+import dev.upg.clusters.openmldb.OpenmldbLayout;
+import dev.upg.clusters.openmldb.OpenmldbPractice;
+import dev.upg.clusters.openmldb.OpenmldbSnapshot;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
 import dev.upg.practice.PracticeState;
-import dev.upg.practice.openmldb.OpenmldbLayout;
-import dev.upg.practice.openmldb.OpenmldbPractice;
-import dev.upg.practice.openmldb.OpenmldbSnapshot;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.state.Recording;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.upg.machines.clock.Clock;
+import dev.upg.clusters.folder.ScriptedCluster;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeFolders;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
-import dev.upg.practice.folder.ScriptedCluster;
+import dev.upg.run.clock.Clock;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.machines.clock.Clock;
 import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeFolders;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
+import dev.upg.run.clock.Clock;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
 import java.nio.file.Files;

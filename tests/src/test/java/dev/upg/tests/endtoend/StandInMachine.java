@@ -1,11 +1,11 @@
 package dev.upg.tests.endtoend;
 
-import dev.upg.machines.host.Connector;
-import dev.upg.machines.host.Host;
-import dev.upg.machines.host.HostAddress;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.tests.library.LocalRepository;
 import dev.upg.tests.library.PreludeConnector;
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,7 @@ public final class StandInMaven {
   public static Path folder(Path folder) throws IOException {
     var jar = "'" + System.getProperty("java.home") + "/bin/jar'";
     var script = new StringBuilder(
-        "#!/bin/sh\nset -eu\nmkdir -p interpreter/target interpreter/practice/target/lib classes\n");
+        "#!/bin/sh\nset -eu\nmkdir -p interpreter/target interpreter/clusters/target/lib classes\n");
     for (var entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
       if (!Files.exists(Path.of(entry)) || entry.endsWith("test-classes") || entry.endsWith("-tests.jar")) {
         continue;
@@ -22,7 +22,7 @@ public final class StandInMaven {
       script.append(entry.endsWith("/upg.jar")
           ? "(cd classes && " + jar + " --extract --file '" + entry + "')\n"
           : entry.endsWith(".jar")
-              ? "cp '" + entry + "' interpreter/practice/target/" + (entry.endsWith("/upg-practice.jar") ? "" : "lib/")
+              ? "cp '" + entry + "' interpreter/clusters/target/" + (entry.endsWith("/upg-clusters.jar") ? "" : "lib/")
                   + "\n"
               : "cp -R '" + entry + "/.' classes/\n");
     }

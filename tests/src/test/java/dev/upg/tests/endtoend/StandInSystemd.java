@@ -1,9 +1,9 @@
 package dev.upg.tests.endtoend;
 
-import dev.upg.machines.host.Connector;
-import dev.upg.machines.host.ShellQuote;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.tests.library.PreludeConnector;
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.ShellQuote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

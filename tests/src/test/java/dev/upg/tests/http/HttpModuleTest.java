@@ -5,31 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsServer;
+import dev.upg.inventory.InventoryReader;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.inventory.InventoryReader;
-import dev.upg.machines.ssh.MachineConnector;
-import dev.upg.machines.ssh.SshOptions;
 import dev.upg.practice.FreePorts;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.builtin.Natives;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
 import dev.upg.run.state.Recording;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-
+import dev.upg.transport.ssh.MachineConnector;
+import dev.upg.transport.ssh.SshOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,6 +31,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class HttpModuleTest {

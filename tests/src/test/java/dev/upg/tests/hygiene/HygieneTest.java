@@ -145,7 +145,7 @@ final class HygieneTest {
   @Test
   void everyCodeIsRaisedInATest() throws IOException {
     var text = new StringBuilder();
-    for (var part : List.of("interpreter/src/test", "interpreter/practice/src/test", "tests/src/test")) {
+    for (var part : List.of("interpreter/src/test", "interpreter/clusters/src/test", "tests/src/test")) {
       try (var files = Files.walk(Programs.ROOT.resolve(part))) {
         files.filter(file -> file.toString().matches(".*\\.(err|out|log|txt|java)"))
             .forEach(file -> text.append(Golden.read(file)));

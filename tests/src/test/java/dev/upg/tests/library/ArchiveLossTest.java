@@ -2,7 +2,7 @@ package dev.upg.tests.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.upg.practice.script.ScriptFiles;
+import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
-import dev.upg.practice.script.ScriptFiles;
+import dev.upg.clusters.script.ScriptFiles;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,16 +1,14 @@
 package dev.upg.tests.library;
 
+import dev.upg.inventory.InventoryReader;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.inventory.InventoryReader;
-import dev.upg.machines.ssh.MachineConnector;
-import dev.upg.machines.ssh.SshOptions;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.builtin.Natives;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
@@ -18,7 +16,8 @@ import dev.upg.run.execute.Cluster;
 import dev.upg.run.execute.Operator;
 import dev.upg.run.execute.Run;
 import dev.upg.run.state.Recording;
-
+import dev.upg.transport.ssh.MachineConnector;
+import dev.upg.transport.ssh.SshOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,17 +10,10 @@ import dev.upg.Golden;
 import dev.upg.Thorough;
 import dev.upg.Waiting;
 import dev.upg.cli.Session;
-import dev.upg.machines.host.ShellQuote;
 import dev.upg.practice.FreePorts;
 import dev.upg.tests.check.Programs;
 import dev.upg.tests.crash.EveryKill;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
+import dev.upg.transport.host.ShellQuote;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,6 +26,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the page of recipes, and the modules that it shows, against the real programs. */
 @Thorough

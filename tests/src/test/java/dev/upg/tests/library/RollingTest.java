@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
 import dev.upg.cli.Session;
-import dev.upg.machines.clock.Clock;
-import dev.upg.practice.script.ScriptFiles;
+import dev.upg.clusters.script.ScriptFiles;
+import dev.upg.run.clock.Clock;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
 import java.nio.file.Files;

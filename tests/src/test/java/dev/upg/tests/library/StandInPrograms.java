@@ -1,10 +1,10 @@
 package dev.upg.tests.library;
 
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.host.ShellQuote;
-import dev.upg.machines.ssh.MachineConnector;
-import dev.upg.machines.ssh.SshOptions;
 import dev.upg.run.builtin.Natives;
+import dev.upg.run.clock.Clock;
+import dev.upg.transport.host.ShellQuote;
+import dev.upg.transport.ssh.MachineConnector;
+import dev.upg.transport.ssh.SshOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.upg.tests.library;
 
-import dev.upg.practice.script.ScriptFiles;
+import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

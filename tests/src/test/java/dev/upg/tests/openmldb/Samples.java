@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** The samples, and what {@code ns_client} and {@code client} print in them as the servers tell the same by HTTP. */
 final class Samples {
   private static final Path FOLDER = Path.of(System.getProperty("upg.root"),
-      "interpreter/practice/src/test/resources/practice/openmldb");
+      "interpreter/clusters/src/test/resources/practice/openmldb");
   private static final Pattern COLUMN = Pattern.compile("\\S+");
   private static final Map<String, Long> UNITS = Map.of("K", 1L << 10, "M", 1L << 20, "G", 1L << 30);
 

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.Thorough;
 import dev.upg.language.library.Library;
 import dev.upg.lsp.Client;
-import dev.upg.machines.postgres.PostgresServer;
+import dev.upg.run.store.postgres.PostgresServer;
 import dev.upg.tests.hygiene.Links;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
+import dev.upg.clusters.script.Processes;
+import dev.upg.clusters.script.ScriptFiles;
 import dev.upg.language.source.Span;
 import dev.upg.practice.PracticeException;
-import dev.upg.practice.script.Processes;
-import dev.upg.practice.script.ScriptFiles;
 import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.Outage;
 import dev.upg.rehearse.RehearsalListener;

@@ -1,12 +1,12 @@
 package dev.upg.tests.rehearse;
 
+import dev.upg.clusters.script.ScriptFiles;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeFolders;
 import dev.upg.practice.PracticeShape;
-import dev.upg.practice.script.ScriptFiles;
 import dev.upg.rehearse.RehearsalListener;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.RehearsalResult;

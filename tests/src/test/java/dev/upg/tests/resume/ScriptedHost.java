@@ -1,17 +1,17 @@
 package dev.upg.tests.resume;
 
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
-import dev.upg.machines.host.Host;
-import dev.upg.machines.host.HostFailure;
-import dev.upg.machines.host.JobAnswer;
-import dev.upg.machines.host.MachineIdentity;
-import dev.upg.machines.host.OutputListener;
+import dev.upg.run.clock.Clock;
 import dev.upg.tests.resume.Cluster.Words;
 import dev.upg.tests.resume.Event.Outcome;
 import dev.upg.tests.resume.Node.Job;
 import dev.upg.tests.resume.Story.Disaster.Kind;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.JobAnswer;
+import dev.upg.transport.host.MachineIdentity;
+import dev.upg.transport.host.OutputListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -9,12 +9,11 @@ import dev.upg.cases.Response;
 import dev.upg.cases.Script;
 import dev.upg.cases.ScriptedHosts;
 import dev.upg.language.value.Quantities;
-import dev.upg.machines.host.CommandResult;
-import dev.upg.machines.host.Connector;
-import dev.upg.machines.host.Host;
-import dev.upg.machines.host.HostAddress;
 import dev.upg.tests.library.JoblessHost;
-
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

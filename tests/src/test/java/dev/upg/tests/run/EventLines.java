@@ -43,7 +43,7 @@ final class EventLines implements EventListener {
       case RunEvent.CommandStarted e -> add(e.node(), time + e.node() + (e.changes() ? " $ " : " ? ") + e.text()
           + e.input().map(input -> " < " + input).orElse(""));
       case RunEvent.CommandOutput e -> add(e.node(), time + e.node() + "   "
-          + (e.stream() == dev.upg.machines.host.OutputListener.Stream.STDOUT ? "| " : "! ") + e.line());
+          + (e.stream() == dev.upg.transport.host.OutputListener.Stream.STDOUT ? "| " : "! ") + e.line());
       case RunEvent.Uploaded e -> add(e.node(), time + e.node() + "   sent " + e.bytes() + " bytes");
       case RunEvent.CommandEnded e -> add(e.node(), time + e.node() + "   = "
           + e.code().map(String::valueOf).orElse("no exit status"));

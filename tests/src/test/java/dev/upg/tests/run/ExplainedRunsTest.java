@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Golden;
+import dev.upg.inventory.InventoryReader;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.run.bind.Binder;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package dev.upg.tests.run;
 
-import dev.upg.machines.clock.Clock;
-
+import dev.upg.run.clock.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

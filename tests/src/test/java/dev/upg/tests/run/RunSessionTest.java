@@ -6,10 +6,8 @@ import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.ssh.MachineConnector;
-import dev.upg.machines.ssh.SshOptions;
 import dev.upg.run.builtin.Natives;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Stoppable;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
@@ -22,10 +20,8 @@ import dev.upg.run.session.RunRequest;
 import dev.upg.run.session.RunResult;
 import dev.upg.run.session.RunSession;
 import dev.upg.tests.library.LibraryCase;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
+import dev.upg.transport.ssh.MachineConnector;
+import dev.upg.transport.ssh.SshOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +29,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A run, its lock, a resume and an abort, called without a command line. */
 final class RunSessionTest {

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Sample;
 import dev.upg.Sampled;
+import dev.upg.inventory.InventoryReader;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.eval.Program;
@@ -20,17 +20,16 @@ import dev.upg.run.execute.Run;
 import dev.upg.run.state.Recording;
 import dev.upg.run.worstcase.WorstCase;
 import dev.upg.tests.check.Programs;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import org.junit.jupiter.api.Test;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 /** What checks can be trusted: its run ends well or with a failure that is told, never with a mistake inside of upg. */
 final class TrustTest {

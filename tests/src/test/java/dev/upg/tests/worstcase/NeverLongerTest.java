@@ -3,8 +3,8 @@ package dev.upg.tests.worstcase;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.inventory.InventoryReader;
 import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.builtin.Natives;
@@ -15,15 +15,14 @@ import dev.upg.run.execute.Run;
 import dev.upg.run.state.Recording;
 import dev.upg.run.worstcase.WorstCase;
 import dev.upg.tests.check.Programs;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 
 /** No run takes longer than was said before, even when everything takes all the time it has. */
 final class NeverLongerTest {

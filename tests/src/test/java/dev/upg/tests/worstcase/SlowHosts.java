@@ -1,14 +1,13 @@
 package dev.upg.tests.worstcase;
 
-import dev.upg.machines.clock.Clock;
-import dev.upg.machines.host.Command;
-import dev.upg.machines.host.CommandResult;
-import dev.upg.machines.host.Connector;
-import dev.upg.machines.host.Host;
-import dev.upg.machines.host.HostAddress;
-import dev.upg.machines.host.HostFailure;
+import dev.upg.run.clock.Clock;
 import dev.upg.tests.library.JoblessHost;
-
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.HostFailure;
 import java.util.Random;
 
 /** Hosts on which every command takes all the time it has; then it ends with 0 or 1, or is ended. */

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.upg.Golden;
+import dev.upg.inventory.InventoryReader;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.library.Library;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type;
-import dev.upg.machines.inventory.InventoryReader;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.worstcase.WorstCase;

@@ -1,0 +1,28 @@
+package dev.upg.clusters.dolphindb.script;
+
+import java.util.Arrays;
+import java.util.Map;
+
+/** What a server version supports. */
+public final class Versions {
+  /** The first version known to have each function that the oldest modeled release may lack. The DolphinDB page has the sources. */
+  private static final Map<String, String> FUNCTIONS = Map.of("triggerNodeReport", "2.00.8", "getLoadedPlugins",
+      "3.00.2", "getDatanodeRestartInterval", "3.00.5", "setDatanodeRestartInterval", "3.00.5", "isNodeInitialized",
+      "3.00.5");
+
+  private Versions() {}
+
+  /** Returns false if this version isn't known to have the function. */
+  public static boolean has(String version, String function) {
+    return atLeast(version, FUNCTIONS.getOrDefault(function, "0"));
+  }
+
+  /** Compares part by part, and ignores a date after the number. */
+  public static boolean atLeast(String version, String least) {
+    return Arrays.compare(parts(version), parts(least)) >= 0;
+  }
+
+  private static int[] parts(String version) {
+    return Arrays.stream(version.split(" ", 2)[0].split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
+  }
+}

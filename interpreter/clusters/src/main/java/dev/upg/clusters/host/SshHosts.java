@@ -1,0 +1,225 @@
+package dev.upg.clusters.host;
+
+import dev.upg.practice.CommandWatcher;
+import dev.upg.practice.DirectHost;
+import dev.upg.practice.FreePorts;
+import dev.upg.practice.SshHost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.sshd.common.NamedFactory;
+import org.apache.sshd.common.channel.Channel;
+import org.apache.sshd.common.channel.ChannelListener;
+import org.apache.sshd.common.config.keys.KeyUtils;
+import org.apache.sshd.common.config.keys.PublicKeyEntry;
+import org.apache.sshd.common.kex.BuiltinDHFactories;
+import org.apache.sshd.common.keyprovider.KeyPairProvider;
+import org.apache.sshd.core.CoreModuleProperties;
+import org.apache.sshd.server.ServerBuilder;
+import org.apache.sshd.server.SshServer;
+import org.apache.sshd.server.forward.AcceptAllForwardingFilter;
+
+/** The SSH servers of a practice cluster: one a host, on loopback, each with its own host key, all with one client key. */
+public final class SshHosts implements AutoCloseable {
+  static {
+    // With one polling thread, the JDK leaves events in its queue when the last of a batch belongs to a socket that was just closed
+    // (EPollPort.poll, JDK 25.0.3). A connection then hangs after a tunnel's end. A second thread takes those events.
+    System.setProperty("sun.nio.ch.internalThreadPoolSize", "2");
+  }
+
+  private final List<SshHost> hosts = new ArrayList<>();
+  private final List<SshServer> servers = new ArrayList<>();
+  private final Collection<ProcessHandle> leftBehind = new ConcurrentLinkedQueue<>();
+  private final List<DirectHost> direct = new ArrayList<>();
+  private final ExecutorService threads = Executors
+      .newCachedThreadPool(Thread.ofPlatform().daemon().name("practice-command-", 1).factory());
+  private final Map<String, CompletableFuture<Void>> hanging = new ConcurrentHashMap<>();
+  private final Path config;
+
+  /** A host to start: its loopback address, and extra variables for its commands. */
+  public record Spec(String name, String address, Map<String, String> environment) {
+    public Spec(String name) {
+      this(name, "127.0.0.1", Map.of());
+    }
+  }
+
+  /** Starts hosts that all listen on 127.0.0.1. */
+  public SshHosts(Path work, List<String> names, CommandWatcher watcher) throws IOException {
+    this(names.stream().map(Spec::new).toList(), work, watcher);
+  }
+
+  /**
+   * Starts them. {@code work} gets a folder for each host, the client key, {@code known_hosts} and {@code ssh_config}.
+   *
+   * @throws IOException when a port can't be opened or a file can't be written; nothing is left running then
+   */
+  public SshHosts(List<Spec> specs, Path work, CommandWatcher watcher) throws IOException {
+    config = work.resolve("ssh_config");
+    try {
+      var client = SshKeys.generate();
+      var keys = specs.stream().map(spec -> SshKeys.generate()).toList();
+      for (var i = 0; i < specs.size(); i++) {
+        var folder = Files.createDirectories(work.resolve("hosts").resolve(specs.get(i).name()));
+        hosts.add(start(specs.get(i), folder, keys.get(i), client, watcher));
+      }
+      SshKeys.writePrivate(client, work.resolve("client_key"));
+      writeKnownHosts(hosts, keys, work.resolve("known_hosts"));
+      writeConfig(hosts, work, config);
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** Starts no server. The ports only tell the hosts apart in the inventory. */
+  private SshHosts(List<Spec> specs, Path work) throws IOException {
+    config = work.resolve("ssh_config");
+    for (var spec : specs) {
+      var folder = Files.createDirectories(work.resolve("hosts").resolve(spec.name()));
+      hosts.add(new SshHost(spec.name(), folder, spec.address(), hosts.size() + 1));
+      direct.add(new DirectHost(hosts.getLast(), spec.environment()));
+    }
+  }
+
+  /** @param direct whether the hosts are reached through {@link #direct} instead of SSH */
+  public static SshHosts of(List<Spec> specs, Path work, CommandWatcher watcher, boolean direct) throws IOException {
+    return direct ? new SshHosts(specs, work) : new SshHosts(specs, work, watcher);
+  }
+
+  public List<DirectHost> direct() {
+    return List.copyOf(direct);
+  }
+
+  private SshHost start(Spec spec, Path folder, KeyPair key, KeyPair client, CommandWatcher watcher)
+      throws IOException {
+    // Only what the JDK does by itself and quickly: the server would otherwise offer key exchanges that cost a client 100 ms.
+    var server = ServerBuilder.builder()
+        .keyExchangeFactories(NamedFactory.setUpTransformedFactories(true,
+            List.of(BuiltinDHFactories.curve25519, BuiltinDHFactories.ecdhp256), ServerBuilder.DH2KEX))
+        .build();
+    servers.add(server);
+    server.setHost(spec.address());
+    int port = FreePorts.next();
+    server.setPort(port);
+    server.setKeyPairProvider(KeyPairProvider.wrap(key));
+    server.setPublickeyAuthenticator((user, offered, session) -> KeyUtils.compareKeys(offered, client.getPublic()));
+    server.setForwardingFilter(AcceptAllForwardingFilter.INSTANCE);
+    server.setPasswordAuthenticator(null);
+    server.setKeyboardInteractiveAuthenticator(null);
+    CoreModuleProperties.TCP_NODELAY.set(server, true);
+    CoreModuleProperties.IDLE_TIMEOUT.set(server, Duration.ZERO);
+    CoreModuleProperties.NIO_WORKERS.set(server, 1);
+    CoreModuleProperties.MAX_CONCURRENT_CHANNELS.set(server, 200);
+    server.addChannelListener(new ChannelListener() {
+      @Override
+      public void channelInitialized(Channel channel) {
+        // This blocks the only thread that reads the host's connections.
+        Optional.ofNullable(hanging.get(spec.name())).ifPresent(CompletableFuture::join);
+      }
+    });
+    var folders = new SshHost(spec.name(), folder, spec.address(), 0);
+    server.setCommandFactory(
+        (channel, text) -> new HostCommand(folders, spec.environment(), List.of("sh", "-c", text), watcher,
+            threads, leftBehind::addAll));
+    server.setShellFactory(
+        channel -> new HostCommand(folders, spec.environment(), List.of("sh", "-s"), CommandWatcher.NONE, threads,
+            leftBehind::addAll));
+    FreePorts.open(port, address -> {
+      server.start();
+      return server;
+    });
+    return new SshHost(spec.name(), folder, spec.address(), port);
+  }
+
+  /** Makes a host stop responding at its next command or tunnel, without closing a connection. Returns what ends that. */
+  public Runnable hang(String host) {
+    var end = hanging.compute(host, (name, earlier) -> new CompletableFuture<>());
+    return () -> end.complete(null);
+  }
+
+  public List<SshHost> hosts() {
+    return List.copyOf(hosts);
+  }
+
+  /** The home folders by the hosts' names. */
+  public Map<String, Path> homes() {
+    return hosts.stream().collect(Collectors.toMap(SshHost::name, SshHost::folder));
+  }
+
+  /** @throws IllegalArgumentException when there is no such host */
+  public SshHost host(String name) {
+    return hosts.stream().filter(host -> host.name().equals(name)).findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no host " + name));
+  }
+
+  /** The OpenSSH configuration for all of them. */
+  public Path config() {
+    return config;
+  }
+
+  /** Cuts all connections and ends their commands. */
+  @Override
+  public void close() {
+    hanging.values().forEach(end -> end.complete(null));
+    direct.forEach(DirectHost::close);
+    try {
+      for (var server : servers) {
+        server.stop(true);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("can't stop an SSH server of the practice cluster", e);
+    } finally {
+      leftBehind.stream().filter(ProcessHandle::isAlive)
+          .flatMap(process -> Stream.concat(process.descendants(), Stream.of(process))).toList()
+          .forEach(ProcessHandle::destroyForcibly);
+      threads.shutdownNow();
+    }
+  }
+
+  private static void writeKnownHosts(List<SshHost> hosts, List<KeyPair> keys, Path file) throws IOException {
+    var text = new StringBuilder();
+    for (var i = 0; i < hosts.size(); i++) {
+      text.append('[').append(hosts.get(i).address()).append("]:").append(hosts.get(i).port()).append(' ')
+          .append(PublicKeyEntry.toString(keys.get(i).getPublic()))
+          .append('\n');
+    }
+    Files.writeString(file, text);
+  }
+
+  /** The address stands among the patterns for those who connect by it and the port, as Ansible does. */
+  private static void writeConfig(List<SshHost> hosts, Path work, Path file) throws IOException {
+    var text = new StringBuilder();
+    for (var host : hosts) {
+      text.append("Host ").append(host.name()).append("\n  HostName ").append(host.address()).append("\n  Port ")
+          .append(host.port())
+          .append('\n');
+    }
+    text.append("Host ").append(hosts.stream().map(SshHost::name).collect(Collectors.joining(" ")))
+        .append(hosts.stream().map(SshHost::address).distinct().collect(Collectors.joining(" ", " ", "\n")));
+    text.append("  User ").append(System.getProperty("user.name")).append('\n');
+    text.append("  IdentityFile ").append(quoted(work.resolve("client_key"))).append('\n');
+    text.append("  IdentitiesOnly yes\n");
+    text.append("  UserKnownHostsFile ").append(quoted(work.resolve("known_hosts"))).append('\n');
+    text.append("  StrictHostKeyChecking yes\n");
+    Files.writeString(file, text);
+  }
+
+  private static String quoted(Path path) {
+    return path.toString().contains(" ") ? '"' + path.toString() + '"' : path.toString();
+  }
+}

@@ -1,0 +1,87 @@
+package dev.upg.clusters.openmldb.http;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.upg.clusters.openmldb.model.Component;
+import dev.upg.clusters.openmldb.model.OpenmldbModel;
+import dev.upg.clusters.openmldb.model.Refused;
+
+/** The pages of one component. */
+abstract class Pages {
+  final Component component;
+  final Cluster cluster;
+  final OpenmldbModel model;
+
+  Pages(Component component, Cluster cluster) {
+    this.component = component;
+    this.cluster = cluster;
+    this.model = cluster.model();
+  }
+
+  static Pages of(Component component, Cluster cluster) {
+    return switch (component.role()) {
+      case NAMESERVER -> new NameserverPages(component, cluster);
+      case TABLET -> new TabletPages(component, cluster);
+      case APISERVER -> new ApiserverPages(component, cluster);
+      case TASKMANAGER -> new TaskmanagerPages(component, cluster);
+    };
+  }
+
+  Reply answer(Call call) {
+    synchronized (model) {
+      model.advanceTo(cluster.clock().now());
+      if (!component.isServing()) {
+        return Reply.CUT;
+      }
+      try {
+        return page(call);
+      } catch (Refused e) {
+        return Reply.code(e.code(), e.getMessage());
+      } catch (JsonProcessingException e) {
+        return Reply.failed(400, "[" + component.endpoint() + "][E1003]Fail to parse http body as json: "
+            + e.getOriginalMessage());
+      }
+    }
+  }
+
+  /** The pages of every brpc server in C++; calls have names that begin with a capital. */
+  Reply page(Call call) throws Refused, JsonProcessingException {
+    return switch (call.path()) {
+      case "/health" -> Reply.text("OK");
+      case "/version" -> Reply.text(component.build().toString());
+      case "/status" -> status(call);
+      default -> {
+        if (!call.path().startsWith(service())) {
+          yield unknown(call.path());
+        }
+        if (!call.authorized() && needsAuthorization() && component.build().isAtLeast("0.9.0")) {
+          yield Reply.CUT;
+        }
+        yield method(call.path().substring(service().length()), call);
+      }
+    };
+  }
+
+  /** {@code /NameServer/}. */
+  abstract String service();
+
+  /** Whether calls without an Authorization header are cut off, since 0.9; what it says doesn't matter. */
+  boolean needsAuthorization() {
+    return true;
+  }
+
+  abstract Reply method(String name, Call call) throws Refused, JsonProcessingException;
+
+  Reply unknown(String path) {
+    return Reply.failed(404, "[" + component.endpoint() + "][E1002]Fail to find method on `" + path + "'");
+  }
+
+  /** Text for curl and for a client that doesn't name itself, HTML for any other. */
+  private Reply status(Call call) {
+    var text = "version: " + component.build() + "\nnon_service_error: 0\nconnection_count: 1\n"
+        + "max_concurrency: unlimited\nconcurrency: 1\n";
+    boolean plain = call.agent().isEmpty() || call.agent().startsWith("curl") || call.query().contains("console=1");
+    return plain
+        ? Reply.text(text)
+        : Reply.html("<!DOCTYPE html><html><head></head><body>" + text.replace("\n", "<br>\n") + "</body></html>\n");
+  }
+}

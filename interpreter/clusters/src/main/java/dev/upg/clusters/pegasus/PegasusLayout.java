@@ -1,0 +1,140 @@
+package dev.upg.clusters.pegasus;
+
+import dev.upg.clusters.hosted.Releases;
+import dev.upg.clusters.pegasus.model.Address;
+import dev.upg.clusters.pegasus.model.MetaServer;
+import dev.upg.clusters.pegasus.model.PegasusConfig;
+import dev.upg.clusters.pegasus.model.PegasusModel;
+import dev.upg.clusters.pegasus.model.Placement;
+import dev.upg.clusters.pegasus.model.ReplicaServer;
+import dev.upg.clusters.pegasus.model.Role;
+import dev.upg.clusters.pegasus.model.ServerState;
+import dev.upg.clusters.pegasus.model.ServerVersion;
+import dev.upg.practice.PracticeShape;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Which servers and tables the practice cluster has, and what they run. Servers stand apart by port, as all are on loopback.
+ *
+ * @param tools the release of the admin shell
+ */
+public record PegasusLayout(Release from, Release to, Release tools, List<Node> nodes) {
+  private static final int USUAL_REPLICA_SERVERS = 5;
+  private static final int MOST_REPLICA_SERVERS = 30;
+  private static final int PARTITIONS = 8;
+  static final int REPLICAS = 3;
+  private static final List<String> TABLES = List.of("temp", "usertable", "thin");
+
+  record Node(String name, Role role, Address address) {}
+
+  public PegasusLayout {
+    nodes = List.copyOf(nodes);
+  }
+
+  /**
+   * The layout that is asked for. What isn't said follows from what is: one release to the next, 2.4 to 2.5 by itself.
+   *
+   * @throws IllegalArgumentException when there is no such release or number of servers; the message is for the user
+   */
+  public static PegasusLayout of(PracticeShape shape) {
+    var step = Release.ALL.asked(shape, Release.V2_4);
+    var tools = shape.tools().map(text -> Release.ALL.named("--practice-tools", text)).orElse(step.from());
+    int servers = shape.nodes().orElse(USUAL_REPLICA_SERVERS);
+    if (servers < REPLICAS || servers > MOST_REPLICA_SERVERS) {
+      throw new IllegalArgumentException("`--practice-nodes` has `" + servers
+          + "`, but a practice Pegasus cluster has " + REPLICAS + " to " + MOST_REPLICA_SERVERS + " replica servers");
+    }
+    return new PegasusLayout(step.from(), step.to(), tools,
+        Stream.of(nodes(Role.META, 3, 34601), nodes(Role.REPLICA, servers, 34801), nodes(Role.COLLECTOR, 1, 34101))
+            .flatMap(List::stream).toList());
+  }
+
+  private static List<Node> nodes(Role role, int count, int firstPort) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> new Node(role.word() + "-" + (i + 1), role, new Address("127.0.0.1", firstPort + i))).toList();
+  }
+
+  /** As the configuration names the meta servers. */
+  String metaServers() {
+    return nodes(Role.META).stream().map(node -> node.address().toString())
+        .collect(Collectors.joining(","));
+  }
+
+  List<String> names() {
+    return nodes.stream().map(Node::name).toList();
+  }
+
+  List<String> names(Role role) {
+    return nodes(role).stream().map(Node::name).toList();
+  }
+
+  List<Node> nodes(Role role) {
+    return nodes.stream().filter(node -> node.role() == role).toList();
+  }
+
+  /** What `--practice` says it has brought up. */
+  String description() {
+    return "practice Pegasus " + from.version().number() + ": " + names(Role.META).size() + " meta servers, "
+        + names(Role.REPLICA).size() + " replica servers, " + names(Role.COLLECTOR).size() + " collector";
+  }
+
+  /**
+   * The cluster at rest, with {@code meta-1} leading.
+   *
+   * @param replicas how many the partitions of each table have
+   */
+  PegasusModel model(String zookeeperHosts, List<Integer> replicas, Instant now) {
+    var config = PegasusConfig.production("practice", zookeeperHosts);
+    var metas = new ArrayList<MetaServer>();
+    var servers = new ArrayList<ReplicaServer>();
+    var collectors = new ArrayList<ServerState>();
+    for (var node : nodes) {
+      var process = new ServerState(node.name(), node.role(), node.address(), from.version(), now);
+      switch (node.role()) {
+        case META -> metas.add(new MetaServer(process, config));
+        case REPLICA -> servers.add(new ReplicaServer(process));
+        case COLLECTOR -> collectors.add(process);
+      }
+    }
+    var addresses = servers.stream().map(ReplicaServer::address).toList();
+    var tables = IntStream.range(0, replicas.size())
+        .mapToObj(i -> Placement.table(i + 1, TABLES.get(i), PARTITIONS, replicas.get(i), addresses, now)).toList();
+    var model = new PegasusModel(config, metas, metas.getFirst(), servers, collectors, tables, now);
+    // `flushed=yes`, which the cluster gives to a run, is true.
+    tables.forEach(table -> model.environments().wasCompacted(table.id(), now));
+    return model;
+  }
+
+  /** The releases that the practice cluster can run, oldest first: at least one of each generation of outputs. */
+  enum Release {
+    /** Its commit isn't known here. */
+    V1_12("1.12", new ServerVersion("1.12.3", "0".repeat(40))),
+    /** Its commit isn't known here. */
+    V2_0("2.0", new ServerVersion("2.0.0", "0".repeat(40))), V2_4("2.4",
+        new ServerVersion("2.4.0", "8bdca79a7f871e91283bd0270e5bd7913d8c295e")),
+    /** Only the first twelve digits are those of the release. */
+    V2_5("2.5", new ServerVersion("2.5.0", "0ca31b70eac70000000000000000000000000000")), MASTER("master",
+        new ServerVersion("2.6.0-SNAPSHOT", "db756dcdf24e2af6169659a67548501ed61f106c"));
+
+    /** By its word or its number: {@code 2.4}, {@code v2.4}, {@code 2.4.0}. */
+    static final Releases<Release> ALL = new Releases<>("the practice Pegasus cluster", List.of(values()),
+        release -> List.of(release.word, release.version.number()));
+
+    private final String word;
+    private final ServerVersion version;
+
+    Release(String word, ServerVersion version) {
+      this.word = word;
+      this.version = version;
+    }
+
+    ServerVersion version() {
+      return version;
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package dev.upg.clusters.pegasus.model;
+
+import java.util.regex.Pattern;
+
+/** A meta server process and the freeze thresholds, which every meta server has, leader or not. */
+public final class MetaServer {
+  private static final Pattern MIN_LIVE = Pattern.compile("(?m)^min_live_node_count_for_unfreeze *= *(\\d{1,9})");
+
+  private final ServerState process;
+  private int livePercentage;
+  private int minLiveNodes;
+
+  public MetaServer(ServerState process, PegasusConfig config) {
+    this.process = process;
+    this.livePercentage = config.livePercentage();
+    this.minLiveNodes = config.minLiveNodes();
+  }
+
+  public ServerState process() {
+    return process;
+  }
+
+  public Address address() {
+    return process.address();
+  }
+
+  /** Takes the minimum of live servers from the {@code config.ini} that it starts with. */
+  public void configure(String file) {
+    MIN_LIVE.matcher(file).results().forEach(found -> minLiveNodes = Integer.parseInt(found.group(1)));
+  }
+
+  boolean freezes(long alive, long total) {
+    return alive < minLiveNodes || alive * 100 < total * livePercentage;
+  }
+
+  /** Below this percentage of alive servers the cluster is frozen. */
+  public int livePercentage() {
+    return livePercentage;
+  }
+
+  public void setLivePercentage(int value) {
+    livePercentage = value;
+  }
+}

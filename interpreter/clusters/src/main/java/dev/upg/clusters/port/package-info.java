@@ -1,0 +1,2 @@
+/** Ports on loopback that any practice cluster needs. */
+package dev.upg.clusters.port;

@@ -1,5 +1,0 @@
-/**
- * Practice clusters of real servers, described by a directory with {@code cluster.yml} and scripts ({@code playbooks/docs/practice-clusters.md}). Nothing here
- * knows a database. Entry: {@link dev.upg.practice.folder.FolderReader}.
- */
-package dev.upg.practice.folder;

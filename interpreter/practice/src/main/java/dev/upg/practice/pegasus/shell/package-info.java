@@ -1,5 +1,0 @@
-/**
- * The admin shell and the remote commands of Pegasus 1.12 to master, over the model. Entry:
- * {@link dev.upg.practice.pegasus.shell.AdminShell}.
- */
-package dev.upg.practice.pegasus.shell;

@@ -1,2 +1,0 @@
-/** Ports on loopback that any practice cluster needs. */
-package dev.upg.practice.port;

@@ -1,0 +1,211 @@
+package dev.upg.cli.commands;
+
+import dev.upg.cli.options.AcceptOption;
+import dev.upg.cli.options.AnsibleOption;
+import dev.upg.cli.options.Detachment;
+import dev.upg.cli.options.GiveUpOption;
+import dev.upg.cli.options.GroupOption;
+import dev.upg.cli.options.PolicyArguments;
+import dev.upg.cli.options.RunArguments;
+import dev.upg.cli.options.RunOptions;
+import dev.upg.cli.options.RunOptions.Format;
+import dev.upg.cli.options.StoreOptions;
+import dev.upg.cli.options.StoredOptions;
+import dev.upg.cli.options.SudoOption;
+import dev.upg.cli.options.TransportOption;
+import dev.upg.cli.options.VaultOptions;
+import dev.upg.cli.running.CommandLineRun;
+import dev.upg.cli.running.Rollback;
+import dev.upg.cli.terminal.Exit;
+import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.RunStore;
+import dev.upg.run.session.Continuation;
+import dev.upg.run.session.EarlierRuns;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntBiFunction;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** What {@code upg resume}, {@code rollback} and {@code abort} have in common: they work on a run that an earlier process began. */
+abstract class ContinueCommand extends Subcommand {
+  private final boolean aborting;
+
+  @Parameters(arity = "0..1", paramLabel = "RUN", description = "Run name or a unique prefix (default: the latest "
+      + "run).")
+  private Optional<String> run = Optional.empty();
+
+  @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Set a secret parameter again; secrets are "
+      + "never stored.")
+  private List<String> settings = List.of();
+
+  @Option(names = "--set-file", paramLabel = "FILE", description = "Read secret parameters from a YAML or JSON "
+      + "file. Unlike --set, this keeps them out of the process list.")
+  private Optional<Path> settingsFile = Optional.empty();
+
+  @Option(names = {"-i",
+      "--inventory"}, paramLabel = "FILE", description = "For a run in a store: where its inventory is on this machine; may be repeated.")
+  private List<Path> inventories = List.of();
+
+  @Mixin
+  private GroupOption groups = new GroupOption();
+
+  @Option(names = "--ssh-config", paramLabel = "FILE", description = "Overrides the run's OpenSSH configuration.")
+  private Optional<Path> sshConfig = Optional.empty();
+
+  @Option(names = "--accept-changes", description = "Continue even if the playbook, inventory or parameters have "
+      + "changed, or another run has changed the nodes.")
+  private boolean acceptChanges;
+
+  @Mixin
+  private AcceptOption accept = new AcceptOption();
+
+  @Mixin
+  private GiveUpOption giveUp = new GiveUpOption();
+
+  @Mixin
+  private VaultOptions vault;
+
+  @Mixin
+  private SudoOption sudo;
+
+  @Mixin
+  private AnsibleOption ansible;
+
+  @Mixin
+  private TransportOption transport;
+
+  @Mixin
+  private PolicyArguments policy;
+
+  @Mixin
+  private StoreOptions stores;
+
+  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
+  private boolean help;
+
+  ContinueCommand(boolean aborting) {
+    this.aborting = aborting;
+  }
+
+  /** Whether commands are repeated that no check has confirmed. */
+  boolean reruns() {
+    return false;
+  }
+
+  Map<String, String> window() {
+    return Map.of();
+  }
+
+  Entry.Edited.Choice edited() {
+    return Entry.Edited.Choice.DEFAULT;
+  }
+
+  @Override
+  int execute() throws IOException, InterruptedException {
+    var givenUp = giveUp.reasons(this::wrong);
+    if (policy.detaches()) {
+      return new Detachment(environment).start(spec);
+    }
+    var given = RunArguments.settings(accept.and(settings), this::wrong);
+    return stores.use(environment, store -> execute(store, given, givenUp));
+  }
+
+  /** The run to work on. */
+  Continuation find(EarlierRuns runs, Optional<String> name, boolean acceptsChanges)
+      throws IOException, EarlierRuns.Unavailable {
+    return runs.continuation(name, aborting, acceptsChanges, reruns());
+  }
+
+  private int execute(RunStore store, Map<String, String> given, Map<String, String> givenUp)
+      throws IOException, EarlierRuns.Unavailable {
+    if (!inventories.isEmpty() && !store.isShared()) {
+      return environment.refuse("A run in this directory remembers its inventory; remove `-i`");
+    }
+    var runs = new EarlierRuns(store, found -> {
+      if (policy.policy(environment).format() != Format.json) {
+        environment.err().println("Reading run " + found.name() + "…");
+        environment.err().flush();
+      }
+    });
+    var continuation = find(runs, run, acceptChanges).deciding(edited(), givenUp);
+    var unknown = GiveUpOption.refusal(givenUp.keySet(), continuation.nodes(), "run " + continuation.folder().name());
+    return unknown.isPresent() ? environment.refuse(unknown.get()) : execute(store, continuation, given);
+  }
+
+  /** @param given the parameters of {@code --set} */
+  int execute(RunStore store, Continuation continuation, Map<String, String> given)
+      throws IOException, EarlierRuns.Unavailable {
+    var undone = continuation.record().rollsBack();
+    if (undone.isEmpty()) {
+      return prepare(store, continuation, given, own -> own.execute(store, Optional.empty()));
+    }
+    var original = Continuation.of(new EarlierRuns(store).find(undone).folder(), true, true, false)
+        .deciding(Entry.Edited.Choice.DEFAULT, continuation.allGivenUp());
+    return rollBack(store, original, given, (rollback, settings) -> {
+      var stored = options(store, continuation, settings);
+      return rollback.continueWith(
+          rollback.original().then(stored.rollingBack(stored.playbook(), stored.settings(), stored.limit(),
+              stored.givenUp(), stored.policy()), Optional.of(continuation)),
+          original);
+    });
+  }
+
+  /** Prepares the run that is rolled back, with its secrets. The other parameters are the rollback's. */
+  final int rollBack(RunStore anyCluster, Continuation original, Map<String, String> given,
+      ToIntBiFunction<Rollback, Map<String, String>> work) throws IOException {
+    var store = anyCluster.ofCluster(original.folder());
+    var secrets = new LinkedHashMap<>(given);
+    secrets.keySet().retainAll(original.record().secrets());
+    var others = new LinkedHashMap<>(given);
+    others.keySet().removeAll(secrets.keySet());
+    return prepare(store, original.restoring(), secrets, own -> own.compile(store, Optional.empty())
+        .map(compilation -> own.preparation().execute(compilation,
+            (bound, target, signals) -> work.applyAsInt(new Rollback(own, store, bound, target, signals), others)))
+        .orElse(Exit.REFUSED));
+  }
+
+  private RunOptions options(RunStore store, Continuation continuation, Map<String, String> given) {
+    var like = new RunOptions(Path.of(""), inventories, groups.groups(), Map.of(), settingsFile, List.of(), Map.of(),
+        Optional.empty(),
+        sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(),
+        window(), policy.policy(environment));
+    var facts = continuation.contents().opened().facts();
+    return StoredOptions.options(store.isShared() ? StoredOptions.localFacts(facts, like, environment) : facts,
+        given, like.window(), like);
+  }
+
+  private int prepare(RunStore store, Continuation continuation, Map<String, String> given,
+      ToIntFunction<CommandLineRun> work) {
+    var options = options(store, continuation, given);
+    var missing = Stream
+        .of(missing("-i", options.inventories().stream()), missing("--set-file", options.settingsFile().stream()),
+            missing("--ssh-config", options.sshConfig().stream()))
+        .collect(Collectors.joining());
+    if (store.isShared() && !missing.isEmpty()) {
+      return environment.refuse("Run " + continuation.folder().name() + " needs files that aren't here:\n" + missing
+          + "upg: They may hold secrets, so the store doesn't keep them. Run upg in a checkout that has them, or pass these options with their paths.");
+    }
+    var gone = options.inventories().stream().filter(file -> !Files.exists(environment.resolve(file))).findFirst();
+    if (gone.isPresent()) {
+      return environment.refuse("The run's inventory `" + gone.get()
+          + "` no longer exists. Restore it and try again.");
+    }
+    return work.applyAsInt(CommandLineRun.of(environment, options, parts, Optional.of(continuation), Optional.empty(),
+        policy.isDetached()));
+  }
+
+  private String missing(String option, Stream<Path> files) {
+    return files.filter(file -> !Files.exists(environment.resolve(file))).map(file -> "  " + option + " " + file + "\n")
+        .collect(Collectors.joining());
+  }
+}

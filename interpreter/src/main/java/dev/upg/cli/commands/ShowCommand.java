@@ -1,0 +1,149 @@
+package dev.upg.cli.commands;
+
+import dev.upg.cli.options.RunOptions.Format;
+import dev.upg.cli.options.StoreOptions;
+import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.Exit;
+import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.source.FileErrors;
+import dev.upg.run.clock.Clock;
+import dev.upg.run.history.RunRecord;
+import dev.upg.run.journal.RunFiles;
+import dev.upg.run.journal.RunFolder;
+import dev.upg.run.session.EarlierRuns;
+import dev.upg.show.view.RunJson;
+import dev.upg.show.view.RunPage;
+import dev.upg.show.view.Screen;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code upg show}: what matters about a run at 2 a.m. */
+@Command(name = "show", customSynopsis = "upg show [RUN] [--follow | --log | --format FORMAT]", description = {
+    "Show what a run did, what is unfinished, and how to continue.",
+    ""}, footer = {"", "Examples:",
+        "  upg show", "  upg show 20261121-0203", "  upg show 20261121-0203 --follow", "  upg show --format json", "",
+        "Exit status: 0; with --follow, the run's own status (0 or 3)."})
+final class ShowCommand extends Subcommand {
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(300);
+
+  private long looked;
+  private Optional<String> asked = Optional.empty();
+
+  @Parameters(arity = "0..1", paramLabel = "RUN", description = "Run name or a unique prefix (default: the latest "
+      + "run).")
+  private Optional<String> run = Optional.empty();
+
+  @Option(names = {"-f", "--follow"}, description = "Follow an active run until it finishes.")
+  private boolean follow;
+
+  @Option(names = "--log", description = "Print the run's log.")
+  private boolean logOnly;
+
+  @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default) or json.")
+  private Format format = Format.text;
+
+  @Mixin
+  private StoreOptions stores;
+
+  @Override
+  int execute() throws IOException, InterruptedException {
+    if (follow && format == Format.json) {
+      throw wrong("`--follow` can't be combined with `--format json`");
+    }
+    if (logOnly && (follow || format == Format.json)) {
+      throw wrong("`--log` can't be combined with `--follow` or `--format json`");
+    }
+    return stores.use(environment, store -> show(new EarlierRuns(store).find(run)));
+  }
+
+  private int show(EarlierRuns.Found found) throws IOException, InterruptedException {
+    if (logOnly) {
+      try (var reader = reader(found.folder(), RunFiles.LOG)) {
+        print(reader);
+        return Exit.FINE;
+      } catch (FileSystemException e) {
+        return environment.refuse("Can't read `" + e.getFile() + "`: " + FileErrors.reason(e));
+      }
+    }
+    if (format == Format.json) {
+      environment.out().println(RunJson.line(found));
+      return found.record().isEmpty() ? Exit.PROBLEMS : Exit.FINE;
+    }
+    var folder = found.folder();
+    if (follow) {
+      follow(folder);
+      found = EarlierRuns.read(folder);
+    }
+    var log = folder instanceof RunFolder local
+        ? environment.directory().relativize(local.log()).toString()
+        : folder.describe(RunFiles.LOG);
+    if (found.record().isEmpty()) {
+      damaged(folder, found, log);
+      return Exit.PROBLEMS;
+    }
+    var record = found.record().get();
+    RunPage.lines(record, log, ZoneId.systemDefault(), screen()).forEach(environment.out()::println);
+    return follow && record.state() != RunRecord.State.SUCCEEDED && record.state() != RunRecord.State.ABORTED
+        ? Exit.STOPPED
+        : Exit.FINE;
+  }
+
+  private Screen screen() {
+    return environment.outScreen(Environment.Colour.auto);
+  }
+
+  private void damaged(RunFiles folder, EarlierRuns.Found found, String log) {
+    var damage = found.damage();
+    found.before().ifPresentOrElse(
+        before -> RunPage.before(damage, before, log, ZoneId.systemDefault(), screen())
+            .forEach(environment.out()::println),
+        () -> environment.out().println(folder.name() + ": " + damage));
+  }
+
+  /** Prints what the run prints; one that has a terminal of its own writes its log only. */
+  private void follow(RunFiles folder) throws IOException, InterruptedException {
+    try (var reader = reader(folder, folder.exists(RunFiles.OUTPUT) ? RunFiles.OUTPUT : RunFiles.LOG)) {
+      while (folder.isHeld()) {
+        print(reader);
+        question(folder);
+        Clock.system().sleep(BETWEEN_LOOKS);
+      }
+      print(reader);
+    }
+    environment.out().println();
+  }
+
+  /** Neither the log nor the output has what the person at its terminal sees. */
+  private void question(RunFiles folder) throws IOException {
+    long size = folder.journalSize();
+    if (size == looked) {
+      return;
+    }
+    looked = size;
+    var waits = RunRecord.of(folder).waits();
+    waits.filter(question -> !waits.equals(asked)).ifPresent(question -> {
+      environment.out().println("waiting for an answer: " + Cells.oneLine(question));
+      environment.out().flush();
+    });
+    asked = waits;
+  }
+
+  private static Reader reader(RunFiles run, String file) throws IOException {
+    return new InputStreamReader(run.open(file), StandardCharsets.UTF_8);
+  }
+
+  private void print(Reader reader) throws IOException {
+    reader.transferTo(environment.out());
+    environment.out().flush();
+  }
+}

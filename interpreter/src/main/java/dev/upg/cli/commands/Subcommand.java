@@ -1,0 +1,52 @@
+package dev.upg.cli.commands;
+
+import dev.upg.cli.running.Parts;
+import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.Refusal;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** What the commands of upg have in common. */
+@Command(parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n")
+// `line` sets the fields, before picocli sets the options.
+@SuppressWarnings("NullAway.Init")
+public abstract class Subcommand implements Callable<Integer> {
+  Environment environment;
+  Parts parts;
+  CommandSpec spec;
+
+  /** Makes it ready to parse its arguments. A listed command gets {@code --help} last, unless it declares that itself. */
+  public final CommandLine line(Environment environment, Parts parts) {
+    var line = new CommandLine(this);
+    this.environment = environment;
+    this.parts = parts;
+    this.spec = line.getCommandSpec();
+    if (!spec.usageMessage().hidden() && spec.findOption("--help") == null) {
+      spec.addOption(OptionSpec.builder("-h", "--help").usageHelp(true).paramLabel("<help>")
+          .description("Show this help.").build());
+    }
+    return line;
+  }
+
+  /** Returns the exit status. */
+  abstract int execute() throws IOException, InterruptedException, Refusal;
+
+  @Override
+  public final Integer call() throws IOException, InterruptedException {
+    try {
+      return execute();
+    } catch (Refusal refusal) {
+      return refusal.tell(environment);
+    }
+  }
+
+  /** A mistake in the command line. */
+  final ParameterException wrong(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+}

@@ -1,0 +1,2 @@
+/** One class for each subcommand, and the pages that they print. */
+package dev.upg.cli.commands;

@@ -1,0 +1,2 @@
+/** Completion scripts for bash, zsh and fish. */
+package dev.upg.cli.completion;

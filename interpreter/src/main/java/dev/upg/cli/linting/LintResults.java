@@ -1,0 +1,96 @@
+package dev.upg.cli.linting;
+
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Renderer;
+import dev.upg.language.diagnostic.Severity;
+import dev.upg.show.findings.Format;
+import dev.upg.show.findings.Found;
+import dev.upg.show.findings.Paths;
+import dev.upg.show.findings.Report;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** What was found in all files, and the ways to print it. A problem of a module that two playbooks use counts once. */
+public final class LintResults {
+  private final List<String> files = new ArrayList<>();
+  /** Each with the file that was looked at when it was met first. */
+  private final Map<Diagnostic, String> found = new LinkedHashMap<>();
+  private final Set<List<Object>> seen = new HashSet<>();
+  private final Set<String> filesWithProblems = new HashSet<>();
+  private final Path directory;
+
+  public LintResults(Path directory) {
+    this.directory = directory;
+  }
+
+  public void add(String file, List<Diagnostic> ofFile) {
+    files.add(file);
+    for (var diagnostic : ofFile) {
+      // A module has one name on the command line, and may have another in a `use`.
+      var path = directory.resolve(diagnostic.at().map(at -> at.span().file().name()).orElse(file)).normalize()
+          .toString();
+      if (seen.add(List.of(path, diagnostic.code(), diagnostic.title(),
+          diagnostic.at().map(at -> at.span().start() + at.text())))) {
+        found.putIfAbsent(diagnostic, file);
+        filesWithProblems.add(file);
+      }
+    }
+  }
+
+  public boolean hasErrors() {
+    return count(Severity.ERROR) > 0;
+  }
+
+  public long warnings() {
+    return count(Severity.WARNING);
+  }
+
+  public void printText(PrintWriter out, boolean colour) {
+    for (var diagnostic : found.keySet()) {
+      out.println(new Renderer(colour).render(diagnostic));
+    }
+    out.println(count());
+  }
+
+  public void printConcise(PrintWriter out) {
+    found.keySet().forEach(diagnostic -> out.println(new Renderer(false).concise(diagnostic)));
+    out.println(count());
+  }
+
+  /** @param err for what the format leaves out */
+  public void print(Format format, Paths paths, PrintWriter out, PrintWriter err) throws IOException {
+    var all = found.entrySet().stream().map(each -> new Found(each.getValue(), each.getKey())).toList();
+    var report = new Report(all, files, paths);
+    format.write(report, out);
+    format.cut(report).ifPresent(err::println);
+  }
+
+  private String count() {
+    var parts = new ArrayList<String>();
+    for (var severity : List.of(Severity.ERROR, Severity.WARNING, Severity.NOTE)) {
+      if (count(severity) > 0) {
+        parts.add(plural(count(severity), severity.word()));
+      }
+    }
+    if (parts.isEmpty()) {
+      return "no problems in " + plural(files.size(), "file");
+    }
+    return String.join(", ", parts) + " in "
+        + (files.size() == 1 ? "1 file" : filesWithProblems.size() + " of " + files.size() + " files");
+  }
+
+  private long count(Severity severity) {
+    return found.keySet().stream().filter(diagnostic -> diagnostic.severity() == severity).count();
+  }
+
+  private static String plural(long count, String word) {
+    return count + " " + word + (count == 1 ? "" : "s");
+  }
+}

@@ -1,0 +1,228 @@
+package dev.upg.cli.linting;
+
+import dev.upg.cli.files.ReadyMade;
+import dev.upg.cli.files.Targets;
+import dev.upg.cli.options.Inventories;
+import dev.upg.cli.terminal.Environment;
+import dev.upg.inventory.Inventory;
+import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.compile.Compilation;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.diagnostic.Severity;
+import dev.upg.language.source.Resources;
+import dev.upg.language.source.SourceFile;
+import dev.upg.language.value.Quantities;
+import dev.upg.language.value.Show;
+import dev.upg.language.value.Value;
+import dev.upg.lint.Directive;
+import dev.upg.lint.Finding;
+import dev.upg.lint.Fleet;
+import dev.upg.lint.LibraryFacts;
+import dev.upg.lint.Linter;
+import dev.upg.lint.Profile;
+import dev.upg.lint.Settings;
+import dev.upg.lint.Subject;
+import dev.upg.lint.rule.Rules;
+import dev.upg.run.bind.Binder;
+import dev.upg.run.bind.Bound;
+import dev.upg.run.builtin.Natives;
+import dev.upg.run.worstcase.WorstCase;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+
+/** Compiles files and looks at them by the rules. */
+public final class Linting {
+  private final Environment environment;
+  private final BiFunction<SourceFile, Path, Compilation> compiler;
+  private final LintConfig config;
+  private final Optional<Profile> profile;
+  private final Map<Path, Inventory> inventories;
+  private final Map<String, List<String>> groups;
+  private final Linter linter;
+  private final Map<String, List<Shellcheck.Remark>> shellRemarks = new ConcurrentHashMap<>();
+
+  /**
+   * @param profile of the command line: it wins over the settings file's
+   * @param inventories by the folder of the playbooks that they are for
+   * @param groups of {@code --group}; a playbook ignores those that it doesn't have
+   */
+  public Linting(Environment environment, BiFunction<SourceFile, Path, Compilation> compiler, LintConfig config,
+      Optional<Profile> profile,
+      Map<Path, Inventory> inventories, Map<String, List<String>> groups, LocalDate today) {
+    this.environment = environment;
+    this.compiler = compiler;
+    this.config = config;
+    this.profile = profile;
+    this.inventories = Map.copyOf(inventories);
+    this.groups = groups;
+    this.linter = new Linter(Rules.ALL, today, LibraryFacts.read(Resources.text("/lint/library.txt")));
+  }
+
+  /** A file, and what it was found to be. */
+  private record Read(Path path, Optional<Compilation> compilation, List<Diagnostic> unreadable) {}
+
+  /** What there is to tell of each file, in the order given; several are looked at at once. */
+  public Map<Path, List<Finding>> lint(List<Path> files) {
+    var read = new HashMap<Path, Read>();
+    var ofShell = new HashMap<Path, List<Finding>>();
+    // It wants the texts of all files. Without it none is kept for longer than it is looked at.
+    Shellcheck.find(environment).ifPresent(program -> {
+      Targets.sideBySide(files, this::read).forEach(one -> read.put(one.path, one));
+      ofShell.putAll(shellcheck(files.stream().map(read::get).toList(), program));
+    });
+    var results = new LinkedHashMap<Path, List<Finding>>();
+    Targets.sideBySide(files, file -> Map.entry(file,
+        look(read.containsKey(file) ? read.get(file) : read(file), ofShell.getOrDefault(file, List.of()))))
+        .forEach(entry -> results.put(entry.getKey(), entry.getValue()));
+    return results;
+  }
+
+  private Read read(Path file) {
+    var diagnostics = new Diagnostics();
+    var source = Targets.read(file, environment, diagnostics);
+    return new Read(file, source.map(text -> compiler.apply(text, ReadyMade.locate(file, environment))),
+        diagnostics.sorted());
+  }
+
+  private List<Finding> look(Read one, List<Finding> ofShell) {
+    var findings = new ArrayList<>(one.unreadable.stream().map(Finding::new).toList());
+    one.compilation.ifPresent(compilation -> findings.addAll(look(compilation, one.path, ofShell)));
+    return findings;
+  }
+
+  /** All findings for a text that is already compiled. */
+  public List<Finding> lint(Compilation compilation, Path file) {
+    return look(compilation, file, shellcheck(compilation, file));
+  }
+
+  public WorstCase worstCase(CheckedProgram program, Path file) {
+    return Window.worstCase(program, bound(program, file, new Diagnostics()));
+  }
+
+  private List<Finding> shellcheck(Compilation compilation, Path file) {
+    var read = List.of(new Read(file, Optional.of(compilation), List.of()));
+    return Shellcheck.find(environment)
+        .map(program -> shellcheck(read, program).get(file)).orElse(List.of());
+  }
+
+  /** The same of one text that lies in no file yet. */
+  List<Finding> lint(SourceFile text, Path file) {
+    return look(compiler.apply(text, environment.resolve(file)), file, List.of());
+  }
+
+  private List<Finding> look(Compilation compilation, Path file, List<Finding> found) {
+    var diagnostics = new Diagnostics();
+    compilation.diagnostics().forEach(diagnostics::add);
+    var bound = compilation.program().flatMap(program -> bound(program, file, diagnostics));
+    var all = new ArrayList<>(diagnostics.sorted().stream().map(Finding::new).toList());
+    all.addAll(byRules(compilation, bound, found, config.settings(environment.resolve(file), profile)));
+    return all;
+  }
+
+  /** The errors in a text that was compiled already, without what its compiler said. */
+  public List<Diagnostic> errors(Compilation compilation, Path file) {
+    var settings = config.settings(environment.resolve(file), profile).errorsOnly(Rules.ALL);
+    var ofShell = Optional.of(Severity.ERROR).equals(settings.chosen().get(Code.SHELLCHECK))
+        ? shellcheck(compilation, file)
+        : List.<Finding>of();
+    return byRules(compilation, Optional.empty(), ofShell, settings).stream().map(Finding::diagnostic)
+        .filter(one -> one.severity() == Severity.ERROR).toList();
+  }
+
+  private List<Finding> byRules(Compilation compilation, Optional<Bound> bound, List<Finding> found,
+      Settings settings) {
+    if (compilation.module().isEmpty()) {
+      return List.of();
+    }
+    var more = new ArrayList<>(found);
+    compilation.program().flatMap(program -> Window.exceeded(program, bound)).ifPresent(more::add);
+    var subject = new Subject(compilation.module().get(), compilation.program(), bound.map(Linting::fleet)
+        .orElse(Fleet.UNKNOWN), more);
+    return linter.lint(subject, settings).stream().filter(finding -> isHere(finding, compilation)).toList();
+  }
+
+  private static boolean isHere(Finding finding, Compilation compilation) {
+    return finding.diagnostic().at().filter(label -> !compilation.isHere(label.span())).isEmpty();
+  }
+
+  /** Empty without an inventory, and where that doesn't fit. */
+  private Optional<Bound> bound(CheckedProgram program, Path file, Diagnostics diagnostics) {
+    var misfits = new Diagnostics();
+    var bound = Optional.ofNullable(inventories.get(Inventories.folder(file, environment)))
+        .map(given -> Binder.nodesOnly(program, given, groups, misfits));
+    // What a run would only warn of is no matter of the playbook.
+    misfits.sorted().stream().filter(one -> one.severity() != Severity.WARNING).forEach(diagnostics::add);
+    return bound.filter(any -> !diagnostics.hasErrors());
+  }
+
+  private static Fleet fleet(Bound bound) {
+    var hosts = new LinkedHashMap<String, List<String>>();
+    bound.groups()
+        .forEach((name, nodes) -> hosts.put(name, nodes.stream().map(Value.NodeRef::host).toList()));
+    return new Fleet(Optional.of(hosts));
+  }
+
+  private Map<Path, List<Finding>> shellcheck(List<Read> all, Path program) {
+    var checker = new Shellcheck(program, environment, shellRemarks);
+    all.stream().filter(one -> one.compilation.flatMap(Compilation::module).isPresent())
+        .filter(one -> !config.settings(environment.resolve(one.path), profile).chosen()
+            .getOrDefault(Code.SHELLCHECK, Optional.of(Severity.WARNING)).isEmpty())
+        .forEach(one -> checker.add(one.path, one.compilation.orElseThrow(), linter.functions()));
+    return checker.findings();
+  }
+
+  /** {@code # upg: window 4h}: how long a playbook may take, against how long it can take. */
+  private static final class Window {
+    private Window() {}
+
+    /** @param bound with the nodes of an inventory; without one each group counts with as few nodes as it may have */
+    static Optional<Finding> exceeded(CheckedProgram program, Optional<Bound> bound) {
+      for (var directive : Directive.of(program.unit().span().file())) {
+        if (directive.word().equals("window")) {
+          return limit(directive.rest()).map(limit -> exceeded(program, bound, directive, limit))
+              .orElseGet(() -> Optional.of(new Finding(Diagnostic.warning(Code.BAD_ALLOWANCE,
+                  "`" + directive.rest() + "` is not a duration", directive.span(), "expected a duration like 4h")
+                  .help("Write `# upg: window 4h`."))));
+        }
+      }
+      return Optional.empty();
+    }
+
+    private static Optional<Finding> exceeded(CheckedProgram program, Optional<Bound> bound, Directive directive,
+        Duration limit) {
+      var counts = new HashMap<String, Long>();
+      program.groups().values().forEach(group -> counts.put(group.name(), group.declaration().min()));
+      var longest = worstCase(program, bound).whole().atLeast(counts);
+      if (longest.compareTo(limit) <= 0) {
+        return Optional.empty();
+      }
+      return Optional.of(new Finding(Diagnostic.error(Code.OVER_WINDOW,
+          "This playbook may take longer than its window", directive.span(),
+          "its timeouts add up to " + Show.duration(longest))
+          .note("Calculated with "
+              + (bound.isPresent() ? "the nodes in the inventory" : "each group's minimum size")
+              + " and the default parameter values.")
+          .help("Lower the timeouts, split the run with `--limit`, or extend the window.")));
+    }
+
+    static WorstCase worstCase(CheckedProgram program, Optional<Bound> bound) {
+      return bound.map(given -> WorstCase.of(given, Natives.all()))
+          .orElseGet(() -> WorstCase.usual(program, Natives.all()));
+    }
+
+    private static Optional<Duration> limit(String written) {
+      return Quantities.duration(written).filter(Duration::isPositive);
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Runs lint for a project: its settings, shellcheck, fixes and results. */
+package dev.upg.cli.linting;

@@ -1,0 +1,104 @@
+package dev.upg.cli.options;
+
+import dev.upg.cli.files.ReadyMade;
+import dev.upg.cli.options.RunOptions.Practice;
+import dev.upg.cli.terminal.Environment;
+import dev.upg.practice.PracticeFolders;
+import dev.upg.practice.PracticeShape;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Stack;
+import java.util.function.Function;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** {@code --practice} and the options that go with it. */
+public final class PracticeArguments {
+  public static final String ON = "true";
+  private static final String OFF = "false";
+
+  @Option(names = "--practice", arity = "0..1", paramLabel = "DIR", fallbackValue = ON, preprocessor = PlaybookFollows.class, description = "Run on a temporary cluster on this machine: the one described in DIR or in one of its .yml files, or in practice/ next to the playbook, or a built-in simulation.")
+  private String practice = OFF;
+
+  @Option(names = "--fault", paramLabel = "FAULT", description = "With --practice: inject a fault, such as never-starts=replica-3; `--fault list` lists them.")
+  private List<String> faults = List.of();
+
+  @Option(names = "--practice-from", paramLabel = "VERSION", description = "With --practice: the version to start with, or a vendor's archive file.")
+  private Optional<String> from = Optional.empty();
+
+  @Option(names = "--practice-to", paramLabel = "VERSION", description = "With --practice: the version to upgrade to, or a vendor's archive file.")
+  private Optional<String> to = Optional.empty();
+
+  @Option(names = "--practice-tools", paramLabel = "VERSION", description = "In a simulation: the version of the admin tools (default: --practice-from).")
+  private Optional<String> tools = Optional.empty();
+
+  @Option(names = "--practice-nodes", paramLabel = "N", description = "In a simulation: the number of data servers.")
+  private Optional<Integer> nodes = Optional.empty();
+
+  /** In {@code upg run --practice PLAYBOOK}, the playbook is not the option's value. */
+  static final class PlaybookFollows implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(Stack<String> rest, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+      if (" ".equals(info.get("separator")) && command.positionalParameters().getFirst().getValue() == null
+          && !rest.isEmpty() && !isDirectory(rest)) {
+        rest.push(ON);
+      }
+      return false;
+    }
+
+    /** A misspelled directory is recognized by the playbook after it. */
+    private static boolean isDirectory(Stack<String> rest) {
+      return new File(rest.peek()).isDirectory() || rest.peek().matches(".*\\.ya?ml")
+          || rest.size() > 1 && rest.get(rest.size() - 2).matches("[^-].*\\.upg");
+    }
+  }
+
+  /** For a command that always uses a practice cluster. */
+  public Practice required(Path playbook, Environment environment, Function<String, ParameterException> wrong) {
+    if (practice.equalsIgnoreCase(OFF)) {
+      practice = ON;
+    }
+    return practice(playbook, Optional.empty(), environment, wrong).orElseThrow();
+  }
+
+  Optional<Practice> practice(Path playbook, Optional<Double> speed, Environment environment,
+      Function<String, ParameterException> wrong) {
+    var simulationOption = speed.map(value -> "--speed").or(() -> tools.map(value -> "--practice-tools"))
+        .or(() -> nodes.map(value -> "--practice-nodes"));
+    if (practice.equalsIgnoreCase(OFF)) {
+      var option = simulationOption.or(() -> faults.stream().findFirst().map(value -> "--fault"))
+          .or(() -> from.map(value -> "--practice-from")).or(() -> to.map(value -> "--practice-to"));
+      if (option.isPresent()) {
+        throw wrong.apply("`" + option.get() + "` requires `--practice`");
+      }
+      return Optional.empty();
+    }
+    var folder = practice.equalsIgnoreCase(ON)
+        ? Optional
+            .of(ReadyMade.of(playbook, environment).map(ReadyMade::file).orElse(playbook).resolveSibling("practice"))
+            .filter(beside -> Files.exists(environment.resolve(beside).resolve(PracticeFolders.FILE)))
+            .map(beside -> ownShape(beside, playbook, environment))
+        : Optional.of(Path.of(practice));
+    if (folder.isPresent() && simulationOption.isPresent()) {
+      throw wrong.apply(
+          "`" + simulationOption.get() + "` only applies to simulations; `" + folder.get() + "` runs real servers");
+    }
+    if (!(speed.orElse(1.0) > 0 && speed.orElse(1.0) <= 1000)) {
+      throw wrong.apply("`--speed` must be greater than 0 and at most 1000");
+    }
+    return Optional.of(new Practice(folder, speed, faults, new PracticeShape(from, to, tools, nodes)));
+  }
+
+  /** {@code rollback.yml} takes the place of {@code cluster.yml} for {@code rollback.upg}. */
+  private static Path ownShape(Path directory, Path playbook, Environment environment) {
+    var own = directory.resolve(String.valueOf(playbook.getFileName()).replaceFirst("(\\.upg)?$", ".yml"));
+    return Files.isRegularFile(environment.resolve(own)) ? own : directory;
+  }
+}

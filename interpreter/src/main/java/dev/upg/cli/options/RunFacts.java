@@ -1,0 +1,74 @@
+package dev.upg.cli.options;
+
+import dev.upg.cli.files.ReadyMade;
+import dev.upg.cli.terminal.Environment;
+import dev.upg.language.value.Value;
+import dev.upg.run.bind.Bound;
+import dev.upg.run.bind.SecretVariables;
+import dev.upg.run.session.ThisProcess;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What a log begins with: what was run, from where and by whom. */
+public final class RunFacts {
+  private RunFacts() {}
+
+  public static List<String> lines(RunOptions options, Bound bound, Environment environment) {
+    var lines = new ArrayList<String>();
+    lines.add(ThisProcess.upg() + ", on " + System.getProperty("user.name") + "@" + ThisProcess.machine());
+    lines.add("playbook " + ReadyMade.locate(options.playbook(), environment).toAbsolutePath().normalize());
+    options.inventories().forEach(file -> lines.add("inventory " + file.toAbsolutePath().normalize()));
+    lines.addAll(options(options));
+    parameters(bound).forEach((name, value) -> lines.add("parameter " + name + " = " + value));
+    return lines;
+  }
+
+  /** As given on the command line, but for what {@code --set} gave. */
+  public static List<String> options(RunOptions options) {
+    var lines = new ArrayList<String>();
+    options.groups().forEach((name, groups) -> lines.add("--group " + name + "=" + String.join(",", groups)));
+    options.sshConfig().ifPresent(file -> lines.add("--ssh-config " + file));
+    options.transport().ifPresent(transport -> lines.add("--transport " + transport));
+    if (!options.readsAnsibleConfig()) {
+      lines.add(AnsibleOption.NAME);
+    }
+    options.vaultIds().forEach(id -> lines.add("--vault-id " + id));
+    options.settingsFile().ifPresent(file -> lines.add("--set-file " + file));
+    options.practice().ifPresent(practice -> {
+      lines.add("--practice" + practice.folder().map(folder -> " " + folder).orElse("")
+          + practice.speed().map(speed -> ", --speed " + speed).orElse(""));
+      practice.shape().from().ifPresent(version -> lines.add("--practice-from " + version));
+      practice.shape().to().ifPresent(version -> lines.add("--practice-to " + version));
+      practice.shape().tools().ifPresent(version -> lines.add("--practice-tools " + version));
+      practice.shape().nodes().ifPresent(count -> lines.add("--practice-nodes " + count));
+      practice.faults().forEach(fault -> lines.add("--fault " + fault));
+    });
+    if (!options.limit().isEmpty()) {
+      lines
+          .add("--limit " + String.join(",", options.limit()) + ": of loops; commands outside of loops aren't limited");
+    }
+    options.window().forEach((name, text) -> lines.add("--" + name + " " + text));
+    if (options.policy().yes()) {
+      lines.add("--yes");
+    }
+    options.policy().approved().forEach(name -> lines.add("--approve " + name));
+    var onFailure = options.policy().onFailure();
+    if (!onFailure.equals(OnFailure.ASK)) {
+      lines.add("--on-failure " + onFailure);
+    }
+    return lines;
+  }
+
+  /** By name; secrets are hidden by the types of the parameters. */
+  public static Map<String, String> parameters(Bound bound) {
+    var parameters = new TreeMap<String, String>();
+    bound.parameters().forEach((name, value) -> parameters.put(name, shown(name, value, bound)));
+    return parameters;
+  }
+
+  private static String shown(String name, Value value, Bound bound) {
+    return SecretVariables.isSecret(name, bound.program()) ? "<hidden>" : value.show();
+  }
+}

@@ -1,0 +1,53 @@
+package dev.upg.cli.options;
+
+import dev.upg.practice.PracticeShape;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A checked command line of {@code upg run}.
+ *
+ * @param groups as {@link GroupOption#groups()}
+ * @param settings of {@code --set}, by name
+ * @param givenUp the reason for each node that is dead from the start
+ * @param practice present: on a practice cluster
+ * @param transport empty: nobody has said
+ * @param vaultIds as {@link VaultOptions#ids()}
+ * @param window as {@link WindowOptions#facts}; on a resume, only what overrides the run's
+ */
+public record RunOptions(Path playbook, List<Path> inventories, Map<String, List<String>> groups,
+    Map<String, String> settings,
+    Optional<Path> settingsFile,
+    List<String> limit, Map<String, String> givenUp, Optional<Practice> practice, Optional<Path> sshConfig,
+    Optional<Transport> transport,
+    List<String> vaultIds, boolean asksSudoPassword, boolean readsAnsibleConfig, Map<String, String> window,
+    RunPolicy policy) {
+  public enum Format { text, json }
+
+  public RunOptions with(RunPolicy other) {
+    return new RunOptions(playbook, inventories, groups, settings, settingsFile, limit, givenUp, practice, sshConfig,
+        transport,
+        vaultIds, asksSudoPassword, readsAnsibleConfig, window, other);
+  }
+
+  /** For the rollback of this run: the same way to the nodes, and no maintenance window. */
+  public RunOptions rollingBack(Path rollback, Map<String, String> parameters, List<String> nodes,
+      Map<String, String> dead,
+      RunPolicy how) {
+    return new RunOptions(rollback, inventories, groups, parameters, Optional.empty(), nodes, dead, practice, sshConfig,
+        transport,
+        vaultIds, asksSudoPassword, readsAnsibleConfig, Map.of(), how);
+  }
+
+  /**
+   * @param folder describes a cluster of real servers; empty for a built-in simulation
+   * @param speed how many times faster than real time a simulation runs; empty to skip waits
+   */
+  public record Practice(Optional<Path> folder, Optional<Double> speed, List<String> faults, PracticeShape shape) {
+    public boolean isSimulated() {
+      return folder.isEmpty();
+    }
+  }
+}

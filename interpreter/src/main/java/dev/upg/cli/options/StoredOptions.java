@@ -1,0 +1,151 @@
+package dev.upg.cli.options;
+
+import dev.upg.cli.terminal.Environment;
+import dev.upg.inventory.Inventory;
+import dev.upg.language.value.Value;
+import dev.upg.run.bind.Bound;
+import dev.upg.run.history.RunRecord;
+import dev.upg.run.session.RunRequest;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The command line as a journal or a plan stores it, and back. */
+public final class StoredOptions {
+  /** Before the name of a parameter that names a file on the control machine. */
+  private static final String LOCAL_FILE = "local-file ";
+  /** Before the playbook's name in a {@code --group}. */
+  private static final String GROUP = "map-group ";
+  /** The fact `playbook` must stay as it was typed, because it is the name of a stored source. */
+  private static final String PLAYBOOK_PATH = "playbook-path";
+
+  /** What was taken from Ansible's settings. Without it, a run or plan continues without them, as those of earlier releases must. */
+  private static final String ANSIBLE_CONFIG = "ansible-config";
+
+  private StoredOptions() {}
+
+  /** The command line, with files as they were named from this folder, for the process that goes on. Secrets aren't written: they have to be given again. */
+  public static Map<String, String> facts(RunOptions options, Bound bound, RunTarget target) {
+    var facts = new LinkedHashMap<String, String>();
+    facts.put("title", bound.program().title());
+    facts.put("playbook", options.playbook().toString());
+    for (int i = 0; i < options.inventories().size(); i++) {
+      facts.put("inventory " + i, options.inventories().get(i).toString());
+    }
+    options.groups().forEach((name, groups) -> facts.put(GROUP + name, String.join(",", groups)));
+    options.settings().forEach((name, text) -> {
+      if (isSecret(bound.parameters().get(name))) {
+        facts.put(RunRecord.SECRET + name, "given");
+      } else {
+        facts.put("set " + name, text);
+      }
+    });
+    options.settingsFile().ifPresent(file -> facts.put("set-file", file.toString()));
+    for (int i = 0; i < options.vaultIds().size(); i++) {
+      facts.put("vault-id " + i, options.vaultIds().get(i));
+    }
+    if (options.readsAnsibleConfig() && options.practice().isEmpty()) {
+      facts.put(ANSIBLE_CONFIG, target.inventory().flatMap(Inventory::configured).orElse("none"));
+    }
+    options.sshConfig().ifPresent(file -> facts.put("ssh-config", file.toString()));
+    options.transport().ifPresent(transport -> facts.put("transport", transport.name()));
+    if (!options.limit().isEmpty()) {
+      facts.put("limit", String.join(",", options.limit()));
+    }
+    options.givenUp().forEach((node, reason) -> facts.put(RunRequest.GIVEN_UP + node, reason));
+    facts.putAll(options.window());
+    options.practice().ifPresent(practice -> facts.put("practice", "yes"));
+    return facts;
+  }
+
+  /** The facts of a run that may be resumed from another checkout: inputs in the current directory get relative paths. */
+  public static Map<String, String> portableFacts(RunOptions options, Bound bound, RunTarget target,
+      Environment environment) {
+    var here = environment.directory().toAbsolutePath().normalize();
+    var facts = facts(options, bound, target);
+    facts.put(PLAYBOOK_PATH, options.playbook().toString());
+    facts.replaceAll(
+        (name,
+            text) -> name.matches("(inventory|vault-id) \\d+|set-file|ssh-config|" + PLAYBOOK_PATH)
+                && text.startsWith(here + "/")
+                    ? text.substring((here + "/").length())
+                    : text);
+    RunFacts.parameters(bound).forEach((name, text) -> {
+      if (new File(text.startsWith("/") ? text : here + "/" + text).isFile()) {
+        facts.put(LOCAL_FILE + name, text);
+      }
+    });
+    return facts;
+  }
+
+  /** The facts of a run in a store, for this machine. The playbook's path matters even without the file: {@code group_vars} may be next to it. */
+  public static Map<String, String> localFacts(Map<String, String> stored, RunOptions given, Environment environment) {
+    var facts = new LinkedHashMap<>(stored);
+    facts.keySet().removeIf(name -> name.startsWith("vault-id ") && !given.vaultIds().isEmpty());
+    facts.compute("playbook", (name,
+        path) -> Files.exists(environment.resolve(Path.of(path))) ? path : stored.getOrDefault(PLAYBOOK_PATH, path));
+    return facts;
+  }
+
+  /** Where the playbook lies, as another checkout would name it. */
+  public static Path playbookPath(Map<String, String> facts) {
+    return Path.of(facts.getOrDefault(PLAYBOOK_PATH, facts.get("playbook")));
+  }
+
+  /** Warnings, not errors: the run may be done with a file, or the path may be meant for the nodes. */
+  public static List<String> missingFiles(Map<String, String> before, Map<String, String> now) {
+    return before.keySet().stream().filter(fact -> fact.startsWith(LOCAL_FILE) && !now.containsKey(fact))
+        .map(fact -> "warning: `" + before.get(fact) + "` (parameter `" + fact.substring(LOCAL_FILE.length())
+            + "`) was on the machine that started the run, but isn't on this one. The store doesn't keep it; "
+            + "copy it here if the run still has to upload it.")
+        .toList();
+  }
+
+  /** Only a warning, because another operator may continue with another login. A new address or sudo user must be accepted. */
+  public static Optional<String> changedConfig(Map<String, String> before, Map<String, String> now) {
+    var current = now.getOrDefault(ANSIBLE_CONFIG, "none");
+    return Optional.ofNullable(before.get(ANSIBLE_CONFIG)).filter(taken -> !taken.equals(current))
+        .map(taken -> "warning: Ansible's settings have changed. Before: " + taken + ". Now: " + current + ".");
+  }
+
+  private static boolean isSecret(Value value) {
+    return value instanceof Value.Secret || value instanceof Value.Items(var items) && items.stream()
+        .anyMatch(StoredOptions::isSecret);
+  }
+
+  /** The options of the run that is gone on with. */
+  public static RunOptions options(Map<String, String> facts, Map<String, String> settings, Map<String, String> window,
+      RunOptions like) {
+    var given = new LinkedHashMap<String, String>();
+    var inventories = new ArrayList<Path>();
+    var groups = new LinkedHashMap<String, List<String>>();
+    var vaultIds = new ArrayList<>(like.vaultIds());
+    facts.forEach((name, text) -> {
+      if (name.startsWith("set ")) {
+        given.put(name.substring("set ".length()), text);
+      } else if (name.startsWith("inventory ")) {
+        inventories.add(Path.of(text));
+      } else if (name.startsWith(GROUP)) {
+        groups.put(name.substring(GROUP.length()), List.of(text.split(",")));
+      } else if (name.startsWith("vault-id ")) {
+        vaultIds.add(text);
+      }
+    });
+    given.putAll(settings);
+    groups.putAll(like.groups());
+    return new RunOptions(Path.of(facts.get("playbook")),
+        like.inventories().isEmpty() ? inventories : like.inventories(), groups, given,
+        like.settingsFile().or(() -> Optional.ofNullable(facts.get("set-file")).map(Path::of)),
+        Optional.ofNullable(facts.get("limit")).map(text -> List.of(text.split(",")))
+            .orElse(List.of()),
+        RunRequest.givenUp(facts), Optional.empty(),
+        like.sshConfig().or(() -> Optional.ofNullable(facts.get("ssh-config")).map(Path::of)),
+        like.transport().or(() -> Optional.ofNullable(facts.get("transport")).map(Transport::valueOf)), vaultIds,
+        like.asksSudoPassword(), like.readsAnsibleConfig() && facts.containsKey(ANSIBLE_CONFIG), window, like.policy());
+  }
+}

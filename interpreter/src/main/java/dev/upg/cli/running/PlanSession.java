@@ -1,0 +1,217 @@
+package dev.upg.cli.running;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.upg.cli.options.RunOptions;
+import dev.upg.cli.options.RunOptions.Format;
+import dev.upg.cli.options.RunTarget;
+import dev.upg.cli.options.StoredOptions;
+import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.Exit;
+import dev.upg.cli.terminal.StopSignals;
+import dev.upg.language.diagnostic.Names;
+import dev.upg.language.diagnostic.Renderer;
+import dev.upg.language.source.FileErrors;
+import dev.upg.run.bind.Acceptances;
+import dev.upg.run.bind.Bound;
+import dev.upg.run.clock.Clock;
+import dev.upg.run.clock.TimeText;
+import dev.upg.run.eval.Program;
+import dev.upg.run.event.JsonEvents;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.journal.FolderStore;
+import dev.upg.run.journal.RunFiles;
+import dev.upg.run.journal.RunStore;
+import dev.upg.run.json.DiagnosticJson;
+import dev.upg.run.json.JsonOutput;
+import dev.upg.run.plan.Plan;
+import dev.upg.run.plan.PlanItem;
+import dev.upg.run.plan.PlanItem.Block;
+import dev.upg.run.plan.Planning;
+import dev.upg.run.session.EarlierNotes;
+import dev.upg.run.session.Estimate;
+import dev.upg.run.session.PlanFile;
+import dev.upg.run.session.SudoCheck;
+import dev.upg.run.worstcase.WorstCase;
+import dev.upg.show.view.PlanJson;
+import dev.upg.show.view.PlanText;
+import dev.upg.show.view.ProbeProgress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** One {@code upg plan}, from the text of the playbook to the exit status. */
+public final class PlanSession {
+  private final Environment environment;
+  private final RunOptions options;
+  private final Parts parts;
+  private final Optional<Path> out;
+  private final RunStore store;
+  private final Optional<RunFiles> undone;
+  private final Clock clock;
+  private final Preparation preparation;
+
+  /**
+   * @param out the file that the plan is written to, too
+   * @param undone the run that this one would roll back
+   */
+  public PlanSession(Environment environment, RunOptions options, Parts parts, Optional<Path> out, RunStore store,
+      Clock clock,
+      Optional<RunFiles> undone) {
+    this.undone = undone;
+    this.environment = environment;
+    this.options = options;
+    this.parts = parts;
+    this.out = out;
+    this.store = store;
+    this.clock = clock;
+    var display = RunDisplay.of(environment, options, clock);
+    var lint = new LintErrors(environment, options, display, clock);
+    this.preparation = new Preparation(environment, options, parts, clock, display, compilation -> {
+      lint.show(compilation);
+      return true;
+    }, 0);
+  }
+
+  public int execute() {
+    if (out.isPresent() && options.practice().isPresent()) {
+      return environment
+          .refuse("A plan for a practice cluster can't be saved: remove `--out`, or plan against a real cluster");
+    }
+    if (out.filter(file -> !file.toString().endsWith(PlanFile.SUFFIX)).isPresent()) {
+      return environment
+          .refuse("A plan's file name must end in `" + PlanFile.SUFFIX + "`: use `" + out.get() + PlanFile.SUFFIX
+              + "`");
+    }
+    if (!options.window().isEmpty()) {
+      preparation.display().hint("The plan shows the whole run. A maintenance window may spread it over several days.");
+    }
+    return preparation.compile(Optional.empty(), Optional.empty(), Map.of())
+        .map(compilation -> preparation.execute(compilation, this::plan)).orElse(Exit.REFUSED);
+  }
+
+  int plan(Bound bound, RunTarget target, StopSignals signals) {
+    try (var connector = preparation.connector(target)) {
+      var sudo = SudoCheck.of(bound, connector, options.givenUp().keySet());
+      if (sudo.isPresent()) {
+        preparation.display().tell(List.of(sudo.get()));
+        return Exit.REFUSED;
+      }
+      var line = new ProbeProgress(environment.err(), environment.errScreen(options.policy().colour()).live(),
+          clock.now());
+      var findings = JsonNodeFactory.instance.objectNode();
+      var stores = target.practice().isPresent()
+          ? List.<RunStore>of()
+          : List.of(store, new FolderStore(environment.directory()));
+      var run = new Planning(
+          new Program(bound, parts.natives()).after(new EarlierNotes(bound, stores, Optional.empty(), undone)),
+          connector, clock, event -> {
+            line.on(event);
+            if (event instanceof RunEvent.Finding || event instanceof RunEvent.Accepted) {
+              findings.withArray(event instanceof RunEvent.Finding ? "findings" : "accepted")
+                  .add(JsonEvents.CODEC.write(JsonEvents.EVENT, event).remove(List.of(JsonEvents.EVENT, "at")));
+            }
+          });
+      options.givenUp().forEach(run::giveUp);
+      Credentials.toMask(environment, options, bound).forEach(run::mask);
+      store.secrets().forEach(run::mask);
+      if (!signals.attach(run)) {
+        return Exit.STOPPED;
+      }
+      var foreseen = run.execute();
+      line.erase();
+      Acceptances.unused(bound, findings.path("accepted").findValuesAsText("code"))
+          .forEach(unused -> environment.err().println("upg: " + unused));
+      environment.err().flush();
+      if (out.isPresent() && foreseen.failure().isEmpty()) {
+        PlanFile.of(StoredOptions.facts(options, bound, target), bound, foreseen.plan())
+            .write(environment.resolve(out.get()));
+      }
+      var estimate = foreseen.failure().isPresent() || target.practice().isPresent()
+          ? Optional.<EstimateText>empty()
+          : Optional.of(estimate(bound, target, foreseen.plan()));
+      if (options.policy().format() == Format.json) {
+        printJson(bound, foreseen, findings, estimate.flatMap(EstimateText::json));
+      } else {
+        printText(bound, target, foreseen, estimate.map(EstimateText::lines).orElse(List.of()));
+      }
+      return foreseen.failure().isPresent() ? Exit.PROBLEMS : Exit.FINE;
+    } catch (IOException e) {
+      return environment.refuse("Can't save the plan: " + FileErrors.reason(e));
+    } catch (InterruptedException e) {
+      return Exit.STOPPED;
+    }
+  }
+
+  private void printText(Bound bound, RunTarget target, Planning.Result foreseen, List<String> estimate) {
+    var screen = environment.outScreen(options.policy().colour());
+    var text = environment.out();
+    text.println(bound.program().title());
+    target.practice().ifPresent(text::println);
+    text.println();
+    PlanText.lines(foreseen.plan(), screen, options.policy().verbosity() > 0).forEach(text::println);
+    text.println();
+    foreseen.failure().ifPresent(failure -> text.println(new Renderer(environment.isColoured(options.policy().colour(),
+        environment.outIsTerminal())).render(failure)));
+    estimate.forEach(text::println);
+    summary(bound, foreseen).forEach(text::println);
+    out.filter(file -> foreseen.failure().isEmpty()).ifPresent(file -> text.println("Saved to " + file
+        + ". To run exactly this plan: `upg run " + file + "`"));
+    text.flush();
+  }
+
+  private List<String> summary(Bound bound, Planning.Result foreseen) {
+    var plan = foreseen.plan();
+    var lines = new ArrayList<String>();
+    var changes = PlanText.changes(plan);
+    lines.add("changes      " + (changes.isEmpty()
+        ? "none"
+        : changes.values().stream().mapToLong(Long::longValue).sum() + ": " + Names.of(changes.entrySet().stream()
+            .map(node -> node.getKey() + " " + node.getValue()).toList())));
+    var loops = plan.all().filter(Block.class::isInstance).map(Block.class::cast).filter(
+        block -> block.kind() == Block.Kind.LOOP && !block.facts().get("nodes").isEmpty()).map(
+            block -> block.facts().get("at once") + " (" + block.title() + ")")
+        .distinct().toList();
+    lines.add("batch size   " + (loops.isEmpty() ? "no loop over nodes" : String.join("; ", loops)));
+    if (options.policy().verbosity() > 0) {
+      var longest = WorstCase.of(bound, parts.natives()).whole();
+      lines.add("worst case   " + TimeText.of(longest.fixed()) + " if everything runs to its timeout"
+          + (longest.terms().isEmpty() ? "" : ", plus loops whose length is only known at run time"));
+    }
+    if (plan.all().anyMatch(item -> item.since().isPresent())) {
+      lines.add("≈            current state; may change during the run");
+    }
+    lines.add(foreseen.failure().isPresent() ? "The run would fail. Nothing was changed." : "Nothing was changed.");
+    return lines;
+  }
+
+  /** A plan doesn't depend on the store, so its failure is only reported. */
+  private EstimateText estimate(Bound bound, RunTarget target, Plan plan) {
+    var keeper = bound.program().isReadOnly() ? new FolderStore(environment.directory()) : store;
+    var facts = keeper.isShared()
+        ? StoredOptions.portableFacts(options, bound, target, environment)
+        : StoredOptions.facts(options, bound, target);
+    try {
+      return EstimateText.of(Estimate.of(plan, bound, facts, keeper), keeper);
+    } catch (IOException e) {
+      return EstimateText.none("unknown: " + FileErrors.reason(e));
+    }
+  }
+
+  private void printJson(Bound bound, Planning.Result foreseen, ObjectNode findings, Optional<JsonNode> estimate)
+      throws IOException {
+    var json = JsonOutput.document().put("title", bound.program().title())
+        .put("changes", foreseen.plan().all().filter(PlanItem.Change.class::isInstance).count())
+        .put("atMost", WorstCase.of(bound, parts.natives()).whole().toString());
+    estimate.ifPresent(found -> json.set("estimate", found));
+    PlanJson.add(json.putArray("items"), foreseen.plan().items());
+    json.setAll(findings);
+    foreseen.failure().ifPresent(failure -> json.set("failure", DiagnosticJson.tree(failure)));
+    JsonOutput.println(json, environment.out());
+    environment.out().flush();
+  }
+}

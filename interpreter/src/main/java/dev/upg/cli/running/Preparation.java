@@ -1,0 +1,218 @@
+package dev.upg.cli.running;
+
+import dev.upg.cli.files.ReadyMade;
+import dev.upg.cli.files.SettingsFile;
+import dev.upg.cli.files.StoredPlaybook;
+import dev.upg.cli.options.AnsibleOption;
+import dev.upg.cli.options.GiveUpOption;
+import dev.upg.cli.options.Inventories;
+import dev.upg.cli.options.RunOptions;
+import dev.upg.cli.options.RunTarget;
+import dev.upg.cli.options.SudoOption;
+import dev.upg.cli.options.Transport;
+import dev.upg.cli.options.VaultOptions;
+import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.Exit;
+import dev.upg.cli.terminal.StopSignals;
+import dev.upg.inventory.Inventory;
+import dev.upg.inventory.InventoryUse;
+import dev.upg.inventory.ProjectSettings;
+import dev.upg.inventory.vault.VaultKeys;
+import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.compile.Compilation;
+import dev.upg.language.compile.Compiler;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.library.Library;
+import dev.upg.language.value.Value;
+import dev.upg.practice.FastConnector;
+import dev.upg.run.bind.Binder;
+import dev.upg.run.bind.Bound;
+import dev.upg.run.bind.SecretVariables;
+import dev.upg.run.clock.Clock;
+import dev.upg.run.session.RolledBack;
+import dev.upg.transport.host.Connector;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * From the text of a playbook to a program bound to its nodes and parameters, on a real cluster or a practice one.
+ *
+ * @param missingNodes how many nodes the inventory may lack
+ */
+public record Preparation(Environment environment, RunOptions options, Parts parts, Clock clock, RunDisplay display,
+    Check check, int missingNodes) {
+  /** Has a last look at a playbook whose nodes and parameters are known, before any node is touched. */
+  @FunctionalInterface
+  interface Check { boolean permits(Compilation compilation) throws InterruptedException; }
+
+  /** What is done with the bound program; it gives the exit status. The target has all parameters that were given. */
+  @FunctionalInterface
+  public interface Work { int with(Bound bound, RunTarget target, StopSignals signals); }
+
+  /**
+   * Empty if it isn't a valid playbook, which was reported.
+   *
+   * @param pinned the library of the stored run or plan; not used if the playbook has been edited to need more than it has
+   * @param shared the run's own copy of its shared modules
+   */
+  Optional<Compilation> compile(Optional<Library> pinned, Optional<StoredPlaybook> stored, Map<String, String> shared) {
+    var texts = new HashMap<>(shared);
+    stored.map(StoredPlaybook::texts).ifPresent(texts::putAll);
+    var diagnostics = new Diagnostics();
+    options.sshConfig().ifPresent(file -> checkSshConfig(file, diagnostics));
+    var source = stored.map(StoredPlaybook::playbook)
+        .or(() -> ReadyMade.read(options.playbook(), environment, diagnostics));
+    if (diagnostics.hasErrors() || source.isEmpty()) {
+      refuse(diagnostics.sorted());
+      return Optional.empty();
+    }
+    Function<Library, Compilation> compile = library -> new Compiler(library, texts).compile(source.get(),
+        ReadyMade.locate(options.playbook(), environment));
+    var compilation = pinned.map(compile).filter(result -> result.program().isPresent())
+        .orElseGet(() -> compile.apply(Library.standard()));
+    display.tell(compilation.diagnostics());
+    if (compilation.program().isEmpty() && compilation.diagnostics().isEmpty()) {
+      environment
+          .refuse("`" + options.playbook() + "` is a module and can't be run; a playbook starts with `playbook \"…\"`");
+    }
+    return Optional.of(compilation).filter(result -> result.program().isPresent());
+  }
+
+  /** Binds a rollback to the nodes of the run that it undoes, with the parameters that it inherits. Some nodes may have been removed since. */
+  Optional<Bound> bind(Compilation rollback, RunTarget target, Bound undone) {
+    var program = rollback.program().orElseThrow();
+    var settings = RolledBack.inherited(target.settings(), program);
+    settings.putAll(options.settings());
+    var diagnostics = new Diagnostics();
+    var bound = Binder.bind(program, target.inventory(), options.groups(), settings, options.limit(),
+        Integer.MAX_VALUE, diagnostics);
+    display.tell(diagnostics.sorted());
+    // The operator may have typed the sudo password already.
+    return bound.filter(any -> isPermitted(rollback))
+        .map(own -> new Bound(program, own.parameters(), own.groups(), own.addresses(), own.limit(),
+            own.addresses().equals(undone.addresses()) ? undone.sudo() : own.sudo()));
+  }
+
+  public int execute(Compilation compilation, Work work) {
+    var program = compilation.program().orElseThrow();
+    var diagnostics = new Diagnostics();
+    Work checked = (bound, target,
+        signals) -> isPermitted(compilation) ? work.with(bound, target, signals) : Exit.REFUSED;
+    var keys = VaultOptions.keys(options.vaultIds(), environment, display.passphrases());
+    try (var signals = StopSignals.listen(environment)) {
+      if (options.practice().isPresent()) {
+        return new PracticeSession(environment, options.practice().get(), clock, display).execute(program,
+            signals,
+            target -> bound(program, target, keys, new Diagnostics(), signals, checked));
+      }
+      var config = AnsibleOption.config(options.readsAnsibleConfig(), environment);
+      var use = new InventoryUse(Optional.of(Inventories.folder(options.playbook(), environment)), keys, config,
+          InventoryUse.Purpose.RUN);
+      // A playbook without nodes doesn't depend on the project's inventory.
+      var inventory = program.groups().isEmpty() && options.inventories().equals(ProjectSettings.inventories(config))
+          ? Optional.<Inventory>empty()
+          : Inventories.read(options.inventories(), use, environment, diagnostics);
+      AnsibleOption.announce(inventory, environment);
+      if (diagnostics.hasErrors()) {
+        return refuse(diagnostics.sorted());
+      }
+      var target = new RunTarget(inventory, Map.of(), options.sshConfig().map(environment::resolve), Optional.empty(),
+          List::of, List::of);
+      return bound(program, target, keys, diagnostics, signals, checked);
+    }
+  }
+
+  private boolean isPermitted(Compilation compilation) {
+    try {
+      return check.permits(compilation);
+    } catch (InterruptedException e) {
+      return false;
+    }
+  }
+
+  private int bound(CheckedProgram program, RunTarget target, VaultKeys keys, Diagnostics diagnostics,
+      StopSignals signals, Work work) {
+    var settings = settings(program, target, keys, diagnostics);
+    var bound = Binder.bind(program, target.inventory(), options.groups(), settings, options.limit(), missingNodes,
+        diagnostics);
+    display.tell(diagnostics.sorted());
+    if (bound.isEmpty()) {
+      return Exit.REFUSED;
+    }
+    // A resume may have lost such a node from its inventory.
+    var unknown = GiveUpOption.refusal(missingNodes > 0 ? List.of() : options.givenUp().keySet(),
+        bound.get().groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name).distinct().toList(),
+        "this playbook");
+    if (unknown.isPresent()) {
+      return environment.refuse(unknown.get());
+    }
+    Transports.notices(options.transport().orElse(Transport.auto), target.sshConfig(), bound.get().addresses())
+        .forEach(environment.err()::println);
+    environment.err().flush();
+    return SudoOption.offer(bound.get().sudo(), options.asksSudoPassword(), display.passphrases())
+        ? work.with(bound.get(), target.with(settings), signals)
+        : environment
+            .refuse("`--ask-become-pass` needs a terminal: set `ansible_become_password` in the inventory instead");
+  }
+
+  Connector connector(RunTarget target) {
+    var connector = parts.connector(options.transport().orElse(Transport.auto), target.sshConfig(),
+        display.passphrases());
+    return options.practice().filter(RunOptions.Practice::isSimulated)
+        .<Connector>map(practice -> new FastConnector(connector,
+            Math.min(FastConnector.USUAL, practice.speed().orElse(FastConnector.USUAL))))
+        .orElse(connector);
+  }
+
+  private Map<String, Object> settings(CheckedProgram program, RunTarget target, VaultKeys keys,
+      Diagnostics diagnostics) {
+    var settings = new LinkedHashMap<>(target.settings());
+    options.settingsFile()
+        .ifPresent(file -> settings.putAll(SettingsFile.read(file, environment.directory(), keys, diagnostics)));
+    settings.putAll(options.settings());
+    warnOfShownSecrets(program, options.settings().keySet(), environment);
+    return settings;
+  }
+
+  public static boolean isSecret(CheckedProgram program, String name) {
+    var parameter = program.declaredParameters().get(name);
+    return parameter != null && SecretVariables.holdsSecret(parameter.type());
+  }
+
+  public static void warnOfShownSecrets(CheckedProgram program, Set<String> given, Environment environment) {
+    for (var name : given) {
+      if (isSecret(program, name)) {
+        environment.err().println("upg: warning: `--set " + name
+            + "=…` exposes the secret in the process list and your shell history.\nupg: Put `" + name
+            + ": …` in a file that only you can read, and pass it with `--set-file FILE`.");
+        environment.err().flush();
+      }
+    }
+  }
+
+  /** A file that isn't there counts as empty for OpenSSH's usual ones; one that a person names is meant. */
+  private void checkSshConfig(Path file, Diagnostics diagnostics) {
+    var found = environment.resolve(file);
+    if (Files.isDirectory(found) || !Files.isReadable(found)) {
+      diagnostics.add(Diagnostic
+          .error(Code.UNREADABLE_FILE, "The `--ssh-config` file `" + file + "` " + (Files.isDirectory(found)
+              ? "is a directory"
+              : "can't be read: " + (Files.exists(found) ? "permission denied" : "no such file")))
+          .help("Pass an OpenSSH configuration file, or omit the option to use ~/.ssh/config."));
+    }
+  }
+
+  private int refuse(List<Diagnostic> diagnostics) {
+    display.tell(diagnostics);
+    return Exit.REFUSED;
+  }
+}

@@ -1,0 +1,246 @@
+package dev.upg.cli.running;
+
+import dev.upg.cli.options.RunOptions;
+import dev.upg.cli.options.RunOptions.Format;
+import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.FailurePrompt;
+import dev.upg.cli.terminal.Keyboard;
+import dev.upg.cli.terminal.NodeShell;
+import dev.upg.cli.terminal.PassphrasePrompt;
+import dev.upg.cli.terminal.Question;
+import dev.upg.cli.terminal.RunKeys;
+import dev.upg.cli.terminal.StopSignals;
+import dev.upg.cli.terminal.Terminal;
+import dev.upg.cli.terminal.Ticker;
+import dev.upg.cli.terminal.TypedLine;
+import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Renderer;
+import dev.upg.language.source.FileErrors;
+import dev.upg.run.bind.Bound;
+import dev.upg.run.clock.Clock;
+import dev.upg.run.event.EventListener;
+import dev.upg.run.event.JsonEvents;
+import dev.upg.run.execute.Confirmation;
+import dev.upg.run.execute.FailurePolicy;
+import dev.upg.run.execute.Run;
+import dev.upg.show.view.CauseText;
+import dev.upg.show.view.RunLog;
+import dev.upg.show.view.TextView;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+
+/** How a run shows itself: as text or as JSON. Both write the same log. */
+abstract sealed class RunDisplay {
+  final Environment environment;
+  final RunOptions options;
+  final Clock clock;
+
+  private RunDisplay(Environment environment, RunOptions options, Clock clock) {
+    this.environment = environment;
+    this.options = options;
+    this.clock = clock;
+  }
+
+  static RunDisplay of(Environment environment, RunOptions options, Clock clock) {
+    return options.policy().format() == Format.json
+        ? new Json(environment, options, clock)
+        : new Text(environment, options, clock);
+  }
+
+  /** What was found before the run. */
+  abstract void tell(List<Diagnostic> diagnostics);
+
+  /** What there is to know before the run begins, although it doesn't keep it from that. */
+  abstract void hint(String text);
+
+  /** Something to read while it takes a moment; no program needs it. */
+  void progress(String text) {}
+
+  abstract void logIsIn(Path file);
+
+  abstract EventListener view();
+
+  void ask(String prompt) {
+    environment.ask(prompt);
+  }
+
+  void answered() {}
+
+  final Optional<TypedLine> typed() {
+    return environment.person().map(person -> new TypedLine(person, this::ask, this::answered));
+  }
+
+  final Confirmation confirmation() {
+    return new Question(options.policy().yes(), typed());
+  }
+
+  /** For questions that aren't the playbook's, and that `--yes` doesn't answer. */
+  Confirmation person() {
+    return new Question(false, Optional.empty());
+  }
+
+  /** Decides about statements that fail; empty when nobody can. Who reads JSON is a program. */
+  Optional<FailurePolicy> failurePolicy(Bound bound, Optional<Path> sshConfig, boolean practice, Runnable rollBack) {
+    return Optional.empty();
+  }
+
+  /** As for a question the live lines stay away: they would erase the prompt. */
+  final PassphrasePrompt passphrases() {
+    return new PassphrasePrompt(Environment.hiddenLines(), this::ask, this::answered);
+  }
+
+  /** Keeps the live lines going until it is stopped. */
+  Ticker ticker() {
+    return Ticker.none();
+  }
+
+  /** Lets the person at the terminal steer the run until it is stopped; empty when nobody can. */
+  Optional<Keyboard> keyboard(Run run, StopSignals signals) {
+    return Optional.empty();
+  }
+
+  /** After the last event. */
+  void finish(RunLog log) {
+    log.failure().ifPresent(e -> environment.refuse("The log is incomplete: " + FileErrors.reason(e)));
+  }
+
+  /** For people: progress on stdout, what comes before it on stderr. */
+  private static final class Text extends RunDisplay {
+    private final TextView view;
+    private Optional<Path> log = Optional.empty();
+    private Optional<Keyboard> keyboard = Optional.empty();
+
+    private Text(Environment environment, RunOptions options, Clock clock) {
+      super(environment, options, clock);
+      this.view = new TextView(environment.out(), environment.outScreen(options.policy().colour()),
+          ZoneId.systemDefault(),
+          options.policy().verbosity());
+      view.limitedTo(options.limit());
+      options.practice().filter(RunOptions.Practice::isSimulated)
+          .ifPresent(practice -> view.alsoTimedBy(Clock.system()::now));
+    }
+
+    @Override
+    void tell(List<Diagnostic> diagnostics) {
+      var screen = environment.errScreen(options.policy().colour());
+      diagnostics.forEach(diagnostic -> environment.err().println(screen.live() && diagnostic.at().isEmpty()
+          ? String.join("\n", CauseText.lines(diagnostic, screen)) + "\n"
+          : new Renderer(screen.colour()).render(diagnostic)));
+      environment.err().flush();
+    }
+
+    @Override
+    void hint(String text) {
+      text.lines().map(Cells::visible).forEach(environment.err()::println);
+      environment.err().flush();
+    }
+
+    @Override
+    void progress(String text) {
+      hint(text);
+    }
+
+    @Override
+    void logIsIn(Path file) {
+      log = Optional.of(file);
+    }
+
+    @Override
+    EventListener view() {
+      return view;
+    }
+
+    @Override
+    Confirmation person() {
+      return new Question(false, typed());
+    }
+
+    @Override
+    Optional<FailurePolicy> failurePolicy(Bound bound, Optional<Path> sshConfig, boolean practice,
+        Runnable rollBack) {
+      var shell = new NodeShell(bound.addresses(), sshConfig, practice,
+          environment.variable().apply("SHELL").orElse("sh"), view::note,
+          busy -> {
+            if (busy) {
+              ask("");
+            } else {
+              answered();
+            }
+          });
+      return typed().map(person -> new FailurePrompt(person, view::note, Terminal::isForeground, shell, rollBack));
+    }
+
+    @Override
+    void ask(String prompt) {
+      keyboard.ifPresent(Keyboard::rest);
+      view.ask(prompt);
+    }
+
+    @Override
+    void answered() {
+      view.answered();
+      keyboard.ifPresent(Keyboard::again);
+    }
+
+    @Override
+    Ticker ticker() {
+      return environment.outIsTerminal()
+          ? Ticker.start(() -> view.tick(clock.now()), environment.size()::resized)
+          : Ticker.none();
+    }
+
+    @Override
+    Optional<Keyboard> keyboard(Run run, StopSignals signals) {
+      // Without `stty`, or a terminal that it can set, no key would come.
+      if (environment.outScreen(options.policy().colour()).live() && Terminal.settings().isPresent()) {
+        environment.person().ifPresent(person -> {
+          var keys = new RunKeys(view, options.policy().verbosity() > 1, run, signals, clock, Clock.system());
+          view.hasKeys();
+          keyboard = Optional
+              .of(Keyboard.start(person, keys::pressed, view::stayAway, () -> view.comeBack(clock.now())));
+        });
+      }
+      return keyboard;
+    }
+
+    @Override
+    void finish(RunLog written) {
+      view.finish(log.map(Object::toString));
+      super.finish(written);
+    }
+  }
+
+  /** For machines: everything on stdout, one object a line. */
+  private static final class Json extends RunDisplay {
+    private final JsonEvents view;
+
+    private Json(Environment environment, RunOptions options, Clock clock) {
+      super(environment, options, clock);
+      this.view = new JsonEvents(environment.out());
+      view.limitedTo(options.limit());
+    }
+
+    @Override
+    void tell(List<Diagnostic> diagnostics) {
+      diagnostics.forEach(diagnostic -> view.diagnostic(clock.now(), diagnostic));
+    }
+
+    @Override
+    void hint(String text) {
+      view.hint(clock.now(), text);
+    }
+
+    @Override
+    void logIsIn(Path file) {
+      view.logIsIn(file);
+    }
+
+    @Override
+    EventListener view() {
+      return view;
+    }
+  }
+}

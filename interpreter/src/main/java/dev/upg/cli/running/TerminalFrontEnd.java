@@ -1,0 +1,274 @@
+package dev.upg.cli.running;
+
+import dev.upg.cli.options.RunFacts;
+import dev.upg.cli.options.RunOptions;
+import dev.upg.cli.options.RunTarget;
+import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.Keyboard;
+import dev.upg.cli.terminal.StopSignals;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.source.FileErrors;
+import dev.upg.run.bind.Bound;
+import dev.upg.run.clock.Clock;
+import dev.upg.run.effect.Stoppable;
+import dev.upg.run.event.RunEvent;
+import dev.upg.run.execute.Confirmation;
+import dev.upg.run.execute.Operator;
+import dev.upg.run.execute.Run;
+import dev.upg.run.journal.RunFiles;
+import dev.upg.run.journal.RunFolder;
+import dev.upg.run.session.FrontEnd;
+import dev.upg.run.session.RunIdentity;
+import dev.upg.run.session.ThisProcess;
+import dev.upg.show.evidence.EvidenceFile;
+import dev.upg.show.evidence.ProcessFacts;
+import dev.upg.show.notify.Notices;
+import dev.upg.show.view.RunLog;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * Connects a run to the terminal, signals, its log, its evidence and webhooks.
+ *
+ * @param begun is told when the run has its folder and the cluster
+ * @param rollsBack is set if a rollback is to follow
+ */
+record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay display, Clock clock, Bound bound,
+    RunTarget target, StopSignals signals, Consumer<RunFiles> begun, AtomicBoolean rollsBack) implements FrontEnd {
+  @Override
+  public void show(List<Diagnostic> diagnostics) {
+    display.tell(diagnostics);
+  }
+
+  @Override
+  public void hint(String text) {
+    display.hint(text);
+  }
+
+  @Override
+  public void progress(String text) {
+    display.progress(text);
+  }
+
+  @Override
+  public void error(String text) {
+    environment.refuse(text);
+  }
+
+  @Override
+  public Confirmation person() {
+    return display.person();
+  }
+
+  @Override
+  public boolean canConfirm() {
+    return options.policy().yes() || environment.person().isPresent();
+  }
+
+  @Override
+  public List<String> approved() {
+    return options.policy().approved();
+  }
+
+  @Override
+  public List<String> credentials() {
+    return Credentials.toMask(environment, options, bound);
+  }
+
+  @Override
+  public boolean attach(Stoppable work) {
+    return signals.attach(work);
+  }
+
+  @Override
+  public void stop(String why) {
+    signals.stop(why);
+  }
+
+  @Override
+  public Observer observe(RunFiles folder) throws IOException {
+    return new Outputs(folder);
+  }
+
+  private final class Outputs implements Observer {
+    private final RunFiles folder;
+    private final RunLog log;
+    private final EvidenceFile evidence;
+    private final Notices notices;
+    private BooleanSupplier canRollBack = () -> false;
+    private UnaryOperator<String> mask = UnaryOperator.identity();
+
+    Outputs(RunFiles folder) throws IOException {
+      this.folder = folder;
+      this.log = RunLog.open(folder, ZoneId.systemDefault());
+      this.evidence = EvidenceFile.open(folder);
+      this.notices = new Notices(options.policy().targets(), folder.name());
+    }
+
+    @Override
+    public void started(String how) throws IOException {
+      evidence.began(clock.now(), ProcessOfRun.facts(how, options, bound, environment));
+      // `upg show --follow` would take the output of an earlier, detached process for this one's.
+      if (!(folder instanceof RunFolder)) {
+        folder.remove(RunFiles.OUTPUT);
+      }
+      begun.accept(folder);
+      log.begin(clock.now(), RunFacts.lines(options, bound, environment));
+      if (folder instanceof RunFolder local) {
+        display.logIsIn(environment.directory().relativize(local.log()));
+      } else {
+        // The output of a job that is killed must already name the run.
+        display.hint("Run " + folder.name() + " is kept in " + folder.location());
+      }
+    }
+
+    @Override
+    public Operator operator() {
+      // Skipping a failed check would turn it into a success.
+      var onFailure = options.policy().onFailure()
+          .failurePolicy(() -> folder.isReadOnly()
+              ? Optional.empty()
+              : display.failurePolicy(bound, target.sshConfig(), target.practice().isPresent(),
+                  () -> rollsBack.set(true)));
+      return new Operator(System.getProperty("user.name") + "@" + ThisProcess.machine(),
+          withNotice(display.confirmation()),
+          options.policy().yes(), display.person(), onFailure);
+    }
+
+    /** A question that {@code --yes} answers waits for nobody, so it needs no notice. */
+    private Confirmation withNotice(Confirmation confirmation) {
+      return options.policy().yes() ? confirmation : new Confirmation() {
+        @Override
+        public boolean isApproved(String id) {
+          return approved().contains(id);
+        }
+
+        @Override
+        public boolean confirm(String question) throws CannotAsk, InterruptedException {
+          notices.asked(clock.now(), question);
+          return confirmation.confirm(question);
+        }
+
+        @Override
+        public boolean prompts() {
+          return confirmation.prompts();
+        }
+      };
+    }
+
+    /** What a practice cluster has measured comes right before the end. That stops its client, so it waits for a rollback that follows. */
+    @Override
+    public void on(RunEvent event) {
+      var seen = event instanceof RunEvent.RunEnded end ? beforeRollback(end) : event;
+      if (event instanceof RunEvent.RunEnded end && !rollsBack.get()) {
+        target.measurements().get().forEach(measurement -> on(new RunEvent.Measured(end.at(), measurement.name(),
+            measurement.title(), measurement.total(), measurement.parts())));
+        target.remarks().get().forEach(remark -> on(new RunEvent.Said(end.at(), Optional.empty(), remark)));
+      }
+      evidence.on(event);
+      // The log comes first: a thing that is seen is also written.
+      log.on(seen);
+      display.view().on(seen);
+      notices.on(event);
+    }
+
+    /** If a rollback follows, there is nothing to type. */
+    private RunEvent beforeRollback(RunEvent.RunEnded end) {
+      boolean isWanted = rollsBack.get() || options.policy().onFailure().rollsBack();
+      rollsBack.set(isWanted && end.outcome() == RunEvent.Outcome.FAILED && end.waitingFor().isEmpty()
+          && canRollBack.getAsBoolean());
+      return rollsBack.get()
+          ? new RunEvent.RunEnded(end.at(), end.outcome(), end.took(),
+              end.status().map(status -> status.with(List.of())), end.nodes(), end.unchanged(), end.waitingFor())
+          : end;
+    }
+
+    @Override
+    public RunEvent.Outcome execute(Run run) {
+      canRollBack = run::canRollBack;
+      credentials().forEach(run::mask);
+      mask = run::hideSecrets;
+      var ticker = display.ticker();
+      var keyboard = display.keyboard(run, signals);
+      try {
+        return run.execute();
+      } finally {
+        keyboard.ifPresent(Keyboard::stop);
+        ticker.stop();
+      }
+    }
+
+    @Override
+    public void ended() {
+      display.finish(log);
+      if (!(folder instanceof RunFolder)) {
+        display.progress("Log: " + folder.describe(RunFiles.LOG));
+      }
+      evidence.failure().ifPresent(e -> error("The event log is incomplete: " + FileErrors.reason(e)
+          + ". `upg report` will have gaps; the run wasn't affected."));
+      notices.close();
+      notices.complaints().forEach(complaint -> error(mask.apply(complaint) + ". The run wasn't affected."));
+    }
+
+    @Override
+    public void close() throws IOException {
+      evidence.close();
+      log.close();
+    }
+  }
+
+  /** Who this process is, and what it works with: for the evidence. */
+  private static final class ProcessOfRun {
+    private ProcessOfRun() {}
+
+    static ProcessFacts facts(String how, RunOptions options, Bound bound, Environment environment) {
+      return new ProcessFacts(how, System.getProperty("user.name"), ThisProcess.machine(),
+          ProcessHandle.current().pid(),
+          environment.directory().toAbsolutePath().normalize().toString(), ThisProcess.upg(),
+          System.getProperty("java.version"), System.getProperty("os.name") + " " + System.getProperty("os.version"),
+          files(options, bound, environment), RunFacts.options(options), RunFacts.parameters(bound));
+    }
+
+    private static Map<String, String> files(RunOptions options, Bound bound, Environment environment) {
+      var digests = new LinkedHashMap<String, String>();
+      var library = new ByteArrayOutputStream();
+      int parts = 0;
+      for (var file : RunIdentity.files(bound).entrySet()) {
+        var text = file.getValue().getBytes(StandardCharsets.UTF_8);
+        if (RunIdentity.isOfLibrary(file.getKey())) {
+          library.writeBytes((file.getKey() + "\n").getBytes(StandardCharsets.UTF_8));
+          library.writeBytes(text);
+          parts++;
+        } else {
+          digests.put("playbook " + file.getKey(), RunIdentity.digest(text));
+        }
+      }
+      if (parts > 0) {
+        digests.put("library, " + parts + " files", RunIdentity.digest(library.toByteArray()));
+      }
+      options.inventories().forEach(file -> digests.put("inventory " + file, digest(environment.resolve(file))));
+      return digests;
+    }
+
+    private static String digest(Path inventory) {
+      try {
+        return RunIdentity.digest(Files.readAllBytes(inventory));
+      } catch (IOException e) {
+        // It was read a moment ago: a folder, a pipe, or a file that is gone now.
+        return "not known: " + FileErrors.reason(e);
+      }
+    }
+  }
+}

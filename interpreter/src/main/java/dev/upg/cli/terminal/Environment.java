@@ -1,0 +1,117 @@
+package dev.upg.cli.terminal;
+
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Renderer;
+import dev.upg.show.view.Screen;
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * What surrounds a command: its streams, folder and environment variables. Tests give their own.
+ *
+ * @param variable the value of an environment variable; empty when unset or empty
+ * @param outIsTerminal whether a person reads {@code out} as it comes
+ * @param unicode whether the locale can show more than ASCII
+ * @param size of the terminal
+ * @param person empty when nobody is there to ask
+ * @param in stdin, for commands that read a text from it
+ */
+public record Environment(PrintWriter out, PrintWriter err, Path directory, Function<String, Optional<String>> variable,
+    boolean outIsTerminal, boolean errIsTerminal, boolean unicode, TerminalSize size, Optional<Person> person,
+    InputStream in) {
+  public enum Colour { auto, always, never }
+
+  public static Environment ofProcess() {
+    var charset = Charset.forName(System.getProperty("stdout.encoding", System.getProperty("native.encoding", "UTF-8")),
+        StandardCharsets.UTF_8);
+    // A bare container has no locale, but its terminal shows UTF-8: marks stay ASCII there, people's own text isn't lost.
+    var written = charset.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : charset;
+    return new Environment(writer(FileDescriptor.out, written), writer(FileDescriptor.err, written), Path.of(""),
+        name -> Optional.ofNullable(System.getenv(name)).filter(value -> !value.isEmpty()), Terminal.isTerminal(1),
+        Terminal.isTerminal(2), charset.name().startsWith("UTF"), new TerminalSize(Terminal::size),
+        Terminal.isTerminal(0)
+            ? Optional.of(new TerminalInput(new FileInputStream(FileDescriptor.in)))
+            : Optional.empty(),
+        new FileInputStream(FileDescriptor.in));
+  }
+
+  /** The same in another folder. */
+  public Environment in(Path folder) {
+    return new Environment(out, err, folder, variable, outIsTerminal, errIsTerminal, unicode, size, person, in);
+  }
+
+  public Screen outScreen(Colour colour) {
+    return screen(colour, outIsTerminal);
+  }
+
+  public Screen errScreen(Colour colour) {
+    return screen(colour, errIsTerminal);
+  }
+
+  private Screen screen(Colour colour, boolean terminal) {
+    return new Screen(terminal && !isDumb(), isColoured(colour, terminal), unicode, size::width, size::height);
+  }
+
+  public boolean isColoured(Colour colour, boolean terminal) {
+    return switch (colour) {
+      case always -> true;
+      case never -> false;
+      case auto -> terminal && !isDumb() && variable.apply("NO_COLOR").isEmpty();
+    };
+  }
+
+  /** Says on stderr why nothing was done. */
+  public int refuse(String message) {
+    err.println("upg: " + message);
+    err.flush();
+    return Exit.REFUSED;
+  }
+
+  /** Shows diagnostics on stderr. */
+  public void tell(List<Diagnostic> diagnostics, Colour colour) {
+    diagnostics.stream().map(new Renderer(isColoured(colour, errIsTerminal))::render).forEach(err::println);
+  }
+
+  /** Shows a prompt on stderr. */
+  public void ask(String prompt) {
+    err.print(prompt);
+    err.flush();
+  }
+
+  /** From now on, a stream that nobody reads blocks nothing. */
+  void stopWaitingForReaders() {
+    for (var stream : List.of(out, err)) {
+      if (stream instanceof ProcessOutput output) {
+        output.stopWaitingForReader();
+      }
+    }
+  }
+
+  /** The file as a person would write it from here. */
+  public Path resolve(Path file) {
+    return directory.resolve(file);
+  }
+
+  /** Gives the next line typed, without an echo, or null at the end of input; empty where stdin or stdout is no terminal. */
+  public static Optional<Supplier<char[]>> hiddenLines() {
+    return Optional.ofNullable(System.console()).map(console -> console::readPassword);
+  }
+
+  private boolean isDumb() {
+    return variable.apply("TERM").filter(term -> !term.equals("dumb")).isEmpty();
+  }
+
+  private static PrintWriter writer(FileDescriptor descriptor, Charset charset) {
+    return new ProcessOutput(new FileOutputStream(descriptor), charset);
+  }
+}

@@ -1,0 +1,115 @@
+package dev.upg.cli.terminal;
+
+import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.value.Value;
+import dev.upg.run.execute.FailurePolicy;
+import dev.upg.run.history.WayBack;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Asks the person at the terminal what becomes of a statement that failed: retry, skip, shell, rollback or stop. Asked about is the innermost statement of the playbook
+ * itself, not a line of the library. Retry is a resume of that statement. A {@code let} can't be skipped, as later statements need its value, nor can
+ * {@code require}, {@code guard}, {@code if}, {@code with} and loops, which are what makes the playbook safe.
+ *
+ * @param tell shows a line
+ * @param isForeground false while a shell keeps this process in the background: to read from the terminal would stop it
+ * @param rollBack has the run rolled back once it has stopped
+ */
+public record FailurePrompt(TypedLine person, Consumer<String> tell, BooleanSupplier isForeground, NodeShell shell,
+    Runnable rollBack) implements FailurePolicy {
+  @Override
+  public Decision decide(Matter matter) throws InterruptedException {
+    if (!isForeground.getAsBoolean()) {
+      tell.accept("Can't prompt while running in the background.");
+      return Decision.STOP;
+    }
+    var words = words(matter);
+    var choices = Suggestion.oneOf(words);
+    explain(matter);
+    while (true) {
+      var answer = person.ask(choices + "? ").map(text -> text.strip().toLowerCase(Locale.ROOT));
+      if (answer.isEmpty()) {
+        return Decision.STOP;
+      }
+      var meant = words.stream().filter(word -> !answer.get().isEmpty() && word.startsWith(answer.get())).toList();
+      if (meant.size() != 1) {
+        tell.accept(meant.isEmpty()
+            ? "Type " + choices + "."
+            : "Did you mean " + Suggestion.oneOf(meant) + "? Type the whole word.");
+        continue;
+      }
+      switch (meant.getFirst()) {
+        case "retry" -> {
+          return Decision.RETRY;
+        }
+        case "skip", "give-up" -> {
+          boolean skips = meant.getFirst().equals("skip");
+          var reason = reason(skips ? "skipping" : "giving up " + matter.node().orElseThrow().name());
+          if (reason.isPresent()) {
+            return new Decision(skips ? Choice.SKIP : Choice.GIVE_UP, reason.get());
+          }
+        }
+        case "rollback" -> {
+          rollBack.run();
+          return Decision.STOP;
+        }
+        case "shell" -> shell.open(matter.node().orElseThrow());
+        default -> {
+          return Decision.STOP;
+        }
+      }
+    }
+  }
+
+  private static List<String> words(Matter matter) {
+    var words = new ArrayList<String>(List.of("retry"));
+    if (matter.canSkip()) {
+      words.add("skip");
+    }
+    if (matter.node().isPresent()) {
+      words.add("shell");
+    }
+    if (matter.canGiveUp()) {
+      words.add("give-up");
+    }
+    matter.wayBack().filter(way -> way.obstacle().isEmpty()).ifPresent(way -> words.add("rollback"));
+    words.add("stop");
+    return words;
+  }
+
+  private void explain(Matter matter) {
+    tell.accept("");
+    if (!matter.stillSet().isEmpty()) {
+      tell.accept("Still set while you decide:");
+      matter.stillSet().forEach(setting -> tell.accept("  " + Cells.oneLine(setting)));
+      tell.accept("");
+    }
+    tell.accept("  retry  run this statement again; completed commands are not repeated");
+    if (matter.canSkip()) {
+      tell.accept("  skip   skip and continue (asks for a reason)");
+    }
+    matter.node().map(Value.NodeRef::name).ifPresent(node -> tell.accept("  shell  open a shell on " + node
+        + ", then return here"));
+    matter.node().filter(node -> matter.canGiveUp()).ifPresent(node -> {
+      tell.accept("  give-up");
+      tell.accept("         continue without " + node.name() + ", which is dead for good (asks for a reason)");
+    });
+    matter.wayBack().filter(way -> way.obstacle().isEmpty()).ifPresent(way -> {
+      tell.accept("  rollback");
+      tell.accept("         return " + Cells.oneLine(way.text()) + " (shows the plan and asks first)");
+    });
+    tell.accept("  stop   restore settings and stop; continue later with `upg resume" + matter.resumeOptions() + "`");
+    matter.wayBack().flatMap(WayBack::obstacle)
+        .ifPresent(why -> tell.accept("  A rollback is not possible: " + Cells.oneLine(why)));
+  }
+
+  /** Empty: not skipped after all. */
+  private Optional<String> reason(String action) throws InterruptedException {
+    return person.ask("Reason for " + action + " (empty cancels): ").map(String::strip).filter(text -> !text.isEmpty());
+  }
+}

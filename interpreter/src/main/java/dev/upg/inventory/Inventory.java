@@ -1,0 +1,27 @@
+package dev.upg.inventory;
+
+import dev.upg.language.source.Span;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Nodes and groups as an inventory file and the files beside it say, in the order written.
+ *
+ * @param groups each group's nodes, those of its children included, each once
+ * @param configured what was taken from Ansible's settings, for the operator
+ * @param reread the inventory with the encrypted files that a password typed since then opens
+ */
+public record Inventory(List<InventoryNode> nodes, Map<String, List<InventoryNode>> groups, Span file,
+    Optional<String> configured, Supplier<Inventory> reread) {
+  public Inventory {
+    nodes = List.copyOf(nodes);
+    groups = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(groups));
+  }
+
+  public Optional<InventoryNode> node(String name) {
+    return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
+  }
+}

@@ -1,0 +1,72 @@
+package dev.upg.inventory;
+
+import dev.upg.inventory.vault.VaultText;
+import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.source.Span;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Values that can't be used, or not for all purposes: unknown tags, and what is encrypted. */
+final class Unusable {
+  private Unusable() {}
+
+  /** Looks into lists and maps too. */
+  static Optional<Diagnostic> in(String name, Optional<Object> value, Span at) {
+    return value.flatMap(found -> inside(name, found, at));
+  }
+
+  private static Optional<Diagnostic> inside(String name, Object value, Span at) {
+    return switch (value) {
+      case null -> Optional.empty();
+      case String text when text.startsWith(VaultText.HEADER) -> Optional.of(vault(name, at));
+      case List<?> list -> list.stream().flatMap(item -> inside(name, item, at).stream()).findFirst();
+      case Map<?, ?> map -> map.values().stream().flatMap(item -> inside(name, item, at).stream()).findFirst();
+      case Object other -> Optional.empty();
+    };
+  }
+
+  /** Why a variable can't say how a node is reached. */
+  static Optional<Diagnostic> forAddress(Variable variable) {
+    return variable.value().map(value -> switch (value) {
+      case Vaulted secret -> secretAddress(variable.name(), variable.origin());
+      case Unevaluated template -> Diagnostic.error(Code.BAD_NODE_VARIABLE, "Can't evaluate `" + variable.name() + "`",
+          variable.origin(), template.why()).help(Unevaluated.REMEDY);
+      default -> null;
+    });
+  }
+
+  private static Diagnostic vault(String name, Span at) {
+    return Diagnostic
+        .error(Code.BAD_NODE_VARIABLE, "`" + name + "` is encrypted but has no `!vault` tag", at,
+            "expected `!vault` before this")
+        .help(
+            "In YAML, write `" + name
+                + ": !vault |` and indent the text below it. INI doesn't support encrypted values.");
+  }
+
+  /** Whom a node is reached as, and where, is told in messages and logs. */
+  static Diagnostic secretAddress(String name, Span at) {
+    return Diagnostic
+        .error(Code.BAD_NODE_VARIABLE,
+            "`" + name + "` can't be encrypted with Ansible Vault: upg prints and logs connection settings",
+            at, "encrypted value")
+        .help("Store this value in plain text. Passwords can stay in the vault.");
+  }
+
+  static Diagnostic secretHosts(Span at) {
+    return Diagnostic
+        .error(Code.INVENTORY_SYNTAX,
+            "`" + at.file().name() + "` can't be encrypted with Ansible Vault: upg prints and logs host names",
+            at, "encrypted file")
+        .help("Keep the hosts in plain text, and encrypt only files in `group_vars` and `host_vars`.");
+  }
+
+  static Diagnostic unknownTag(String name, String tag, Span at) {
+    return Diagnostic
+        .error(Code.BAD_NODE_VARIABLE, "`" + name + "` has the unsupported YAML tag `" + tag + "`",
+            at, "expected a plain value")
+        .help("Remove the tag.");
+  }
+}

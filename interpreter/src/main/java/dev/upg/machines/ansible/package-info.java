@@ -1,2 +1,0 @@
-/** Finds and reads {@code ansible.cfg} and the {@code ANSIBLE_…} environment variables. */
-package dev.upg.machines.ansible;

@@ -1,2 +1,0 @@
-/** The port to machines: what can be executed and how it can go wrong. */
-package dev.upg.machines.host;

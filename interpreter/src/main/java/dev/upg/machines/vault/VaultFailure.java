@@ -1,8 +1,0 @@
-package dev.upg.machines.vault;
-
-/** Why something encrypted stays closed, as the end of a sentence: {@code no password for it is known}. */
-public final class VaultFailure extends Exception {
-  public VaultFailure(String message) {
-    super(message);
-  }
-}

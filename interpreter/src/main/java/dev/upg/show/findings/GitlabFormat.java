@@ -1,0 +1,22 @@
+package dev.upg.show.findings;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.upg.run.json.JsonOutput;
+import java.io.IOException;
+import java.io.PrintWriter;
+
+/** GitLab's Code Quality report (GitLab Docs, "Code Quality report format"): what a merge request shows beside its lines. */
+public final class GitlabFormat implements Format {
+  @Override
+  public void write(Report report, PrintWriter out) throws IOException {
+    var json = JsonNodeFactory.instance.arrayNode();
+    var fingerprints = new Fingerprints(report.paths());
+    for (var finding : report.found()) {
+      json.addObject().put("description", finding.words()).put("check_name", finding.code())
+          .put("fingerprint", fingerprints.of(finding)).put("severity", finding.level("critical", "minor", "info"))
+          .putObject("location").put("path", report.paths().path(finding.file()))
+          .putObject("lines").put("begin", finding.line());
+    }
+    JsonOutput.println(json, out);
+  }
+}

@@ -1,0 +1,23 @@
+package dev.upg.transport.host;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/** Opens hosts. One host per address, however often it is asked for. Thread-safe. */
+public interface Connector extends AutoCloseable {
+  /** Doesn't connect yet: the first command does. */
+  Host host(HostAddress address);
+
+  /** The response to a request over HTTP or a database's protocol. */
+  record Reply(int status, String body) {}
+
+  /** In a test, responds to such a request in place of the server. Empty for real hosts: the caller sends the request. */
+  default Optional<Reply> scripted(String node, String request, boolean changes, Duration timeout)
+      throws HostFailure, InterruptedException {
+    return Optional.empty();
+  }
+
+  /** Closes every connection. */
+  @Override
+  void close();
+}

@@ -1,0 +1,28 @@
+package dev.upg.transport.host;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * How to reach a machine, as far as the inventory says; what is empty comes from the user's OpenSSH configuration, then
+ * from OpenSSH's defaults.
+ *
+ * @param host the name looked up in the OpenSSH configuration and, unless that says otherwise, connected to
+ * @param arguments count after the port, user and identity file given here, and before the configuration
+ * @param local true: commands run on this machine, without SSH
+ */
+public record HostAddress(String host, Optional<Integer> port, Optional<String> user, Optional<Path> identityFile,
+    SshArguments arguments, boolean local) {
+  public HostAddress(String host, Optional<Integer> port, Optional<String> user, Optional<Path> identityFile,
+      boolean local) {
+    this(host, port, user, identityFile, SshArguments.NONE, local);
+  }
+
+  public static HostAddress ofLocalMachine() {
+    return new HostAddress("localhost", Optional.empty(), Optional.empty(), Optional.empty(), true);
+  }
+
+  public HostAddress with(SshArguments others) {
+    return new HostAddress(host, port, user, identityFile, others, local);
+  }
+}

@@ -1,0 +1,92 @@
+package dev.upg.transport.local;
+
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.Way;
+import dev.upg.transport.shell.CommandRunner;
+import dev.upg.transport.shell.Machine;
+import dev.upg.transport.shell.RunnerHost;
+import dev.upg.transport.shell.StartedCommand;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** This machine. Thread-safe. */
+public final class LocalHost extends RunnerHost {
+  /** As OpenSSH waits for a connection at most where nobody says otherwise. */
+  private static final int CONNECT_MILLIS = 15_000;
+
+  private final ExecutorService threads = Executors
+      .newCachedThreadPool(Thread.ofPlatform().daemon().name("upg-local-", 0).factory());
+  private final ReentrantLock lock = new ReentrantLock();
+  private CommandRunner runner;
+
+  @Override
+  public Way way(String host, int port) throws HostFailure {
+    var socket = new Socket();
+    try {
+      socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
+      socket.setTcpNoDelay(true);
+      return new Relay(socket.getInputStream(), socket.getOutputStream(), socket);
+    } catch (IOException e) {
+      try {
+        socket.close();
+      } catch (IOException closing) {
+        e.addSuppressed(closing);
+      }
+      throw new HostFailure.Unreachable("localhost", "nc " + host + " " + port,
+          "This machine can't connect to " + host + ":" + port + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** There is nothing to close: its shells and threads end by themselves when they have nothing to do. */
+  @Override
+  public void close() {}
+
+  @Override
+  protected String hostKey() {
+    return "";
+  }
+
+  @Override
+  protected boolean hasBroken() {
+    return false;
+  }
+
+  @Override
+  protected CommandRunner runner() throws HostFailure, InterruptedException {
+    lock.lockInterruptibly();
+    try {
+      if (runner == null) {
+        runner = CommandRunner.on(new LocalMachine(), threads);
+      }
+      return runner;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private final class LocalMachine implements Machine {
+    @Override
+    public String name() {
+      return "localhost";
+    }
+
+    @Override
+    public boolean isFar() {
+      return false;
+    }
+
+    @Override
+    public StartedCommand start(String commandLine, Purpose purpose) throws HostFailure {
+      try {
+        return new ChildProcess(new ProcessBuilder("/bin/sh", "-c", commandLine).start(), threads);
+      } catch (IOException e) {
+        throw new HostFailure.CannotRun(name(), "Can't start a process on this machine: " + e.getMessage(),
+            "Check the process limit and free memory (`ulimit -a`, `free`).");
+      }
+    }
+  }
+}

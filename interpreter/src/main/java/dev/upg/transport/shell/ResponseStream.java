@@ -1,0 +1,109 @@
+package dev.upg.transport.shell;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** One response on a stream that carries many: the bytes before a marker. */
+final class ResponseStream extends InputStream {
+  private final InputStream source;
+  private final byte[] marker;
+  private final CompletableFuture<Optional<String>> trailer = new CompletableFuture<>();
+  private final byte[] buffer = new byte[32 * 1024];
+  private int start;
+  private int end;
+  private boolean isExhausted;
+
+  ResponseStream(InputStream source, String marker) {
+    this.source = source;
+    this.marker = marker.getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** Completes when the response has been read: with the rest of the marker's line, or empty if the source ended first. */
+  CompletableFuture<Optional<String>> trailer() {
+    return trailer;
+  }
+
+  /** What follows the marker's line. Reading it blocks until this stream has been read. */
+  InputStream rest() {
+    return new InputStream() {
+      @Override
+      public int read() throws IOException {
+        return readOne(this);
+      }
+
+      @Override
+      public int read(byte[] into, int offset, int length) throws IOException {
+        if (trailer.join().isEmpty()) {
+          return -1;
+        }
+        if (start == end) {
+          return source.read(into, offset, length);
+        }
+        int count = Math.min(length, end - start);
+        System.arraycopy(buffer, start, into, offset, count);
+        start += count;
+        return count;
+      }
+    };
+  }
+
+  @Override
+  public int read() throws IOException {
+    return readOne(this);
+  }
+
+  private static int readOne(InputStream stream) throws IOException {
+    var one = new byte[1];
+    return stream.read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+  }
+
+  @Override
+  public int read(byte[] into, int offset, int length) throws IOException {
+    if (length == 0) {
+      return 0;
+    }
+    while (!trailer.isDone()) {
+      int count = 0;
+      while (count < length && start < end && (isExhausted || !mayBeAtMarker())) {
+        into[offset + count++] = buffer[start++];
+      }
+      if (count > 0) {
+        return count;
+      }
+      var pending = new String(buffer, start, end - start, StandardCharsets.ISO_8859_1);
+      int newline = pending.indexOf('\n');
+      if (newline >= 0) {
+        start += newline + 1;
+        trailer.complete(Optional.of(pending.substring(marker.length, newline).strip()));
+      } else if (isExhausted) {
+        trailer.complete(Optional.empty());
+      } else {
+        fill();
+      }
+    }
+    return -1;
+  }
+
+  private boolean mayBeAtMarker() {
+    int known = Math.min(marker.length, end - start);
+    return buffer[start] == marker[0] && Arrays.equals(buffer, start, start + known, marker, 0, known);
+  }
+
+  private void fill() throws IOException {
+    System.arraycopy(buffer, start, buffer, 0, end - start);
+    end -= start;
+    start = 0;
+    try {
+      int count = source.read(buffer, end, buffer.length - end);
+      isExhausted = count <= 0;
+      end += Math.max(0, count);
+    } catch (IOException | RuntimeException e) {
+      trailer.complete(Optional.empty());
+      throw e;
+    }
+  }
+}

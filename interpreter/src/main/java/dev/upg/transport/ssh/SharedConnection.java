@@ -1,0 +1,119 @@
+package dev.upg.transport.ssh;
+
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.shell.CommandRunner;
+import dev.upg.transport.shell.KeptConnection;
+import dev.upg.transport.shell.Sessions;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+
+/** The connection along one route: made when first wanted, shared by all who want it, made anew when it has broken. Thread-safe. */
+final class SharedConnection extends KeptConnection<SshConnection> {
+  /** OpenSSH's server allows ten sessions by default: for so many commands side by side, */
+  private static final int COMMANDS_AT_ONCE = 6;
+  /** so many in shells that were started ahead, and one that ends commands. */
+  private static final int SHELLS_AHEAD = 3;
+
+  /** A connection with what its machine's shell can do. */
+  private record Ready(SshConnection connection, Sessions sessions, CommandRunner runner) {}
+
+  private final HostSettings settings;
+  private final Optional<SharedConnection> through;
+  private final ConnectionOpener opener;
+  /** What is being connected for whoever wants it next. */
+  private Optional<CompletableFuture<Ready>> ahead = Optional.empty();
+
+  SharedConnection(HostSettings settings, Optional<SharedConnection> through, ConnectionOpener opener,
+      Executor threads) {
+    super(threads, COMMANDS_AT_ONCE, SHELLS_AHEAD);
+    this.settings = settings;
+    this.through = through;
+    this.opener = opener;
+  }
+
+  /** Connects in the background, unless that is done, or somebody does it. */
+  @Override
+  public void approach() {
+    if (!lock.tryLock()) {
+      return;
+    }
+    try {
+      if (connection == null && ahead.isEmpty()) {
+        var coming = new CompletableFuture<Ready>();
+        ahead = Optional.of(coming);
+        threads.execute(() -> approach(coming));
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void approach(CompletableFuture<Ready> coming) {
+    try {
+      var made = connect();
+      var over = sessions(made);
+      boolean wanted = false;
+      try {
+        wanted = coming.complete(new Ready(made, over, CommandRunner.on(over, threads)));
+      } finally {
+        if (!wanted) {
+          over.close();
+        }
+      }
+    } catch (HostFailure | InterruptedException | RuntimeException e) {
+      coming.completeExceptionally(e);
+    }
+  }
+
+  /** Whether this connection, or one that it goes through, has broken since it was made. */
+  @Override
+  public boolean hasBroken() {
+    lock.lock();
+    try {
+      return super.hasBroken() || through.map(SharedConnection::hasBroken).orElse(false);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  protected SshConnection alive() throws HostFailure, InterruptedException {
+    if (ahead.isPresent()) {
+      awaitAhead(ahead.get());
+    }
+    return super.alive();
+  }
+
+  @Override
+  protected SshConnection connect() throws HostFailure, InterruptedException {
+    return opener.open(settings, through.isPresent() ? Optional.of(through.get().connection()) : Optional.empty());
+  }
+
+  /** A failure of a while ago says nothing of now; one that was waited for does. */
+  private void awaitAhead(CompletableFuture<Ready> coming) throws HostFailure, InterruptedException {
+    boolean isOver = coming.isDone();
+    try {
+      var ready = coming.get();
+      connection = ready.connection;
+      sessions = ready.sessions;
+      runner = ready.runner;
+    } catch (ExecutionException e) {
+      if (!isOver && e.getCause() instanceof HostFailure failure) {
+        ahead = Optional.empty();
+        throw failure;
+      }
+    }
+    ahead = Optional.empty();
+  }
+
+  @Override
+  protected void retire() {
+    // One that comes to its end later closes what it made.
+    ahead.filter(coming -> !coming.cancel(false) && !coming.isCompletedExceptionally())
+        .ifPresent(coming -> coming.join().sessions.close());
+    ahead = Optional.empty();
+    super.retire();
+  }
+}

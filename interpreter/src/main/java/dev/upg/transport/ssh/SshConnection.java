@@ -1,0 +1,160 @@
+package dev.upg.transport.ssh;
+
+import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.Way;
+import dev.upg.transport.local.Relay;
+import dev.upg.transport.shell.LoggedIn;
+import dev.upg.transport.shell.SessionSource;
+import dev.upg.transport.shell.StartedCommand;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import net.schmizz.concurrent.Event;
+import net.schmizz.sshj.SSHClient;
+import net.schmizz.sshj.common.SSHException;
+import net.schmizz.sshj.connection.ConnectionException;
+import net.schmizz.sshj.connection.channel.Channel;
+import net.schmizz.sshj.connection.channel.OpenFailException;
+
+/** A connection over which somebody is logged in. Thread-safe. */
+final class SshConnection implements LoggedIn {
+  private final HostSettings settings;
+  private final SSHClient client;
+  private final String hostKey;
+  private volatile boolean broken;
+
+  SshConnection(HostSettings settings, SSHClient client, String hostKey) {
+    this.hostKey = hostKey;
+    this.settings = settings;
+    this.client = client;
+  }
+
+  @Override
+  public String name() {
+    return settings.name();
+  }
+
+  @Override
+  public String byHand() {
+    return settings.ssh();
+  }
+
+  @Override
+  public String hostKey() {
+    return hostKey;
+  }
+
+  @Override
+  public boolean isAlive() {
+    return !broken && client.isConnected() && client.isAuthenticated();
+  }
+
+  @Override
+  public Session open() throws Refused, HostFailure, InterruptedException {
+    var channel = new ExecChannel(client.getConnection());
+    try {
+      channel.open();
+      return new SshSession(name(), channel);
+    } catch (OpenFailException e) {
+      client.getConnection().forget(channel);
+      throw new Refused(e.getMessage());
+    } catch (SSHException e) {
+      if (Thread.interrupted()) {
+        abandon(channel, channel.opened());
+        throw new InterruptedException();
+      }
+      client.getConnection().forget(channel);
+      // sshj may not have noticed yet; nobody is to try this connection again.
+      broken = true;
+      throw lostBeforeCommand(e);
+    }
+  }
+
+  /** A way to another host through this one. */
+  Tunnel tunnel(String host, int port) throws IOException {
+    var tunnel = new Tunnel(client, host, port);
+    try {
+      tunnel.open();
+      return tunnel;
+    } catch (OpenFailException e) {
+      throw e;
+    } catch (IOException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        abandon(tunnel, tunnel.opened());
+      } else {
+        broken = true;
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Closes a channel that nobody waits for any more, once the server has answered. It must stay known until then: sshj 0.40 ends the
+   * whole connection over an answer for an unknown channel (ConnectionImpl.getChannel).
+   */
+  private static void abandon(Channel channel, Event<ConnectionException> opened) {
+    Thread.ofVirtual().name("upg-abandoned-channel").start(() -> {
+      try {
+        opened.await();
+        channel.close();
+      } catch (SSHException e) {
+        // It was refused, or the connection is gone: nothing is left to close.
+      }
+    });
+  }
+
+  /** The same as a port of this machine. */
+  @Override
+  public Way way(String host, int port) throws HostFailure, InterruptedException {
+    try {
+      var tunnel = tunnel(host, port);
+      try {
+        return new Relay(tunnel.getInputStream(), tunnel.getOutputStream(), tunnel);
+      } catch (IOException e) {
+        tunnel.close();
+        throw e;
+      }
+    } catch (OpenFailException e) {
+      throw tunnelRefused(host, port, e.getReason() == OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED, e);
+    } catch (IOException e) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      throw tunnelFailed(host, port, e);
+    }
+  }
+
+  /** The socket of a connection that doesn't go through another host. */
+  Optional<Socket> socket() {
+    return Optional.ofNullable(client.getSocket());
+  }
+
+  @Override
+  public void close() {
+    try {
+      client.disconnect();
+    } catch (IOException e) {
+      // It was broken already, which is as good as closed.
+      return;
+    }
+  }
+
+  /** An open channel that waits for its command line. */
+  private record SshSession(String host, ExecChannel channel) implements SessionSource.Session {
+    @Override
+    public StartedCommand start(String commandLine) throws HostFailure {
+      try {
+        channel.start(commandLine);
+        return new SshCommand(channel);
+      } catch (SSHException e) {
+        throw LoggedIn.lostWhileSending(host, e);
+      }
+    }
+
+    @Override
+    public CompletableFuture<Void> closed() {
+      return channel.closed();
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package dev.upg.transport.ssh;
+
+import dev.upg.transport.host.Connector;
+import dev.upg.transport.host.Host;
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.HostFailure;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** Reaches machines by SSH: one connection per host, port and user, kept and shared. Thread-safe. */
+public final class SshConnector implements Connector {
+  private final SshOptions options;
+  private final ExecutorService threads = Executors
+      .newCachedThreadPool(Thread.ofPlatform().daemon().name("upg-ssh-", 0).factory());
+  private final Optional<Connector> fallback;
+  private final ConnectionOpener opener;
+  private final Map<HostAddress, Host> hosts = new ConcurrentHashMap<>();
+  private final Map<HostAddress, SharedConnection> byAddress = new ConcurrentHashMap<>();
+  private final Map<Route, SharedConnection> byRoute = new ConcurrentHashMap<>();
+
+  public SshConnector(SshOptions options) {
+    this(options, Optional.empty());
+  }
+
+  /** @param fallback for hosts with an {@link #unsupported} setting, which fail without one; it is closed with this connector */
+  public SshConnector(SshOptions options, Optional<Connector> fallback) {
+    this.options = options;
+    this.fallback = fallback;
+    this.opener = new ConnectionOpener(options.passphrases(), threads);
+  }
+
+  /** The first setting of a host or its jump hosts that needs the system's {@code ssh}. Only reads files. */
+  public static Optional<HostFailure.NeedsOpenSsh> unsupported(HostAddress address, SshOptions options) {
+    try {
+      Route.to(address, options);
+      return Optional.empty();
+    } catch (HostFailure.CannotRun e) {
+      // The first command reports any other failure.
+      return e instanceof HostFailure.NeedsOpenSsh reason ? Optional.of(reason) : Optional.empty();
+    }
+  }
+
+  @Override
+  public Host host(HostAddress address) {
+    return hosts.computeIfAbsent(address, wanted -> fallback.isPresent() && unsupported(wanted, options).isPresent()
+        ? fallback.get().host(wanted)
+        : new SshHost(wanted, this));
+  }
+
+  @Override
+  public void close() {
+    byRoute.values().forEach(SharedConnection::close);
+    fallback.ifPresent(Connector::close);
+    threads.shutdown();
+  }
+
+  /** The configuration is read once per address. */
+  SharedConnection connection(HostAddress address) throws HostFailure {
+    var known = byAddress.get(address);
+    if (known != null) {
+      return known;
+    }
+    var connection = connection(Route.to(address, options));
+    byAddress.put(address, connection);
+    return connection;
+  }
+
+  void approach(HostAddress address) {
+    try {
+      connection(address).approach();
+    } catch (HostFailure e) {
+      // Whoever uses the host finds the same.
+      return;
+    }
+  }
+
+  void close(HostAddress address) {
+    var connection = byAddress.get(address);
+    if (connection != null) {
+      connection.close();
+    }
+  }
+
+  private SharedConnection connection(Route route) {
+    var known = byRoute.get(route);
+    if (known != null) {
+      return known;
+    }
+    Optional<SharedConnection> through = route.through().map(this::connection);
+    return byRoute.computeIfAbsent(route,
+        wanted -> new SharedConnection(wanted.target(), through, opener, threads));
+  }
+}

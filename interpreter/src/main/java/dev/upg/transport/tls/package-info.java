@@ -1,0 +1,2 @@
+/** Reads certificates and keys for TLS clients. Entry: {@link dev.upg.transport.tls.PemFiles}. */
+package dev.upg.transport.tls;
