@@ -4,8 +4,7 @@ import picocli.CommandLine.Command;
 
 /** {@code upg abort}. */
 @Command(name = "abort", customSynopsis = "upg abort [RUN] [options]", description = {
-    "Restore a run's temporary settings and abandon the run.",
-    ""}, sortOptions = false, footer = {"",
+    "Restore a run's temporary settings and abandon the run."}, sortOptions = false, footer = {"",
         "Examples:", "  upg abort", "  upg abort 20261121-0203", "",
         "Exit status: 0 all settings restored, 2 not started, 3 some not restored,",
         "4 the run or the cluster is locked by another process."})

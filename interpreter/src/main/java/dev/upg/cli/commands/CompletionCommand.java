@@ -10,8 +10,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code upg completion}. */
 @Command(name = "completion", customSynopsis = "upg completion SHELL", description = {
-    "Generate a shell completion script.",
-    ""}, optionListHeading = "Options:%n", footer = {"", "Examples:",
+    "Generate a shell completion script."}, footer = {"", "Examples:",
         "  upg completion bash > ~/.local/share/bash-completion/completions/upg",
         "  upg completion zsh > ~/.zfunc/_upg     any directory in $fpath",
         "  upg completion fish > ~/.config/fish/completions/upg.fish"})

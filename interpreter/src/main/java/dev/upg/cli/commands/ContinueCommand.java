@@ -90,9 +90,6 @@ abstract class ContinueCommand extends Subcommand {
   @Mixin
   private StoreOptions stores;
 
-  @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help.")
-  private boolean help;
-
   ContinueCommand(boolean aborting) {
     this.aborting = aborting;
   }

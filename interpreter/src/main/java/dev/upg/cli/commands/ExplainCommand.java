@@ -12,8 +12,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code upg explain}. */
 @Command(name = "explain", customSynopsis = "upg explain [CODE]", description = {
-    "Explain an error code, a statement or a lint setting.",
-    ""}, optionListHeading = "Options:%n", footer = {"", "Examples:",
+    "Explain an error code, a statement or a lint setting."}, footer = {"", "Examples:",
         "  upg explain UPG9003", "  upg explain foreach", "  upg explain             list all codes"})
 final class ExplainCommand extends Subcommand {
   @Parameters(arity = "0..1", paramLabel = "CODE", description = "An error code, keyword or setting (default: list "

@@ -18,8 +18,7 @@ import picocli.CommandLine.Option;
 
 /** {@code upg fmt}. */
 @Command(name = "fmt", customSynopsis = "upg fmt FILE… [options]", description = {
-    "Format .upg files.",
-    ""}, sortOptions = false, footer = {"",
+    "Format .upg files."}, sortOptions = false, footer = {"",
         "Examples:", "  upg fmt playbooks           every file in a directory",
         "  upg fmt --check playbooks   only list files that aren't formatted",
         "  upg fmt - < restart.upg     from stdin to stdout", "",

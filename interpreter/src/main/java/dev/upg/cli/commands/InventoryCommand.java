@@ -34,8 +34,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code upg inventory}. */
 @Command(name = "inventory", customSynopsis = "upg inventory [-i FILE] [PLAYBOOK] [options]", description = {
-    "Show each node's address, groups and variables.",
-    ""}, sortOptions = false, footer = {"",
+    "Show each node's address, groups and variables."}, sortOptions = false, footer = {"",
         "Examples:", "  upg inventory -i hosts.yml",
         "  upg inventory -i hosts.yml pegasus/upgrade"})
 final class InventoryCommand extends Subcommand {

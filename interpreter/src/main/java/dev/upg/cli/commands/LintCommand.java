@@ -45,8 +45,7 @@ import picocli.CommandLine.Option;
 
 /** {@code upg lint}. */
 @Command(name = "lint", customSynopsis = "upg lint FILE… [options]", description = {
-    "Check playbooks and modules without touching any host.",
-    ""}, sortOptions = false, footer = {"",
+    "Check playbooks and modules without touching any host."}, sortOptions = false, footer = {"",
         "Examples:", "  upg lint pegasus/upgrade",
         "  upg lint playbooks          every file in a directory",
         "  upg lint --format concise playbooks",

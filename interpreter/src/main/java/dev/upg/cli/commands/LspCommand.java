@@ -11,8 +11,7 @@ import picocli.CommandLine.Option;
 
 /** {@code upg lsp}. */
 @Command(name = "lsp", customSynopsis = "upg lsp [options]", description = {"Run the language server for an editor.",
-    "It speaks the Language Server Protocol on stdin and stdout.",
-    ""}, optionListHeading = "Options:%n", sortOptions = false, footer = {"", "Examples:",
+    "It speaks the Language Server Protocol on stdin and stdout."}, sortOptions = false, footer = {"", "Examples:",
         "  upg lsp                     the command to configure in your editor",
         "  upg lsp -i inventory.yml    also check against an inventory"})
 final class LspCommand extends Subcommand {

@@ -34,9 +34,11 @@ final class ManPage {
     about.forEach(each -> line(text(each)));
     if (isRoot) {
       line(".SH COMMANDS");
-      command.subcommands().values().stream().map(each -> each.getCommandSpec())
-          .filter(each -> !each.usageMessage().hidden())
-          .forEach(each -> entry("\\fBupg\\-" + text(each.name()) + "\\fR(1)", each.usageMessage().description()));
+      for (var section : Headings.commands(command)) {
+        line(".SS " + text(section.heading()));
+        section.entries()
+            .forEach(each -> entry("\\fBupg\\-" + text(each.name()) + "\\fR(1)", each.usageMessage().description()));
+      }
     }
     if (!command.positionalParameters().isEmpty()) {
       line(".SH ARGUMENTS");
@@ -44,8 +46,12 @@ final class ManPage {
           .forEach(each -> entry("\\fI" + text(each.paramLabel()) + "\\fR", each.description()));
     }
     line(".SH OPTIONS");
-    command.options().stream().filter(option -> !option.hidden())
-        .forEach(option -> entry(names(option), option.description()));
+    for (var section : Headings.options(command)) {
+      if (!section.heading().equals(Headings.OPTIONS)) {
+        line(".SS " + text(section.heading()));
+      }
+      section.entries().forEach(option -> entry(names(option), option.description()));
+    }
     footer(usage.footer());
     if (!isRoot) {
       line(".SH SEE ALSO");

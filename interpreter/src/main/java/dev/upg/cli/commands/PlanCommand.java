@@ -15,8 +15,7 @@ import picocli.CommandLine.Option;
 
 /** {@code upg plan}: its command line. {@link PlanSession} does the work. */
 @Command(name = "plan", customSynopsis = "upg plan PLAYBOOK [options]", description = {
-    "Preview a run against the live cluster. Read-only: only probes run.",
-    ""}, sortOptions = false, footer = {"",
+    "Preview a run on the live cluster. Read-only: only probes run."}, sortOptions = false, footer = {"",
         "Examples:", "  upg plan upgrade.upg -i hosts.yml --set version=2.5.0",
         "  upg plan pegasus/upgrade --practice",
         "  upg plan upgrade.upg -i hosts.yml --out tonight.upgplan", "  upg run tonight.upgplan", "",

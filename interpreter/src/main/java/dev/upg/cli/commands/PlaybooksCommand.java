@@ -10,8 +10,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code upg playbooks}. */
 @Command(name = "playbooks", customSynopsis = "upg playbooks [NAME]", description = {
-    "List the ready-made playbooks, or print one.",
-    ""}, optionListHeading = "Options:%n", footer = {"", "Examples:",
+    "List the ready-made playbooks, or print one."}, footer = {"", "Examples:",
         "  upg playbooks", "  upg playbooks kafka           only those for Kafka",
         "  upg playbooks kafka/upgrade   its parameters and steps"})
 final class PlaybooksCommand extends Subcommand {

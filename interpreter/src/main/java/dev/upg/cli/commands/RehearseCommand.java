@@ -39,8 +39,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code upg rehearse}: turns its command line into a request. {@link RehearsalSession} runs it. */
 @Command(name = "rehearse", customSynopsis = "upg rehearse PLAYBOOK [--practice DIR] [options]", description = {
-    "Test a playbook against failures on a practice cluster.",
-    ""}, sortOptions = false, footer = {"",
+    "Test a playbook against failures on a practice cluster."}, sortOptions = false, footer = {"",
         "Examples:", "  upg rehearse pegasus/restart --for 1m",
         "  upg rehearse upgrade.upg --practice ./practice --points all",
         "  upg rehearse upgrade.upg --only kill,abort",

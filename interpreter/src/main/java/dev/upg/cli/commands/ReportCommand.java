@@ -26,8 +26,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code upg report}: what became of a run, for those who weren't there. */
 @Command(name = "report", customSynopsis = "upg report [RUN] [--format FORMAT] [--out FILE]", description = {
-    "Generate a run report: a self-contained HTML page, JSON or JUnit.",
-    ""}, footer = {"", "Examples:",
+    "Generate a run report: a self-contained HTML page, JSON or JUnit."}, footer = {"", "Examples:",
         "  upg report", "  upg report 20261121-0203 --out upgrade.html", "  upg report --format junit --out -", "",
         "Exit status: 0 if the report was written, even for a failed run."})
 final class ReportCommand extends Subcommand {

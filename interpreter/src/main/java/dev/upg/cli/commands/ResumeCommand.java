@@ -11,8 +11,7 @@ import picocli.CommandLine.Option;
 /** {@code upg resume}. */
 @Command(name = "resume", customSynopsis = "upg resume [RUN] [options]", description = {
     "Continue a failed or interrupted run.",
-    "Completed commands are not repeated; preconditions are checked again.",
-    ""}, sortOptions = false, footer = {"",
+    "Completed commands are not repeated; preconditions are checked again."}, sortOptions = false, footer = {"",
         "Examples:", "  upg resume", "  upg resume 20261121-0203", "",
         "Exit status: same as `upg run`; 4 also if another process is using the run."})
 final class ResumeCommand extends ContinueCommand {

@@ -15,8 +15,7 @@ import picocli.CommandLine.Option;
 /** {@code upg rollback}. */
 @Command(name = "rollback", customSynopsis = "upg rollback [RUN] [options]", description = {
     "Return the nodes that a run has changed to what they ran before.",
-    "It shows its plan and asks. Nodes that are down go first.",
-    ""}, sortOptions = false, footer = {"",
+    "It shows its plan and asks. Nodes that are down go first."}, sortOptions = false, footer = {"",
         "Examples:", "  upg rollback", "  upg rollback 20261121-0203 --limit kv-2",
         "  upg rollback --set archive=kv-1.0.tar.gz", "",
         "Without RUN, runs that changed no node are passed over. The rollback takes the",

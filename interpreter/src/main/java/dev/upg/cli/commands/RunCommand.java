@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
 
 /** {@code upg run}: its command line. {@link CommandLineRun} does the work. */
 @Command(name = "run", customSynopsis = "upg run PLAYBOOK [options]", description = {
-    "Check a playbook, its inventory and parameters, then run it.",
-    ""}, sortOptions = false, footer = {"",
+    "Check a playbook, its inventory and parameters, then run it."}, sortOptions = false, footer = {"",
         "Examples:", "  upg run pegasus/upgrade --practice",
         "  upg run upgrade.upg -i hosts.yml --set version=2.5.0 --set archive=pegasus.zip",
         "  upg run upgrade.upg -i hosts.yml --limit replica-1,replica-2",
@@ -34,7 +33,6 @@ import picocli.CommandLine.Option;
         "Exit status: 0 success, 1 a practice run failed, 2 not started,",
         "3 failed or stopped (continue with `upg resume`),", "4 another run holds the cluster lock, 70 a bug in upg."})
 final class RunCommand extends Subcommand {
-
   @Mixin
   private RunArguments arguments;
 

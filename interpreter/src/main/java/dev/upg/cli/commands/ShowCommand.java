@@ -29,8 +29,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code upg show}: what matters about a run at 2 a.m. */
 @Command(name = "show", customSynopsis = "upg show [RUN] [--follow | --log | --format FORMAT]", description = {
-    "Show what a run did, what is unfinished, and how to continue.",
-    ""}, footer = {"", "Examples:",
+    "Show what a run did, what is unfinished, and how to continue."}, footer = {"", "Examples:",
         "  upg show", "  upg show 20261121-0203", "  upg show 20261121-0203 --follow", "  upg show --format json", "",
         "Exit status: 0; with --follow, the run's own status (0 or 3)."})
 final class ShowCommand extends Subcommand {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /** What the commands of upg have in common. */
-@Command(parameterListHeading = "Arguments:%n", optionListHeading = "%nOptions:%n")
+@Command(parameterListHeading = "%nArguments:%n")
 // `line` sets the fields, before picocli sets the options.
 @SuppressWarnings("NullAway.Init")
 public abstract class Subcommand implements Callable<Integer> {
@@ -20,13 +20,13 @@ public abstract class Subcommand implements Callable<Integer> {
   Parts parts;
   CommandSpec spec;
 
-  /** Makes it ready to parse its arguments. A listed command gets {@code --help} last, unless it declares that itself. */
+  /** Makes it ready to parse its arguments. A listed command gets {@code --help}. */
   public final CommandLine line(Environment environment, Parts parts) {
     var line = new CommandLine(this);
     this.environment = environment;
     this.parts = parts;
     this.spec = line.getCommandSpec();
-    if (!spec.usageMessage().hidden() && spec.findOption("--help") == null) {
+    if (!spec.usageMessage().hidden()) {
       spec.addOption(OptionSpec.builder("-h", "--help").usageHelp(true).paramLabel("<help>")
           .description("Show this help.").build());
     }

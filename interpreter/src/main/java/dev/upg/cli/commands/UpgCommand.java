@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code upg} itself: it only knows its subcommands. */
 @Command(name = "upg", customSynopsis = "upg COMMAND …", description = {"Rolling upgrades of distributed databases.",
-    "The whole playbook is checked before any host is touched."}, commandListHeading = "%nCommands:%n", optionListHeading = "%nOptions:%n", footer = {
+    "The whole playbook is checked before any host is touched."}, commandListHeading = "", footer = {
         "",
         "Examples:", "  upg run pegasus/upgrade --practice",
         "      try it: upgrade a practice cluster on this machine", "  upg lint my-upgrade.upg",
@@ -74,6 +74,7 @@ public final class UpgCommand implements Callable<Integer> {
     line.setOut(environment.out());
     line.setErr(environment.err());
     line.setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
+    line.setHelpFactory(GroupedHelp::new);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setParameterExceptionHandler(new UsageErrors());
     line.setExecutionExceptionHandler((bug, command, result) -> BugReport.tell(bug, environment));

@@ -16,8 +16,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code upg version}. */
-@Command(name = "version", customSynopsis = "upg version [--verbose]", description = {"Show the version.",
-    ""}, optionListHeading = "Options:%n", footer = {"", "Examples:", "  upg version",
+@Command(name = "version", customSynopsis = "upg version [--verbose]", description = {
+    "Show the version."}, footer = {"", "Examples:", "  upg version",
         "  upg version --verbose      with build details"})
 final class VersionCommand extends Subcommand {
   @Option(names = {"-v",

@@ -21,8 +21,8 @@ public final class LintOptions {
       "--inventory"}, paramLabel = "FILE", description = "Also check against this inventory; may be repeated.")
   public List<Path> inventories = List.of();
 
-  @Option(names = "--config", paramLabel = "FILE", description = "Read settings from FILE instead of the nearest "
-      + ".upg-lint.yml.")
+  @Option(names = "--config", paramLabel = "FILE", description = "Use the settings in FILE instead of those in the "
+      + "nearest .upg-lint.yml.")
   public Optional<Path> config = Optional.empty();
 
   @Option(names = "--with-importers", description = "For commit hooks: also lint the files below this directory "

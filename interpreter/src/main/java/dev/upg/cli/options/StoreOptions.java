@@ -33,7 +33,7 @@ public final class StoreOptions {
   private static final String LOCAL = "local";
 
   @Option(names = "--store", paramLabel = "URL", description = "Where runs are kept: postgresql://USER@HOST/DB, or `local` for "
-      + ".upg/runs. Default: UPG_STORE, then .upg.yml, then local.")
+      + ".upg/runs. The default is UPG_STORE, then .upg.yml, then local.")
   private Optional<String> url = Optional.empty();
 
   @Option(names = "--cluster", paramLabel = "NAME", description = "The cluster's name in the store. Default: UPG_CLUSTER, then .upg.yml.")
