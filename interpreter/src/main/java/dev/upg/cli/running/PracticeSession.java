@@ -12,6 +12,7 @@ import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Stoppable;
+import dev.upg.show.view.Words;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,6 +95,6 @@ record PracticeSession(Environment environment, Practice practice, Clock clock, 
     var pace = practice.speed()
         .map(speed -> speed.toString().replaceFirst("\\.0$", "") + " times faster than real time")
         .orElse("waits are skipped");
-    return cluster.description() + (practice.isSimulated() ? "; simulated; " + pace : "");
+    return cluster.description() + (practice.isSimulated() ? Words.SIMULATED + pace : "");
   }
 }

@@ -1,6 +1,5 @@
 package dev.upg.show.view;
 
-import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.event.RunEvent;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,8 +94,7 @@ final class LiveRun {
 
   /** Which settings are in force, the latest first. */
   List<String> scopes() {
-    return scopes.reversed().stream().map(scope -> Cells.oneLine(scope.text().isEmpty() ? scope.scope() : scope.text()))
-        .toList();
+    return scopes.reversed().stream().map(scope -> Words.textOr(scope.text(), scope.scope())).toList();
   }
 
   /** The nodes before which it waits for the person to go on. */

@@ -100,7 +100,8 @@ public final class RunPage {
     }
   }
 
-  private static Map<String, String> returned(RunRecord record) {
+  /** By node, the rollback that has returned it. */
+  public static Map<String, String> returned(RunRecord record) {
     try {
       return RolledBack.returned(record.folder());
     } catch (IOException unreadable) {

@@ -95,7 +95,7 @@ final class Summary {
       }
       case RunEvent.ScopeLeft e -> {
         var scope = scope(e.scope());
-        scope.texts.add(Cells.oneLine(e.text().isEmpty() ? e.scope() : e.text()));
+        scope.texts.add(Words.textOr(e.text(), e.scope()));
         scope.restored += e.succeeded() ? 1 : 0;
         scope.notRestored += e.succeeded() ? 0 : 1;
       }
@@ -216,15 +216,15 @@ final class Summary {
   }
 
   private static String outcome(RunEvent.RunEnded end, Screen screen, Optional<Duration> here) {
-    var took = TimeText.of(end.took())
-        + here.map(time -> " of simulated time (" + TimeText.whole(time) + " real time)").orElse("");
+    var took = " " + Words.took(end, here.isPresent())
+        + here.map(time -> " (" + TimeText.whole(time) + " real time)").orElse("");
     return switch (end.outcome()) {
-      case SUCCEEDED -> screen.paint(Style.GREEN, "Succeeded") + " in " + took + ".";
+      case SUCCEEDED -> screen.paint(Style.GREEN, "Succeeded") + took + ".";
       case FAILED -> (end.waitingFor().isPresent()
           ? screen.paint(Style.YELLOW, "Waiting") + " for an answer"
-          : screen.paint(Style.RED, "Failed")) + " after " + took + ".";
-      case STOPPED -> screen.paint(Style.YELLOW, "Stopped") + " after " + took + ".";
-      case ABORTED -> screen.paint(Style.GREEN, "Aborted") + " after " + took
+          : screen.paint(Style.RED, "Failed")) + took + ".";
+      case STOPPED -> screen.paint(Style.YELLOW, "Stopped") + took + ".";
+      case ABORTED -> screen.paint(Style.GREEN, "Aborted") + took
           + ". Unfinished nodes were left as they are; run `upg show` for details.";
     };
   }

@@ -215,7 +215,7 @@ public final class TextView implements EventListener {
         // One that holds at once held nothing up.
         if (!e.held() || e.polls() > 1 || verbosity > 0) {
           lines.line(e.at(), e.node(), e.held(),
-              textOr(e.held() ? e.text().split(": ", 2)[0] : e.text(), e.condition()),
+              textOr(e.held() ? Words.title(e.text()) : e.text(), e.condition()),
               TimeText.of(e.took()));
         }
       }
@@ -224,9 +224,7 @@ public final class TextView implements EventListener {
       case RunEvent.ScopeEntered e ->
         lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, "with " + textOr(e.text(), e.scope()));
       case RunEvent.ScopeLeft e -> lines.line(e.at(), e.node(), e.succeeded(),
-          (e.succeeded() ? "restored " : e.unsure() ? "may be set, and restoring failed: " : "NOT restored: ")
-              + textOr(e.text(), e.scope()),
-          "");
+          Words.restored(e) + textOr(e.text(), e.scope()), "");
       case RunEvent.GuardEntered e -> {
         // In a node's turn, it would repeat the same source for every node.
         if (e.node().isEmpty() || verbosity > 0) {
@@ -271,7 +269,7 @@ public final class TextView implements EventListener {
 
   /** The source is shown where there is no text, and beside it on request. */
   private String textOr(String text, String source) {
-    return Cells.oneLine(text.isEmpty() ? source : verbosity > 0 ? text + " [" + source + "]" : text);
+    return Words.textOr(verbosity == 0 || text.isEmpty() ? text : text + " [" + source + "]", source);
   }
 
   private void failure(RunEvent.Failed e, int rows) {
@@ -354,7 +352,7 @@ public final class TextView implements EventListener {
     boolean isBrief = !e.text().isEmpty() && verbosity == 0;
     if (!screen.live() && waits.isWorthALine(e, isBrief)) {
       lines.line(e.at(), e.node(), Mark.WAITS, Style.PLAIN,
-          isBrief ? ShownValues.text(e) : textOr(e.text(), e.condition() + ": " + ShownValues.of(e)),
+          isBrief ? Words.progress(e) : textOr(e.text(), e.condition() + ": " + ShownValues.of(e)),
           "timeout in " + TimeText.whole(e.left()));
     }
   }
