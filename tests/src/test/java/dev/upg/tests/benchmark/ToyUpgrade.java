@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * A toy rolling upgrade over real OpenSSH servers, done by upg, by ssh and by Ansible: eight commands and one second of waiting per host. Prints the
- * table of tests/README.md. Only ratios within one run mean anything, since a busy machine slows all of them down.
+ * table of tests/benchmarks.md. Only ratios within one run mean anything, since a busy machine slows all of them down.
  */
 final class ToyUpgrade {
   private static final String SESSION = "one `ssh` session per host";

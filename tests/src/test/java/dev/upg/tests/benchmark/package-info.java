@@ -1,2 +1,2 @@
-/** Measures; holds nothing, so no test runs it. How to: {@code tests/README.md}. */
+/** Measures; holds nothing, so no test runs it. How to: {@code tests/benchmarks.md}. */
 package dev.upg.tests.benchmark;

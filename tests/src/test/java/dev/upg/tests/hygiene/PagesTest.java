@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 
 /** The pages for those who use upg: every end of a run has its entry, every link its file, and the picture is one. */
@@ -35,6 +36,23 @@ final class PagesTest {
   @Test
   void linksLeadSomewhere() throws IOException {
     assertEquals(List.of(), Links.broken(Programs.ROOT));
+  }
+
+  @Test
+  void theNewcomersPathHasFewerThan8000Words() {
+    long words = Stream
+        .of("../../README.md", "README.md", "tutorial.md", "your-database.md", "practice-clusters.md", "running.md")
+        .mapToLong(page -> Pattern.compile("\\S+").matcher(Golden.read(DOCS.resolve(page))).results().count()).sum();
+    assertTrue(words < 8_000, words + " words: move what a newcomer can look up later to another page");
+  }
+
+  @Test
+  void usersPagesNameNoCommitAndLinkToNoJava() {
+    var found = Pattern.compile("(?<![\\w-])(?=\\d*[a-f])(?=[a-f]*\\d)[0-9a-f]{7,40}\\b|\\]\\([^):]*\\.java\\b");
+    var others = Stream.of("README.md", "CHANGELOG.md", "grammar/README.md", "stdlib/README.md", ".editors/README.md");
+    var pages = Stream.concat(others.map(Programs.ROOT::resolve), Golden.files(DOCS.getParent(), ".md").stream());
+    assertEquals(List.of(), pages
+        .flatMap(page -> found.matcher(Golden.read(page)).results().map(one -> page + ": " + one.group())).toList());
   }
 
   @Test

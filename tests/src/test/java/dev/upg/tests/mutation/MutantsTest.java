@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Lints every mutant, and rehearses those that {@code -Dmutants=REGEX} selects. See "Mutants" in tests/README.md. */
+/** Lints every mutant, and rehearses those that {@code -Dmutants=REGEX} selects. See tests/mutants.md. */
 @Thorough
 final class MutantsTest {
   private static final Path OUT = Programs.ROOT.resolve("tests/target/mutants");

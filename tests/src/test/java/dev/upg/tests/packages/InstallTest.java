@@ -205,6 +205,29 @@ class InstallTest {
   }
 
   @Test
+  void theManualKeepsAllItsLinks() throws Exception {
+    var pages = bundled.resolve("share/upg");
+    try (var files = Files.walk(pages.resolve("playbooks"))) {
+      var manual = files.map(file -> pages.relativize(file).toString())
+          .filter(page -> page.endsWith(".md") && !page.equals("playbooks/docs/zh/README.md"));
+      for (var page : Stream.concat(manual, Stream.of("grammar/README.md", "stdlib/README.md")).toList()) {
+        assertEquals(Files.readString(ROOT.resolve(page)), Files.readString(pages.resolve(page)), page);
+      }
+    }
+  }
+
+  @Test
+  void theFrontPagesAreThoseOfAPackage() throws Exception {
+    for (var page : List.of("README.md", "playbooks/docs/zh/README.md")) {
+      var text = Files.readString(bundled.resolve("share/upg").resolve(page));
+      assertTrue(text.contains("`bin/upg`") && text.contains("    upg run pegasus/upgrade --practice\n")
+          && text.contains("DolphinDB") && text.contains("Apache-2.0"), text);
+      assertEquals(List.of(),
+          Stream.of("./upg", "mvn ", "Clone", "克隆", "<!--", "\n-->").filter(text::contains).toList(), page);
+    }
+  }
+
+  @Test
   void theNoticesAndTheSbomNameEveryLibrary() throws Exception {
     var notices = Files.readString(bundled.resolve("share/doc/upg/THIRD-PARTY-NOTICES")).replace(':', '-');
     var listed = new ObjectMapper().readTree(bundled.resolve("share/doc/upg/sbom.cdx.json").toFile()).path("components")
