@@ -27,11 +27,7 @@ public record RehearsalRequest(Playbook playbook, List<Playbook> setup, Practice
    * @param rollback the playbook that its {@code @rollback} names
    */
   public record Playbook(CheckedProgram program, Path file, Map<String, Object> settings, List<String> limit,
-      Map<String, List<String>> groups, Optional<Playbook> rollback) {
-    public Playbook(CheckedProgram program, Path file, Map<String, Object> settings, List<String> limit) {
-      this(program, file, settings, limit, Map.of(), Optional.empty());
-    }
-  }
+      Map<String, List<String>> groups, Optional<Playbook> rollback) {}
 
   /**
    * Which disasters to try.

@@ -116,8 +116,8 @@ public record Claims(Map<String, String> nodes, Baseline baseline, PracticeState
           .map(setting -> new Falsehood(setting.subject(), "still set: nothing", setting.message()));
     }
     // The settings of a dead host can't be read.
-    boolean isAbandoned = entries.stream()
-        .anyMatch(entry -> entry instanceof Entry.GivenUp dead && !dead.notRestored().isEmpty());
+    boolean isAbandoned = Inspection.ofKind(entries, Entry.GivenUp.class)
+        .anyMatch(dead -> !dead.notRestored().isEmpty());
     return settings.isEmpty() && !isAbandoned && unrestored().noneMatch(this::wasSet)
         ? Optional.of(new Falsehood("still set", "still set: " + status.settings().getFirst(),
             "it was never set, or has been restored"))
@@ -139,7 +139,7 @@ public record Claims(Map<String, String> nodes, Baseline baseline, PracticeState
   /** A scope that makes no change when it is entered only cleans up, and has to be left all the same. */
   private boolean wasSet(Place scope) {
     Predicate<Entry.Intent> sets = change -> change.key().isUnder(scope.then(Step.Part.ENTER));
-    return sent.stream().anyMatch(sets) || Inspection.intents(baseline.entries()).noneMatch(sets);
+    return sent.stream().anyMatch(sets) || Inspection.ofKind(baseline.entries(), Entry.Intent.class).noneMatch(sets);
   }
 
   /** A server that the undisturbed run leaves stopped isn't missed. */

@@ -15,7 +15,6 @@ import dev.upg.run.journal.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,32 +27,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares the end of a trial with the undisturbed run. The trial picks the checks that apply to its disaster. */
-public final class Inspection {
+/**
+ * Compares the end of a trial with the undisturbed run. The trial picks the checks that apply to its disaster.
+ *
+ * @param dead the servers of a host that is dead for good. Nothing is expected of them, or of their host
+ * @param violations each check adds what it finds
+ */
+public record Inspection(ClusterControl cluster, Baseline baseline, Monitor monitor, SourceMap sources,
+    PracticeState state, List<String> dead, List<Violation> violations) {
   private static final Pattern VARIES = Pattern.compile("[\\d/]");
-
-  private final ClusterControl cluster;
-  private final Baseline baseline;
-  private final Monitor monitor;
-  private final SourceMap sources;
-  private final PracticeState state;
-  private final List<String> dead;
-  private final List<Violation> violations = new ArrayList<>();
-
-  /** @param dead the servers of a host that is dead for good. Nothing is expected of them, or of their host */
-  public Inspection(ClusterControl cluster, Baseline baseline, Monitor monitor, SourceMap sources,
-      PracticeState state, List<String> dead) {
-    this.cluster = cluster;
-    this.baseline = baseline;
-    this.monitor = monitor;
-    this.sources = sources;
-    this.state = state;
-    this.dead = dead;
-  }
-
-  public List<Violation> violations() {
-    return List.copyOf(violations);
-  }
 
   /** @param exact whether only the playbook stopped servers, so that the simulation's own count applies too */
   public void availability(boolean exact) {
@@ -150,9 +132,9 @@ public final class Inspection {
 
   /** An abort may only clean up. */
   public void abortStartedNothing(List<Entry> entries) {
-    intents(entries.stream().dropWhile(entry -> !(entry instanceof Entry.Began began && began.how().equals("abort")))
-        .toList())
-        .filter(intent -> !Monitor.isCleanup(intent)).findFirst()
+    var abort = entries.stream()
+        .dropWhile(entry -> !(entry instanceof Entry.Began began && began.how().equals("abort")));
+    ofKind(abort.toList(), Entry.Intent.class).filter(intent -> !Monitor.isCleanup(intent)).findFirst()
         .ifPresent(intent -> add(Invariant.CHANGED_ONCE, "the abort ran " + Trace.title(intent),
             sources.statement(intent.key())));
   }
@@ -160,16 +142,12 @@ public final class Inspection {
   /** @param command the one that has just printed this summary */
   public void summary(String command, RunEvent.RunEnded summary, List<Entry> entries, Trace trace) {
     var stopped = monitor.stops().keySet();
-    var results = entries.stream()
-        .flatMap(entry -> entry instanceof Entry.Result result ? Stream.of(result.key()) : Stream.empty())
-        .collect(Collectors.toSet());
+    var results = ofKind(entries, Entry.Result.class).map(Entry.Result::key).collect(Collectors.toSet());
     // A change without a job goes over a database's own protocol, where only the journal knows of it.
-    var calls = intents(entries).filter(intent -> intent.job().isEmpty()).toList();
+    var calls = ofKind(entries, Entry.Intent.class).filter(intent -> intent.job().isEmpty()).toList();
     // If upg is killed right after it records a change, it can't know that the change wasn't sent.
-    var failed = entries.stream()
-        .flatMap(entry -> entry instanceof Entry.Failed one ? Stream.of(one.key()) : Stream.empty())
-        .collect(Collectors.toSet());
-    var unanswered = intents(entries)
+    var failed = ofKind(entries, Entry.Failed.class).map(Entry.Failed::key).collect(Collectors.toSet());
+    var unanswered = ofKind(entries, Entry.Intent.class)
         .filter(intent -> !results.contains(intent.key()) && !failed.contains(intent.key())).toList();
     violations.addAll(new Claims(cluster.nodes(), baseline, state, entries,
         Stream.of(trace.sent(), calls, unanswered).flatMap(List::stream).toList(),
@@ -203,8 +181,8 @@ public final class Inspection {
     return value == null ? "unset" : "`" + value + "`";
   }
 
-  static Stream<Entry.Intent> intents(List<Entry> entries) {
-    return entries.stream().filter(Entry.Intent.class::isInstance).map(Entry.Intent.class::cast);
+  static <E extends Entry> Stream<E> ofKind(List<Entry> entries, Class<E> kind) {
+    return entries.stream().filter(kind::isInstance).map(kind::cast);
   }
 
   /** @param unlocked false if upg was killed after its last entry. The next run takes such a lock without asking */
@@ -318,7 +296,7 @@ public final class Inspection {
     cluster.lostWrites().ifPresent(text -> add(Invariant.NO_LOST_WRITES, text));
   }
 
-  private void add(Invariant invariant, String message) {
+  public void add(Invariant invariant, String message) {
     add(invariant, message, Optional.empty());
   }
 

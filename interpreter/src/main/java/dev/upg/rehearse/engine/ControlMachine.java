@@ -8,6 +8,7 @@ import dev.upg.rehearse.Violation;
 import dev.upg.rehearse.inject.Injector;
 import dev.upg.rehearse.inject.KillSwitch;
 import dev.upg.rehearse.inject.SkippingClock;
+import dev.upg.run.bind.Bound;
 import dev.upg.run.builtin.Natives;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.eval.NativeFunction;
@@ -15,7 +16,6 @@ import dev.upg.run.event.EventListener;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.history.WayBack;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.journal.RunKey;
@@ -79,25 +79,24 @@ final class ControlMachine implements AutoCloseable {
 
   private final Stage stage;
   private final RehearsalRequest.Playbook playbook;
+  private final Bound bound;
   private final Path directory;
   private final Injector injector;
   private final SkippingClock clock;
-  private final KillSwitch cancellation;
   private Optional<RunFiles> run = Optional.empty();
-  private Optional<JournalFile.Contents> journal = Optional.empty();
+  private List<Entry> entries = List.of();
   private final List<Invocation> invocations = new ArrayList<>();
   private Map<String, String> givenUp = Map.of();
   private Optional<RolledBack> undone = Optional.empty();
   private final Set<String> leaks = new TreeSet<>();
 
-  ControlMachine(Stage stage, RehearsalRequest.Playbook playbook, Injector injector, SkippingClock clock,
-      KillSwitch cancellation) throws IOException {
+  ControlMachine(Stage stage, Stage.BoundPlaybook playbook, Injector injector, SkippingClock clock) throws IOException {
     this.stage = stage;
-    this.playbook = playbook;
+    this.playbook = playbook.source();
+    this.bound = playbook.bound();
     this.directory = stage.control.scratch();
     this.injector = injector;
     this.clock = clock;
-    this.cancellation = cancellation;
   }
 
   /** A run that died before its first entry has done nothing, and is started again. */
@@ -106,13 +105,12 @@ final class ControlMachine implements AutoCloseable {
   }
 
   List<Entry> entries() {
-    return journal.map(JournalFile.Contents::entries).orElse(List.of());
+    return entries;
   }
 
   /** The run as a rollback finds it. */
   RolledBack toRollBack() throws IOException {
-    return new RolledBack(Continuation.of(run.orElseThrow(), true, false, false), stage.bound(playbook),
-        playbook.file());
+    return new RolledBack(Continuation.of(run.orElseThrow(), true, false, false), bound, playbook.file());
   }
 
   void rollsBack(RolledBack earlier) {
@@ -121,14 +119,13 @@ final class ControlMachine implements AutoCloseable {
 
   /** Every later resume and abort gets {@code --give-up} for those of these nodes that the playbook has. */
   Set<String> giveUp(Stream<String> nodes) {
-    givenUp = nodes.distinct().filter(stage.bound(playbook).addresses()::containsKey)
+    givenUp = nodes.distinct().filter(bound.addresses()::containsKey)
         .collect(Collectors.toMap(node -> node, node -> "dead for good"));
     return new TreeSet<>(givenUp.keySet());
   }
 
   Exit invoke(Mode mode, EventListener listener, Consumer<String> asked, Runnable prompted)
       throws IOException, InterruptedException {
-    var bound = stage.bound(playbook);
     var continuation = hasStarted()
         ? Optional.of(Continuation.of(run.orElseThrow(), mode == Mode.ABORT,
             false, mode == Mode.RERUN).deciding(Entry.Edited.Choice.DEFAULT, givenUp))
@@ -148,7 +145,7 @@ final class ControlMachine implements AutoCloseable {
     }, asked, prompted);
     invocations.add(front);
     Runnable cancel = process::kill;
-    if (cancellation.register(cancel)) {
+    if (stage.cancellation.register(cancel)) {
       try {
         new RunSession(request, NATIVES, () -> injector.connector(process),
             file -> injector.journal(file, process, stage.store.isShared()), clock.of(process), front).execute();
@@ -157,21 +154,22 @@ final class ControlMachine implements AutoCloseable {
         if (!process.isKilled()) {
           front.show(List.of(Diagnostic.error(Code.BUG,
               "This is a bug in upg: " + e + " " + Stream.of(e.getStackTrace()).limit(1).toList())));
-
         }
       } finally {
-        cancellation.unregister(cancel);
+        stage.cancellation.unregister(cancel);
       }
     }
-    if (cancellation.isKilled()) {
+    if (stage.cancellation.isKilled()) {
       throw new InterruptedException();
     }
     boolean killed = process.isKilled();
     // No thread outlives a real process either.
     process.kill();
     run = front.folder().or(() -> run);
-    journal = run.isPresent() ? Optional.of(run.get().contents()) : Optional.empty();
-    findLeaks();
+    if (run.isPresent()) {
+      entries = run.get().contents().entries();
+      findLeaks(run.get());
+    }
     return new Exit(killed, hasStarted() && entries().getLast() instanceof Entry.Ended end
         && Set.of("succeeded", "aborted").contains(end.outcome()), front.failure());
   }
@@ -201,7 +199,6 @@ final class ControlMachine implements AutoCloseable {
   }
 
   private Stream<Value> inputs() {
-    var bound = stage.bound(playbook);
     return Stream.concat(bound.parameters().values().stream(),
         bound.groups().values().stream().flatMap(List::stream).flatMap(node -> node.variables().values().stream()));
   }
@@ -211,12 +208,9 @@ final class ControlMachine implements AutoCloseable {
     return leaks;
   }
 
-  private void findLeaks() throws IOException {
-    if (run.isEmpty()) {
-      return;
-    }
+  private void findLeaks(RunFiles files) throws IOException {
     // A practice password such as `admin` is also an ordinary word.
-    var words = Sources.read(run.get(), 0).texts() + " " + stage.control.nodes();
+    var words = Sources.read(files, 0).texts() + " " + stage.control.nodes();
     var reporter = new Reporter(event -> {}, clock);
     inputs().filter(value -> !(value instanceof Value.Secret(var text) && words.contains(text)))
         .forEach(reporter::keepSecrets);
@@ -226,7 +220,7 @@ final class ControlMachine implements AutoCloseable {
         leaks.add(name);
       }
     };
-    try (var file = run.get().open(RunFiles.JOURNAL)) {
+    try (var file = files.open(RunFiles.JOURNAL)) {
       scan.accept("the journal", file.readAllBytes());
     }
     for (var host : stage.control.hosts()) {

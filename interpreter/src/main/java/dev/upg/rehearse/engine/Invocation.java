@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /** One {@code upg run}, {@code resume} or {@code abort} of a trial. It has no webhooks. Its operator answers yes to questions, and never answers a failure prompt: in the end the run is stopped. */
-final class Invocation implements FrontEnd {
+final class Invocation implements FrontEnd, FrontEnd.Observer {
   private final KillSwitch process;
   private final Clock clock;
   private final EventListener listener;
@@ -103,45 +103,44 @@ final class Invocation implements FrontEnd {
   public FrontEnd.Observer observe(RunFiles run) throws IOException {
     folder = Optional.of(run);
 
-    return new FrontEnd.Observer() {
-      @Override
-      public Operator operator() {
-        return new Operator("rehearsal", question -> true, true, person, Optional.of(matter -> {
-          if (!process.isKilled()) {
-            prompted.run();
-          }
-          return FailurePolicy.Decision.STOP;
-        }));
-      }
+    return this;
+  }
 
-      @Override
-      public void started(String how) {
-        began = Optional.of(new Start(clock.now(), how));
+  @Override
+  public Operator operator() {
+    return new Operator("rehearsal", question -> true, true, person, Optional.of(matter -> {
+      if (!process.isKilled()) {
+        prompted.run();
       }
+      return FailurePolicy.Decision.STOP;
+    }));
+  }
 
-      @Override
-      public void on(RunEvent event) {
-        if (process.isKilled()) {
-          return;
-        }
-        if (event instanceof RunEvent.Failed failed) {
-          failure = Optional.of(failed.cause());
-        }
-        events.add(event);
-        listener.on(event);
-      }
+  @Override
+  public void started(String how) {
+    began = Optional.of(new Start(clock.now(), how));
+  }
 
-      @Override
-      public RunEvent.Outcome execute(Run execution) {
-        clock.atWork(-1);
-        try {
-          return execution.execute();
-        } finally {
-          clock.atWork(1);
-        }
-      }
+  @Override
+  public void on(RunEvent event) {
+    if (process.isKilled()) {
+      return;
+    }
+    if (event instanceof RunEvent.Failed failed) {
+      failure = Optional.of(failed.cause());
+    }
+    events.add(event);
+    listener.on(event);
+  }
 
-    };
+  @Override
+  public RunEvent.Outcome execute(Run execution) {
+    clock.atWork(-1);
+    try {
+      return execution.execute();
+    } finally {
+      clock.atWork(1);
+    }
   }
 
   /** Most runs pass and are thrown away, so the log and the evidence are written only on demand. */

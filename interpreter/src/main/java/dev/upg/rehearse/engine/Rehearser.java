@@ -93,7 +93,7 @@ public final class Rehearser implements Stoppable {
   private Stage stage() throws IOException {
     activity.startingCluster(Thread.currentThread());
     try {
-      return new Stage(request);
+      return new Stage(request, cancellation, activity);
     } finally {
       activity.ended(Thread.currentThread());
     }
@@ -141,19 +141,16 @@ public final class Rehearser implements Stoppable {
 
   private Trial trial(Stage stage, Optional<Scenario> scenario, Optional<Baseline> baseline)
       throws IOException, InterruptedException {
-    for (var playbook : request.setup()) {
-      ControlMachine.Exit exit;
-      try (var setup = new Trial(stage, playbook, Optional.empty(), Optional.empty(), cancellation, activity)) {
-        exit = setup.operate();
-      }
-      if (!exit.finished()) {
-        throw new RehearsalRefused(Stream
-            .concat(Stream.of(Diagnostic.error(Code.PRACTICE, "The setup playbook `" + playbook.file() + "` failed")),
-                exit.failure().stream())
-            .toList());
+    for (var playbook : stage.setup) {
+      try (var setup = new Trial(stage, playbook, Optional.empty(), Optional.empty())) {
+        var exit = setup.operate();
+        if (!exit.finished()) {
+          var failed = Diagnostic.error(Code.PRACTICE, "The setup playbook `" + playbook.source().file() + "` failed");
+          throw new RehearsalRefused(Stream.concat(Stream.of(failed), exit.failure().stream()).toList());
+        }
       }
     }
-    return new Trial(stage, request.playbook(), scenario, baseline, cancellation, activity);
+    return new Trial(stage, stage.rehearsed, scenario, baseline);
   }
 
   private synchronized void finished(int index, TrialResult result, Plan plan, Duration elapsed, Duration cost) {

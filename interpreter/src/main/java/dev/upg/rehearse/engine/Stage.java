@@ -9,7 +9,9 @@ import dev.upg.practice.PracticeException;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.RehearsalRequest;
+import dev.upg.rehearse.RehearsalRequest.Playbook;
 import dev.upg.rehearse.check.MarkedFunctions;
+import dev.upg.rehearse.inject.KillSwitch;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.clock.Clock;
@@ -17,7 +19,7 @@ import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.RolledBack;
 import java.io.IOException;
-import java.util.IdentityHashMap;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +33,17 @@ final class Stage implements AutoCloseable {
   final boolean isModel;
   final Clock clock;
   final RunStore store;
-  private final Map<RehearsalRequest.Playbook, Bound> bound = new IdentityHashMap<>();
-  private final Map<RehearsalRequest.Playbook, MarkedFunctions> marks = new IdentityHashMap<>();
+  final KillSwitch cancellation;
+  final Activity activity;
+  final List<BoundPlaybook> setup = new ArrayList<>();
+  final BoundPlaybook rehearsed;
 
-  Stage(RehearsalRequest request) throws IOException {
+  /** A playbook with the nodes and parameters of this cluster. */
+  record BoundPlaybook(Playbook source, Bound bound, MarkedFunctions marks) {}
+
+  Stage(RehearsalRequest request, KillSwitch cancellation, Activity activity) throws IOException {
+    this.cancellation = cancellation;
+    this.activity = activity;
     isModel = request.database().isModel();
     clock = isModel ? Clock.leaping() : Clock.system();
     // Virtual time must not race ahead while no run is active.
@@ -49,16 +58,16 @@ final class Stage implements AutoCloseable {
       control = cluster.control();
       store = request.store().orElse(new FolderStore(control.scratch()));
       for (var playbook : request.setup()) {
-        bind(playbook, settings(playbook));
+        setup.add(bind(playbook, settings(playbook)));
       }
-      bind(request.playbook(), settings(request.playbook()));
+      rehearsed = bind(request.playbook(), settings(request.playbook()));
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
     }
   }
 
-  private Map<String, Object> settings(RehearsalRequest.Playbook playbook) {
+  private Map<String, Object> settings(Playbook playbook) {
     var settings = new LinkedHashMap<String, Object>(cluster.parameters());
     settings.keySet().retainAll(playbook.program().declaredParameters().keySet());
     settings.putAll(playbook.settings());
@@ -66,24 +75,19 @@ final class Stage implements AutoCloseable {
   }
 
   /** Binds a playbook's rollback for some nodes, as {@code upg rollback} does. */
-  RehearsalRequest.Playbook rollback(RehearsalRequest.Playbook of, List<String> nodes, Map<String, String> recorded)
-      throws IOException {
+  BoundPlaybook rollback(Playbook of, List<String> nodes, Map<String, String> recorded) throws IOException {
     var named = of.rollback().orElseThrow();
     var settings = RolledBack.inherited(settings(of), named.program());
     settings.putAll(recorded);
     settings.keySet().retainAll(named.program().declaredParameters().keySet());
-    var playbook = new RehearsalRequest.Playbook(named.program(), named.file(), settings, nodes, of.groups(),
-        Optional.empty());
-    bind(playbook, settings);
-    return playbook;
+    return bind(new Playbook(named.program(), named.file(), settings, nodes, of.groups(), Optional.empty()), settings);
   }
 
-  private void bind(RehearsalRequest.Playbook playbook, Map<String, Object> settings) throws IOException {
+  private BoundPlaybook bind(Playbook playbook, Map<String, Object> settings) throws IOException {
     var diagnostics = new Diagnostics();
+    var inventory = InventoryReader.read(cluster.inventory(), diagnostics);
     var result = Binder
-        .bind(playbook.program(), InventoryReader.read(cluster.inventory(), diagnostics), playbook.groups(), settings,
-            playbook.limit(), 0,
-            diagnostics)
+        .bind(playbook.program(), inventory, playbook.groups(), settings, playbook.limit(), 0, diagnostics)
         .orElseThrow(() -> new RehearsalRefused(diagnostics.sorted()));
     for (var node : new TreeMap<>(result.addresses()).entrySet()) {
       if (control.hosts().stream().noneMatch(host -> host.isAt(node.getValue()))) {
@@ -91,15 +95,7 @@ final class Stage implements AutoCloseable {
             "Remove `ansible_host`, `ansible_port` and `ansible_connection` from `variables` in cluster.yml.");
       }
     }
-    bound.put(playbook, result);
-  }
-
-  Bound bound(RehearsalRequest.Playbook playbook) {
-    return bound.get(playbook);
-  }
-
-  MarkedFunctions marks(RehearsalRequest.Playbook playbook) {
-    return marks.computeIfAbsent(playbook, any -> new MarkedFunctions(playbook.program()));
+    return new BoundPlaybook(playbook, result, new MarkedFunctions(playbook.program()));
   }
 
   @Override

@@ -6,13 +6,11 @@ import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeState;
 import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.Disaster.Kind;
-import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.Violation;
 import dev.upg.rehearse.check.Inspection;
 import dev.upg.rehearse.check.Monitor;
 import dev.upg.rehearse.inject.Injector;
-import dev.upg.rehearse.inject.KillSwitch;
 import dev.upg.rehearse.inject.SkippingClock;
 import dev.upg.rehearse.plan.Baseline;
 import dev.upg.rehearse.plan.Catalog;
@@ -66,8 +64,7 @@ final class Trial implements AutoCloseable {
   private final Story story = new Story();
   private final Map<String, Integer> polls = new ConcurrentHashMap<>();
   private final Stage stage;
-  private final RehearsalRequest.Playbook playbook;
-  private final KillSwitch cancellation;
+  private final Stage.BoundPlaybook playbook;
   /** The runs that have rolled this one back. */
   private final List<Trial> rollbacks = new ArrayList<>();
   private final ClusterControl cluster;
@@ -75,13 +72,10 @@ final class Trial implements AutoCloseable {
   private final Optional<Disaster> disaster;
   private final PracticeState before;
   private final SkippingClock clock;
-  private final Activity activity;
   private final Monitor monitor;
   private final Servers servers;
   private final Injector injector;
   private final ControlMachine upg;
-  private final Optional<Set<String>> limit;
-  private final boolean isModel;
   private final List<Violation> violations = new ArrayList<>();
   private final Set<String> atPrompt = new ConcurrentSkipListSet<>();
   private Optional<Baseline> baseline;
@@ -93,26 +87,22 @@ final class Trial implements AutoCloseable {
   private volatile Remedy remedy = Remedy.NONE;
 
   /** The undisturbed run has neither a scenario nor a baseline. */
-  Trial(Stage stage, RehearsalRequest.Playbook playbook, Optional<Scenario> scenario, Optional<Baseline> baseline,
-      KillSwitch cancellation, Activity activity) throws IOException {
+  Trial(Stage stage, Stage.BoundPlaybook playbook, Optional<Scenario> scenario, Optional<Baseline> baseline)
+      throws IOException {
     this.stage = stage;
     this.playbook = playbook;
-    this.cancellation = cancellation;
-    this.activity = activity;
     this.cluster = stage.control;
-    this.sources = new SourceMap(playbook.program());
+    this.sources = new SourceMap(playbook.source().program());
     this.disaster = scenario.map(Scenario::disaster);
     this.baseline = baseline;
-    this.limit = stage.bound(playbook).limit();
-    this.isModel = stage.isModel;
     this.before = baseline.isPresent() ? baseline.get().before() : cluster.state();
     this.clock = new SkippingClock(stage.clock);
-    this.monitor = new Monitor(cluster, stage.bound(playbook), sources, stage.marks(playbook), before,
-        isModel && scenario.isEmpty());
+    this.monitor = new Monitor(cluster, playbook.bound(), sources, playbook.marks(), before,
+        stage.isModel && scenario.isEmpty());
     this.servers = new Servers(cluster, monitor, story, scenario.flatMap(Scenario::event));
     this.injector = new Injector(scenario.map(one -> one.schedule().get()).orElse(Scenario.Schedule.NEVER),
         cluster.hosts(), cluster.scratch(), clock, servers);
-    this.upg = new ControlMachine(stage, playbook, injector, clock, cancellation);
+    this.upg = new ControlMachine(stage, playbook, injector, clock);
   }
 
   Baseline baseline() {
@@ -120,7 +110,7 @@ final class Trial implements AutoCloseable {
   }
 
   Catalog catalog() {
-    return new Catalog(baseline(), cluster, sources, monitor::arePeers, playbook.rollback().isPresent());
+    return new Catalog(baseline(), cluster, sources, monitor::arePeers, playbook.source().rollback().isPresent());
   }
 
   TrialResult run(Path keepIn) throws IOException, InterruptedException {
@@ -136,7 +126,11 @@ final class Trial implements AutoCloseable {
     violations.addAll(monitor.brokenInvariants());
     atPrompt.forEach(scope -> violations.add(new Violation(Violation.Invariant.SETTINGS_RESTORED, scope,
         scope + " stayed set while upg waited at the failure prompt", Optional.empty())));
-    violations.addAll(rollbacks.isEmpty() ? inspect(exit, state) : inspectRollback(exit, state));
+    if (rollbacks.isEmpty()) {
+      inspect(exit, state);
+    } else {
+      inspectRollback(exit, state);
+    }
     violations.sort(Comparator.comparing(Violation::invariant));
     var hit = disaster.map(Disaster::path).filter(path -> !path.isEmpty()).map(Set::copyOf).orElseGet(() -> injector
         .struck().stream().flatMap(point -> sources.statements(point.place()).stream()).collect(Collectors.toSet()));
@@ -156,14 +150,14 @@ final class Trial implements AutoCloseable {
       var waits = new ConcurrentHashMap<Long, Integer>();
       var exit = upg.invoke(mode, event -> {
         monitor.on(event);
-        activity.on(this, event);
+        stage.activity.on(this, event);
         if (event instanceof RunEvent.RunEnded ended) {
           summary = Optional.of(ended);
         }
         followWaits(event, waits);
       }, question -> story.intervened("the operator answers yes: " + question.replace('\n', ' ')),
           () -> atPrompt.addAll(monitor.harmfulScopes()));
-      activity.ended(this);
+      stage.activity.ended(this);
       servers.throwFailure();
       if (exit.finished()) {
         story.add(command + " succeeds");
@@ -219,8 +213,8 @@ final class Trial implements AutoCloseable {
       // The operator passes a version that the run hasn't recorded.
       var parameters = new HashMap<>(batch.getKey());
       parameters.putIfAbsent(WayBack.VERSION, before.servers().getFirst().version());
-      var rollback = new Trial(stage, stage.rollback(playbook, batch.getValue(), parameters), Optional.empty(),
-          Optional.empty(), cancellation, activity);
+      var rollback = new Trial(stage, stage.rollback(playbook.source(), batch.getValue(), parameters),
+          Optional.empty(), Optional.empty());
       rollbacks.add(rollback);
       rollback.upg.rollsBack(upg.toRollBack());
       exit = rollback.operate();
@@ -234,14 +228,12 @@ final class Trial implements AutoCloseable {
     return exit;
   }
 
-  private List<Violation> inspectRollback(ControlMachine.Exit exit, PracticeState state) {
-    var found = new ArrayList<Violation>();
+  private void inspectRollback(ControlMachine.Exit exit, PracticeState state) {
     for (var rollback : rollbacks) {
-      var inspection = new Inspection(cluster, baseline(), rollback.monitor, rollback.sources, state, List.of());
-      inspection.availability(false);
-      found.addAll(inspection.violations());
+      new Inspection(cluster, baseline(), rollback.monitor, rollback.sources, state, List.of(), violations)
+          .availability(false);
     }
-    var inspection = new Inspection(cluster, baseline(), monitor, sources, state, List.of());
+    var inspection = inspection(state);
     if (exit.finished()) {
       inspection.rolledBack();
       inspection.settings();
@@ -251,23 +243,23 @@ final class Trial implements AutoCloseable {
       inspection.add(Violation.Invariant.SAME_END, "upg offers a rollback, but it fails: " + exit.reason(),
           exit.failure().flatMap(Diagnostic::at).map(Label::span));
     }
-    found.addAll(inspection.violations());
-    return found;
+  }
+
+  private Inspection inspection(PracticeState state) {
+    return new Inspection(cluster, baseline(), monitor, sources, state, servers.dead(), violations);
   }
 
   /** Call it before the operator changes anything. */
   private void checkSummary(PracticeState state) {
-    var inspection = new Inspection(cluster, baseline(), monitor, sources, state, servers.dead());
-    summary.ifPresent(ended -> inspection.summary(command, ended, upg.entries(), injector.trace()));
+    summary.ifPresent(ended -> inspection(state).summary(command, ended, upg.entries(), injector.trace()));
     summary = Optional.empty();
-    violations.addAll(inspection.violations());
   }
 
   private void applyNextRemedy() throws IOException, InterruptedException {
     remedy = Remedy.values()[remedy.ordinal() + 1];
     if (remedy == Remedy.FIX_CAUSE) {
       servers.heal();
-      if (isModel && !servers.dead().isEmpty()) {
+      if (stage.isModel && !servers.dead().isEmpty()) {
         clock.sleepAtWork(GIVE_UP_AFTER);
       }
       upg.giveUp(servers.dead().stream().map(cluster.nodes()::get))
@@ -283,7 +275,7 @@ final class Trial implements AutoCloseable {
     }
     if (remedy == Remedy.REPAIR_DATA) {
       // A simulation's time passes only while something waits, and a preflight may not wait for a recovery that is under way.
-      for (int minute = 0; isModel && minute < RECOVERY_MINUTES && servers.dead().isEmpty()
+      for (int minute = 0; stage.isModel && minute < RECOVERY_MINUTES && servers.dead().isEmpty()
           && !cluster.state().healthy(); minute++) {
         clock.sleepAtWork(Duration.ofMinutes(1));
       }
@@ -297,7 +289,7 @@ final class Trial implements AutoCloseable {
     if (event instanceof RunEvent.WaitPolled poll) {
       int count = waits.merge(poll.id(), 1, Integer::sum);
       polls.merge(poll.condition(), count, Math::max);
-      boolean isPatient = remedy.compareTo(isModel ? Remedy.START_SERVERS : Remedy.REPAIR_DATA) >= 0;
+      boolean isPatient = remedy.compareTo(stage.isModel ? Remedy.START_SERVERS : Remedy.REPAIR_DATA) >= 0;
       if (disaster.isPresent() && !is(TRANSPARENT)
           && count > (baseline().polls().getOrDefault(poll.condition(), 0) + SPARE_POLLS)
               * (isPatient ? LAST_FACTOR : is(Set.of(Kind.SLOW)) ? SLOW_FACTOR : 1)) {
@@ -309,22 +301,21 @@ final class Trial implements AutoCloseable {
     }
   }
 
-  private List<Violation> inspect(ControlMachine.Exit exit, PracticeState state) throws IOException {
-    var inspection = new Inspection(cluster, baseline(), monitor, sources, state, servers.dead());
+  private void inspect(ControlMachine.Exit exit, PracticeState state) throws IOException {
+    var inspection = inspection(state);
     boolean exact = is(TRANSPARENT) && remedy.compareTo(Remedy.FIX_CAUSE) <= 0;
     // These can strike between a health check and the next change, where no playbook can notice them.
     if (!is(Set.of(Kind.DRIFT, Kind.REBOOT))) {
       inspection.availability(exact);
     }
-    limit.ifPresent(inspection::limit);
-    upg.leaks()
-        .forEach(file -> inspection.add(Violation.Invariant.SECRETS, file + " contained a secret", Optional.empty()));
+    playbook.bound().limit().ifPresent(inspection::limit);
+    upg.leaks().forEach(file -> inspection.add(Violation.Invariant.SECRETS, file + " contained a secret"));
     if (!exit.finished()) {
       inspection.add(Violation.Invariant.SAME_END,
           (disaster.isEmpty() ? "the playbook fails without any disaster: " : "the run can't be finished: ")
               + exit.reason(),
           exit.failure().flatMap(Diagnostic::at).map(Label::span));
-      return inspection.violations();
+      return;
     }
     boolean aborted = upg.entries().stream()
         .anyMatch(entry -> entry instanceof Entry.Began began && began.how().equals("abort"));
@@ -340,7 +331,7 @@ final class Trial implements AutoCloseable {
       inspection.changedOnce(!aborted);
     }
     // Real servers differ from one cluster to the next, for example in their leader.
-    if (exact && isModel && !hasFailed) {
+    if (exact && stage.isModel && !hasFailed) {
       inspection.requests(injector.trace().changes(), !aborted);
     }
     if (!aborted && (exact || is(Set.of(Kind.FAIL, Kind.HANG)))) {
@@ -352,7 +343,6 @@ final class Trial implements AutoCloseable {
     if (!is(TAMPERING)) {
       inspection.writes();
     }
-    return inspection.violations();
   }
 
   private boolean is(Set<Kind> kinds) {

@@ -42,7 +42,9 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
     var command = new Command(given.text(), Optional.empty(), given.directory(), given.environment(), given.stdin(),
         given.upload(),
         generous(given.timeout()), given.job(), given.repl(), given.restores());
-    var point = point(command);
+    var point = command.job().isPresent()
+        ? injector.trace().change(name(), command)
+        : injector.trace().request(Point.Type.PROBE, name());
     Call<CommandResult> call = link -> {
       var result = point.type() == Point.Type.PROBE ? link.probe(command, output) : link.execute(command, output);
       command.job().ifPresent(job -> injector.trace().finished(job, result));
@@ -71,18 +73,6 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
       }
       default -> throw drop(strike.get(), point, call);
     };
-  }
-
-  private Point point(Command command) {
-    if (command.job().isPresent()) {
-      return injector.trace().change(name(), command);
-    }
-
-    return injector.trace().request(Point.Type.PROBE, name());
-  }
-
-  private Point internal(String what) {
-    return injector.trace().internal(what + " on " + name());
   }
 
   private CommandResult strikeDuring(Command command, OutputListener output, Strike strike, Point point)
@@ -137,7 +127,7 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
 
   private <T> T sendInternal(String what, Call<T> call) throws HostFailure, InterruptedException {
     requireAlive();
-    var point = internal(what);
+    var point = injector.trace().internal(what + " on " + name());
     var strike = injector.strike(point);
     if (strike.isPresent()) {
       throw drop(strike.get(), point, call);

@@ -6,19 +6,9 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The run's clock. It can jump ahead of the cluster's, so that a timeout that is certain takes no time. */
-public final class SkippingClock implements Clock {
-  private final Clock cluster;
-  private final AtomicLong skippedMillis;
-  private final KillSwitch process;
-
+public record SkippingClock(Clock cluster, AtomicLong skippedMillis, KillSwitch process) implements Clock {
   public SkippingClock(Clock cluster) {
     this(cluster, new AtomicLong(), new KillSwitch());
-  }
-
-  private SkippingClock(Clock cluster, AtomicLong skippedMillis, KillSwitch process) {
-    this.cluster = cluster;
-    this.skippedMillis = skippedMillis;
-    this.process = process;
   }
 
   /** The same time for one process. Once that is killed it can't wait, not even in a {@code leave} block, which ignores a stop. */

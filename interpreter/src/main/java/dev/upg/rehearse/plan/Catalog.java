@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,9 +48,7 @@ public final class Catalog {
   /** Within a round and a kind, these are tried in order. */
   private enum Priority { TAKEDOWN, CHANGE, OTHER }
 
-  private record Target(Place place, Priority priority) {
-    static final Target EVERYWHERE = new Target(Place.ROOT, Priority.OTHER);
-  }
+  private record Target(Place place, Priority priority) {}
 
   private final Baseline baseline;
   private final ClusterControl cluster;
@@ -67,12 +67,11 @@ public final class Catalog {
     this.cluster = cluster;
     this.sources = sources;
     baseline.points().forEach(this::addStrikes);
-    baseline.points().stream().dropWhile(point -> point.type() != Point.Type.INTENT)
-        .filter(point -> point.type().isEntry() && !point.place().equals(Place.ROOT)).forEach(this::addDrifts);
+    var underWay = baseline.points().stream().dropWhile(point -> point.type() != Point.Type.INTENT).toList();
+    Predicate<Point> isPlaced = point -> point.type().isEntry() && !point.place().equals(Place.ROOT);
+    underWay.stream().filter(isPlaced).forEach(this::addDrifts);
     if (cluster.features().contains(Feature.LEADERS)) {
-      baseline.points().stream().dropWhile(point -> point.type() != Point.Type.INTENT)
-          .filter(
-              point -> point.type() == Point.Type.CHANGE || point.type().isEntry() && !point.place().equals(Place.ROOT))
+      underWay.stream().filter(isPlaced.or(point -> point.type() == Point.Type.CHANGE))
           .forEach(point -> add(Kind.LEADER, point, point.type().isEntry() ? Strike.KILL_AFTER : Strike.FAIL,
               ", and the leader moves before the resume", Optional.of(new Scenario.LeaderMoves())));
     }
@@ -200,12 +199,9 @@ public final class Catalog {
   private void add(Kind kind, Point point, Strike strike, String then, Optional<Scenario.ServerEvent> event) {
     var digest = UUID.nameUUIDFromBytes((point.name() + strike + then).getBytes(StandardCharsets.UTF_8)).toString()
         .substring(0, 8);
+    boolean takesDown = baseline.takedowns().stream().anyMatch(takedown -> takedown.by().key().equals(point.place()));
     var priority = switch (point.type()) {
-      case INTENT, RESULT,
-          CHANGE ->
-        baseline.takedowns().stream().anyMatch(takedown -> takedown.by().key().equals(point.place()))
-            ? Priority.TAKEDOWN
-            : Priority.CHANGE;
+      case INTENT, RESULT, CHANGE -> takesDown ? Priority.TAKEDOWN : Priority.CHANGE;
       default -> Priority.OTHER;
     };
     int line = sources.statements(point.place()).stream().findFirst().map(Span::line).orElse(0);
@@ -218,16 +214,16 @@ public final class Catalog {
     var place = takedown.by().key();
     cluster.nodes().forEach((server, node) -> {
       if (node.equals(takedown.node()) && baseline.restarted().contains(server)) {
-        for (var fault : cluster.faults(server)) {
-          add(switch (fault) {
+        for (var name : cluster.faults(server)) {
+          var fault = new Scenario.Fault(name, server);
+          add(switch (name) {
             case ClusterControl.NEVER_STARTS -> disaster(Kind.NEVER_STARTS, server, server + " doesn't start", place);
             case ClusterControl.SLOW -> disaster(Kind.SLOW, server, server + " is slow to recover", place);
-            default -> disaster(Kind.FAULT, fault + ":" + server, server + " has the fault `" + fault + "`", place);
-          }, place, new Scenario.Fault(fault, server));
-          if (hasRollback && fault.equals(ClusterControl.NEVER_STARTS)) {
+            default -> disaster(Kind.FAULT, name + ":" + server, server + " has the fault `" + name + "`", place);
+          }, place, fault);
+          if (hasRollback && name.equals(ClusterControl.NEVER_STARTS)) {
             add(disaster(Kind.ROLLBACK, "never-starts:" + server,
-                server + " doesn't start, then the run is rolled back", place), place,
-                new Scenario.Fault(fault, server));
+                server + " doesn't start, then the run is rolled back", place), place, fault);
           }
         }
       } else if (!node.equals(takedown.node()) && !takedown.others().contains(node) && peers.test(node, takedown.node())
@@ -249,29 +245,30 @@ public final class Catalog {
   private void addRepeated(Kind kind, String what, List<Strike> strikes) {
     for (var strike : strikes) {
       var when = strike.name().substring(strike.name().indexOf('_') + 1).toLowerCase(Locale.ROOT);
-      shares(strike).forEach((share, points) -> scenarios.put(new Scenario(disaster(kind, when + "-" + share,
-          what + " " + when + " one in " + STRIDE
-              + (points.getFirst().type().isEntry() ? " journal entries" : " commands"),
-          Place.ROOT),
-          () -> onceAt(points, strike), Optional.empty()), Target.EVERYWHERE));
+      shares(strike).forEach((share, points) -> {
+        var things = points.getFirst().type().isEntry() ? " journal entries" : " commands";
+        addEverywhere(kind, when + "-" + share, what + " " + when + " one in " + STRIDE + things,
+            () -> onceAt(points, strike));
+      });
     }
-    IntStream.rangeClosed(1, RANDOM_RUNS).forEach(number -> scenarios.put(new Scenario(
-        disaster(kind, "random-" + number, what + " at random points, also during recovery", Place.ROOT),
-        () -> atRandom(number, strikes), Optional.empty()), Target.EVERYWHERE));
+    IntStream.rangeClosed(1, RANDOM_RUNS).forEach(number -> addEverywhere(kind, "random-" + number,
+        what + " at random points, also during recovery", () -> atRandom(number, strikes)));
+  }
+
+  private void addEverywhere(Kind kind, String name, String description, Supplier<Scenario.Schedule> schedule) {
+    scenarios.put(new Scenario(disaster(kind, name, description, Place.ROOT), schedule, Optional.empty()),
+        new Target(Place.ROOT, Priority.OTHER));
   }
 
   /** Recovery from one disaster must survive another. */
   private void addKillsWithDrops() {
     var changes = baseline.points().stream().filter(point -> point.type() == Point.Type.CHANGE).toList();
-    shares(Strike.KILL_AFTER).forEach((share,
-        entries) -> scenarios.put(new Scenario(disaster(Kind.KILLS, "with-drops:" + share,
-            "upg is killed at one in " + STRIDE + " journal entries, and the connection drops at every change",
-            Place.ROOT),
-            () -> {
-              var kills = onceAt(entries, share % 2 == 0 ? Strike.KILL_BEFORE : Strike.KILL_AFTER);
-              var drops = onceAt(changes, share <= STRIDE / 2 ? Strike.DROP_BEFORE : Strike.DROP_AFTER);
-              return point -> kills.at(point).or(() -> drops.at(point));
-            }, Optional.empty()), Target.EVERYWHERE));
+    shares(Strike.KILL_AFTER).forEach((share, entries) -> addEverywhere(Kind.KILLS, "with-drops:" + share,
+        "upg is killed at one in " + STRIDE + " journal entries, and the connection drops at every change", () -> {
+          var kills = onceAt(entries, share % 2 == 0 ? Strike.KILL_BEFORE : Strike.KILL_AFTER);
+          var drops = onceAt(changes, share <= STRIDE / 2 ? Strike.DROP_BEFORE : Strike.DROP_AFTER);
+          return point -> kills.at(point).or(() -> drops.at(point));
+        }));
   }
 
   /** Deals out the points that can have this strike to runs numbered from 1. */

@@ -4,6 +4,7 @@ import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.library.Library;
+import dev.upg.language.meaning.Bodies;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
@@ -11,7 +12,6 @@ import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
-import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
@@ -121,12 +121,10 @@ public record SourceMap(CheckedProgram program) {
 
   private static List<Statement> block(Node node, Step part) {
     return switch (node) {
-      case SourceUnit.Playbook playbook -> playbook.statements();
-      case Declaration.Function function -> function.body().map(Block::statements).orElse(List.of());
       case Declaration.Scope scope when part == Step.Part.ENTER -> scope.enter().statements();
       case Declaration.Scope scope -> part == Step.Part.LEAVE ? scope.leave().statements() : scope.before();
       case Statement statement -> block(statement, part).map(Block::statements).orElse(List.of());
-      default -> List.of();
+      default -> Bodies.statements(node);
     };
   }
 

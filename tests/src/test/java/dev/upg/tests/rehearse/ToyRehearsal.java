@@ -58,7 +58,8 @@ final class ToyRehearsal {
     var program = compilation.program().orElseThrow(() -> new AssertionError(compilation.diagnostics()));
     var database = PracticeClusters.in(practice,
         new PracticeFolders.Context(directory, name -> Optional.ofNullable(System.getenv(name)), line -> {}));
-    return new RehearsalRequest(new RehearsalRequest.Playbook(program, file, Map.of(), limit), List.of(), database,
+    var playbook = new RehearsalRequest.Playbook(program, file, Map.of(), limit, Map.of(), Optional.empty());
+    return new RehearsalRequest(playbook, List.of(), database,
         PracticeShape.USUAL, List.of(),
         new RehearsalRequest.Selection(seed, 0, List.of(only), OptionalInt.of(points), Optional.empty()), 1, directory,
         Optional.empty());
