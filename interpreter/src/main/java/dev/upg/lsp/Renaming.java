@@ -18,15 +18,7 @@ import org.eclipse.lsp4j.TextEdit;
 import org.eclipse.lsp4j.WorkspaceEdit;
 
 /** Renames a symbol in all files, or refuses if that could miss a use or break a file. */
-final class Renaming {
-  private final Workspace workspace;
-  private final Navigation navigation;
-
-  Renaming(Workspace workspace) {
-    this.workspace = workspace;
-    this.navigation = new Navigation(workspace);
-  }
-
+record Renaming(Workspace workspace) {
   static boolean isName(String text) {
     var tokens = Lexeme.of(new SourceFile("", text), text.length());
     return tokens.size() == 1 && tokens.getFirst().isIdentifier() && tokens.getFirst().text().equals(text);
@@ -55,6 +47,7 @@ final class Renaming {
           "`" + name + "` is not a valid name. Use letters, digits and `_`, and no reserved word.");
     }
     var home = workspace.path(symbol.declared().orElseThrow().file());
+    var navigation = new Navigation(workspace);
     var changes = new LinkedHashMap<String, List<TextEdit>>();
     var texts = new LinkedHashMap<Path, String>();
     for (var file : navigation.candidates(document, symbol)) {
@@ -83,7 +76,7 @@ final class Renaming {
       return Optional.empty();
     }
     Predicate<CheckedModule> declares = module -> Symbol.declared(module, symbol.name())
-        .filter(one -> navigation.isSame(one, symbol)).isPresent();
+        .filter(one -> new Navigation(workspace).isSame(one, symbol)).isPresent();
     Predicate<String> isBoundByName = word -> implemented.get().unit().members().stream()
         .anyMatch(member -> member.name().text().equals(word))
         && use.bindings().orElseThrow().stream().noneMatch(binding -> binding.member().text().equals(word));
