@@ -33,7 +33,6 @@ final class Allowances {
   private final List<Finding> mistakes = new ArrayList<>();
 
   private record Allowance(Directive directive, List<Code> rules, LocalDate until, int from, int to, List<Code> used) {
-
     boolean isFor(Diagnostic diagnostic) {
       return rules.contains(diagnostic.code()) && diagnostic.at().filter(label -> covers(label.span())).isPresent();
     }
@@ -43,23 +42,17 @@ final class Allowances {
     }
   }
 
-  private Allowances(LocalDate today) {
-    this.today = today;
-  }
-
   /** @param known the rules there are */
-  static Allowances of(SourceFile file, SourceUnit unit, Set<Code> known, LocalDate today) {
-    var allowances = new Allowances(today);
+  Allowances(SourceFile file, SourceUnit unit, Set<Code> known, LocalDate today) {
+    this.today = today;
     for (var directive : Directive.of(file)) {
-      switch (directive.word()) {
-        case "allow" -> allowances.read(directive, unit, known);
-        case "window" -> {
-        }
-        default -> allowances.mistake(directive, "Unknown directive `# upg: " + directive.word() + "`",
-            "expected `allow` or `window`", "Write `# upg: allow RULE because REASON`.");
+      if (directive.word().equals("allow")) {
+        read(directive, unit, known);
+      } else if (!directive.word().equals("window")) {
+        mistake(directive, "Unknown directive `# upg: " + directive.word() + "`", "expected `allow` or `window`",
+            "Write `# upg: allow RULE because REASON`.");
       }
     }
-    return allowances;
   }
 
   /** A quick test of whether a file may allow the rule somewhere. */

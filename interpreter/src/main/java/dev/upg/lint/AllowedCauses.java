@@ -42,6 +42,10 @@ final class AllowedCauses {
     this.today = today;
   }
 
+  Functions functions() {
+    return functions;
+  }
+
   /** What a function does that this rule may report in its callers. */
   private List<? extends Hazard> hazards(Code rule, CheckedFunction function) {
     return switch (rule) {
@@ -111,8 +115,8 @@ final class AllowedCauses {
     return span -> allowances.allows(rule, span);
   }
 
-  private Allowances allowances(SourceFile file, CheckedModule module) {
-    return byFile.computeIfAbsent(file, any -> Allowances.of(file, module.unit(), rules, today));
+  Allowances allowances(SourceFile file, CheckedModule module) {
+    return byFile.computeIfAbsent(file, any -> new Allowances(file, module.unit(), rules, today));
   }
 
   /** Most modules never allow a given rule, and then their bodies need not be analyzed. */

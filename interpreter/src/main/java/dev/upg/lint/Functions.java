@@ -103,11 +103,9 @@ public final class Functions implements FunctionFacts {
     var statements = Bodies.statements(body);
     var module = function.module();
 
-    var paths = new HealthPaths(this, module, any -> true);
-    var clean = new Paths<>(paths).follow(statements, Health.WHOLE).completed().reduce(paths::join);
     var marker = new Expression.NoneLiteral(body.span());
-    var dirtyPaths = new HealthPaths(this, module, any -> true);
-    var dirty = new Paths<>(dirtyPaths).follow(statements, new Health(null, null, marker, null)).completed()
+    var paths = new HealthPaths(this, module, any -> true);
+    var dirty = new Paths<>(paths).follow(statements, new Health(null, null, marker, null)).completed()
         .reduce(paths::join);
 
     var looking = new Looking(this, module);
@@ -119,8 +117,8 @@ public final class Functions implements FunctionFacts {
 
     var marked = function.marks();
     boolean within = marked.has(Mark.Kind.DISRUPTS) || new Hazard.TakesDown().inBody(function, this, any -> true);
-    boolean disrupts = marked.has(Mark.Kind.DISRUPTS) || clean.map(known -> known.down() != null).orElse(false);
-    return new Summary(disrupts, within, gate(marked, dirty), firstGate(dirtyPaths, dirty, within),
+    boolean disrupts = marked.has(Mark.Kind.DISRUPTS) || new Hazard.LeavesDown().inBody(function, this, any -> true);
+    return new Summary(disrupts, within, gate(marked, dirty), firstGate(paths, dirty, within),
         !statements.isEmpty() && looked.completed().allMatch(end -> end),
         marked.has(Mark.Kind.DISRUPTS) && statements.isEmpty() || !looking.unlooked().isEmpty(),
         body instanceof Declaration.Scope ? Set.of() : open, undoing.closed());

@@ -18,7 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,7 +38,7 @@ public final class LibraryFacts {
 
   private final Map<String, OfModule> modules;
 
-  /** @param functions the line of each */
+  /** @param functions the words after the name of each */
   private record OfModule(String sum, Map<String, String> functions) {
     static final OfModule NOTHING = new OfModule("", Map.of());
   }
@@ -57,25 +56,18 @@ public final class LibraryFacts {
         current = new OfModule(words[2], new HashMap<>());
         modules.put(words[1], current);
       } else {
-        current.functions.put(line.substring(0, line.indexOf(' ')), line);
+        var entry = line.split(" ", 2);
+        current.functions.put(entry[0], entry[1]);
       }
     }
     return new LibraryFacts(modules);
   }
 
-  private static Summary summary(String line) {
-    var is = new TreeSet<String>();
-    var values = new HashMap<String, String>();
-    for (var word : line.split(" ")) {
-      int equals = word.indexOf('=');
-      if (equals < 0) {
-        is.add(word);
-      } else {
-        values.put(word.substring(0, equals), word.substring(equals + 1));
-      }
-    }
-    return new Summary(is.contains("disrupts"), is.contains("disrupts-within"), gate(values.get("gate")),
-        gate(values.get("first-gate")), is.contains("looks"), is.contains("disrupts-unlooked"),
+  private static Summary summary(String words) {
+    var values = Stream.of(words.split(" ")).map(word -> word.split("=", 2))
+        .collect(Collectors.toMap(pair -> pair[0], pair -> pair.length > 1 ? pair[1] : ""));
+    return new Summary(values.containsKey("disrupts"), values.containsKey("disrupts-within"), gate(values.get("gate")),
+        gate(values.get("first-gate")), values.containsKey("looks"), values.containsKey("disrupts-unlooked"),
         names(values.get("opens")), names(values.get("closes")));
   }
 

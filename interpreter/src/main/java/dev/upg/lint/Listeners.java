@@ -23,7 +23,7 @@ public final class Listeners {
   Listeners(List<Rule> rules) {
     for (var rule : rules) {
       asking = rule;
-      rule.listen(this);
+      rule.listen().accept(this);
     }
   }
 

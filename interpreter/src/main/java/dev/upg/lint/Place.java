@@ -5,6 +5,7 @@ import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Label;
 import dev.upg.language.meaning.Bodies;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
@@ -25,52 +26,44 @@ import java.util.stream.Stream;
 
 /** Where the walk is, and where findings go. Valid while a listener runs. */
 public final class Place {
-  private final CheckedModule module;
-  private final Optional<CheckedProgram> program;
-  private final Functions functions;
+  private final Subject subject;
   private final AllowedCauses causes;
-  private final Fleet fleet;
   private final List<Report> reports = new ArrayList<>();
   private final List<Node> around = new ArrayList<>();
 
   private Rule rule;
   private Trace trace;
 
-  Place(CheckedModule module, Optional<CheckedProgram> program, Functions functions, AllowedCauses causes,
-      Fleet fleet) {
-    this.module = module;
-    this.program = program;
-    this.functions = functions;
+  Place(Subject subject, AllowedCauses causes) {
+    this.subject = subject;
     this.causes = causes;
-    this.fleet = fleet;
-
   }
 
   public CheckedModule module() {
-    return module;
+    return subject.module();
   }
 
   /** Empty in a module. */
   public Optional<CheckedProgram> program() {
-    return program;
+    return subject.program();
   }
 
   public Functions functions() {
-    return functions;
+    return causes.functions();
   }
 
   public Commands commands() {
-    return functions.commands();
+    return functions().commands();
   }
 
   public Term term(Node node) {
-    return Term.of(node, module);
+    return Term.of(node, module());
   }
 
   /** What the playbook does, in order. Empty in a module. */
   public Trace trace() {
     if (trace == null) {
-      trace = trace(term(module.unit()));
+      trace = trace(term(module().unit()));
     }
     return trace;
   }
@@ -80,7 +73,7 @@ public final class Place {
   }
 
   public Fleet fleet() {
-    return fleet;
+    return subject.fleet();
   }
 
   /** The declaration that the walk is in; empty among the statements of a playbook. */
@@ -90,7 +83,7 @@ public final class Place {
 
   /** The declaration or, among the statements of a playbook, the playbook. */
   public Node body() {
-    return declaration().map(Node.class::cast).orElse(module.unit());
+    return declaration().map(Node.class::cast).orElse(module().unit());
   }
 
   /** What the node stands in, the innermost last. */
@@ -114,18 +107,13 @@ public final class Place {
 
   /** The statements after the one that this is part of, in the innermost block. */
   public Stream<Statement> following(Node node) {
-    return Bodies.statements(innermost(Block.class).map(Node.class::cast).orElse(module.unit())).stream()
+    return Bodies.statements(innermost(Block.class).map(Node.class::cast).orElse(module().unit())).stream()
         .filter(later -> later.span().start() >= node.span().end());
-  }
-
-  /** What a call calls; empty for a lambda's. */
-  public Optional<CheckedFunction> called(Expression.Call call) {
-    return module.resolution(call).function();
   }
 
   /** The calls and commands that count for a rule: all but the calls of functions that allow it at the hazard's cause. */
   public Predicate<Expression> counts(Code code, Hazard hazard) {
-    return change -> !causes.allows(code, hazard, change, module);
+    return change -> !causes.allows(code, hazard, change, module());
   }
 
   public Predicate<Expression> counts(Hazard hazard) {
@@ -136,23 +124,20 @@ public final class Place {
     return causes.allowsInScope(rule.code(), scope);
   }
 
-  /** Reports a finding of the rule that is listening. */
+  /** Reports a finding of the rule that is listening, with its severity. */
   public Report report(String title, Span at, String label) {
-    return report(rule.finding(title, at, label));
+    reports.add(new Report(new Finding(
+        new Diagnostic(rule.severity(), rule.code(), title, Optional.of(new Label(at, label)), List.of(), List.of()))));
+    return reports.getLast();
   }
 
   public Report report(String title, Span at, String label, String help) {
     return report(title, at, label).help(help);
   }
 
-  public Report report(Diagnostic diagnostic) {
-    reports.add(new Report(new Finding(diagnostic)));
-    return reports.getLast();
-  }
-
   /** Goes through the file once, and shows each node to the rules that asked for it. */
   Stream<Finding> walk(Listeners listeners) {
-    visit(module.unit(), listeners);
+    visit(module().unit(), listeners);
     return reports.stream().map(Report::finding);
   }
 

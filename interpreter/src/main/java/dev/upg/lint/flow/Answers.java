@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Whether a check can tell a server's good answer from a bad one. */
-final class Answers {
+record Answers(Commands commands) {
   private static final Map<String, String> OPPOSITES = new TreeMap<>(
       Map.of("healthy", "unhealthy", "HEALTH", "HEALTH_ERR", "HEALTHY", "UNHEALTHY",
           "active", "inactive", "Ready", "NotReady", "ready", "not ready", "running", "not running", "connected",
@@ -42,12 +42,6 @@ final class Answers {
   private static final Pattern COUNTS = Pattern.compile("(?s).*\\| *(wc -l|grep -\\w*c)[^|]*(\\|\\| true)?\\s*");
   private static final Map<String, String> NEGATED = Map.of("==", "!=", "!=", "==", "<", ">=", ">=", "<", ">", "<=",
       "<=", ">", "in", "not in", "not in", "in", "matches", "not matches");
-
-  private final Commands commands;
-
-  Answers(Commands commands) {
-    this.commands = commands;
-  }
 
   /** {@code wanted} is the value with which the check passes. */
   Optional<Flaw> flaw(Term check, boolean wanted) {
@@ -219,7 +213,7 @@ final class Answers {
   /** Whether a request prints a line for each server, has at most this many commands, and picks none of the servers. */
   private boolean listsAll(List<Term> requests, int most) {
     return requests.stream().map(commands::of)
-        .anyMatch(all -> all.stream().anyMatch(one -> is(Trait.LISTS, one)) && all.size() <= most
+        .anyMatch(all -> all.stream().anyMatch(one -> commands.is(Trait.LISTS, one)) && all.size() <= most
             && all.stream().noneMatch(
                 one -> one.text().replaceAll("(-h |--host[ =]|://)<[\\w.]*>|<[\\w.]*(port|config|home|user)>", "")
                     .matches(most > 1 ? "grep -\\w*c.*|(?!grep)(?s).*[<$].*" : "(?s).*[<$].*")));
@@ -266,13 +260,16 @@ final class Answers {
   private Optional<Flaw> request(Term request, boolean readsOutput) {
     var all = commands.of(request);
     var programs = all.stream()
-        .filter(one -> is(Trait.SHALLOW, one) || !(TESTS.contains(one.program()) || FILTERS.contains(one.program())))
-        .filter(one -> !Commands.isChange(request) || !(is(Trait.DISRUPTS, one) && !is(Trait.CHECKS, one))).toList();
+        .filter(one -> commands.is(Trait.SHALLOW, one)
+            || !(TESTS.contains(one.program()) || FILTERS.contains(one.program())))
+        .filter(one -> !Commands.isChange(request)
+            || !(commands.is(Trait.DISRUPTS, one) && !commands.is(Trait.CHECKS, one)))
+        .toList();
     if (!readsOutput && all.size() > 1 && request.node() instanceof Expression.RemoteCommand command
         && ENDS_WELL.matcher(request.at(command.command()).text()).matches()) {
       return Flaw.of(request, "always exits with 0", "End the script with the check itself, and use `accept`.", true);
     }
-    if (all.stream().anyMatch(one -> is(Trait.ONE_SERVER, one))
+    if (all.stream().anyMatch(one -> commands.is(Trait.ONE_SERVER, one))
         && programs.stream().allMatch(one -> FIXED_HOST.matcher(one.text()).matches())) {
       return Flaw.of(request, "asks the same address for every node", "Ask `localhost`, or the `host` of the node.",
           false);
@@ -298,16 +295,16 @@ final class Answers {
       return Flaw.of(request, "a line from before the change matches", WANTED_STATE, false);
     }
     if (!readsOutput && all.stream().noneMatch(one -> TESTS.contains(one.program()))
-        && programs.stream().allMatch(one -> is(Trait.EXITS_ZERO, one))) {
+        && programs.stream().allMatch(one -> commands.is(Trait.EXITS_ZERO, one))) {
       boolean lacksFail = first.program().equals("curl") && !first.text().matches("(?s).* (-[a-zA-Z]*f|--fail).*");
       return Flaw.of(request, "`" + first.program() + "` exits with 0 even if the answer is bad",
           lacksFail ? "Add `-f`, so that an HTTP error fails, or check the output." : WANTED_STATE,
-          lacksFail && is(Trait.CHECKS, first));
+          lacksFail && commands.is(Trait.CHECKS, first));
     }
     // A replica answers a ping long before it has caught up.
     boolean replicates = Vocabulary.REPLICATION.names(request.module().unit().span().text())
         || Vocabulary.FOLLOWER.names(request.module().unit().span().text());
-    if (programs.stream().allMatch(one -> !is(Trait.STATELESS, one) && (is(Trait.SHALLOW, one)
+    if (programs.stream().allMatch(one -> !commands.is(Trait.STATELESS, one) && (commands.is(Trait.SHALLOW, one)
         || (replicates && PING.matcher(one.text()).matches())))) {
       return starting(request);
     }
@@ -319,9 +316,5 @@ final class Answers {
   private static Optional<Flaw> starting(Term request) {
     return Flaw.of(request, "can pass while the server is still starting",
         "Also ask the server whether it is ready and has caught up.", false);
-  }
-
-  private boolean is(Trait trait, Invocation command) {
-    return commands.table().is(trait, command);
   }
 }

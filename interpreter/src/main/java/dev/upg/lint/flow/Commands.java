@@ -84,6 +84,16 @@ public final class Commands {
         : List.of();
   }
 
+  public boolean is(Trait trait, Invocation program) {
+    return table.is(trait, program);
+  }
+
+  /** Whether a program starts or restarts a server, or may do so as far as lint knows. */
+  public boolean mayStart(Invocation program) {
+    return is(Trait.STARTS, program) || (is(Trait.DISRUPTS, program) && !is(Trait.STOPS, program))
+        || isUnknown(program);
+  }
+
   public boolean has(Trait trait, Term term) {
     return of(term).stream().anyMatch(command -> table.is(trait, command));
   }

@@ -18,27 +18,20 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Takes a condition apart, down to the single checks that {@link Coverage} and {@link Answers} judge. */
-final class Conditions {
+/**
+ * Takes a condition apart, down to the single checks that {@link Coverage} and {@link Answers} judge.
+ *
+ * @param isStale whether a value was read before the change
+ */
+record Conditions(Coverage coverage, Answers answers, Predicate<Statement.Let> isStale) {
   /** What is nested deeper is taken to be sound. */
   private static final int DEEPEST = 12;
-
-  private final Coverage coverage;
-  private final Answers answers;
-  private final Predicate<Statement.Let> isStale;
 
   /** A condition, and the value with which it passes. */
   private record Check(Term term, boolean wanted) {
     List<Span> requests() {
       return term.parts().stream().filter(Conditions::isRequest).map(request -> request.node().span()).toList();
     }
-  }
-
-  /** {@code isStale} says whether a value was read before the change. */
-  Conditions(Coverage coverage, Answers answers, Predicate<Statement.Let> isStale) {
-    this.coverage = coverage;
-    this.answers = answers;
-    this.isStale = isStale;
   }
 
   /** Whether this asks a node: a command, or a call of a probe that stays closed. */

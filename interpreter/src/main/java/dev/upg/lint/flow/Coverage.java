@@ -19,24 +19,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Whether a check asks about the node that a loop has changed. */
-final class Coverage {
+/**
+ * Whether a check asks about the node that a loop has changed.
+ *
+ * @param group of the loop's nodes
+ * @param previous whether the changed node is that of the round before, not the loop's current item
+ */
+record Coverage(Commands commands, CheckedModule module, Foreach loop, Optional<Declaration.Group> group,
+    boolean previous) {
   private static final String LEAVES_OUT = "leaves out the node that was changed";
-
-  private final FunctionFacts functions;
-  private final CheckedModule module;
-  private final Foreach loop;
-  private final Optional<Declaration.Group> group;
-  private final boolean previous;
-
-  /** {@code previous} says whether the changed node is that of the round before, not the loop's current item. */
-  Coverage(FunctionFacts functions, Foreach loop, CheckedModule module, boolean previous) {
-    this.functions = functions;
-    this.module = module;
-    this.loop = loop;
-    this.group = Nodes.of(loop, Term.of(loop, module)).map(Nodes::group);
-    this.previous = previous;
-  }
 
   /** {@code wanted} is the value with which the check passes. */
   Optional<Flaw> flaw(Term check, boolean wanted) {
@@ -86,7 +77,7 @@ final class Coverage {
   /** What the marks of its probes say against a check. One sound probe is enough, unless a function around it excuses the node. */
   Optional<Flaw> byMarks(Term check) {
     if (check.node() instanceof Expression.Binary test && check.at(test.left()).calledName().endsWith("version")
-        && group.filter(functions.commands()::isStateless).isEmpty() && check.at(test.left()).callee().isPresent()) {
+        && group.filter(commands::isStateless).isEmpty() && check.at(test.left()).callee().isPresent()) {
       return Flaw.of(check, "can pass before the server has caught up", "Also check the server's health.", false);
     }
     var parts = check.parts(part -> !isClosed(part) && Nodes.around(part).isEmpty()
@@ -122,7 +113,7 @@ final class Coverage {
 
   private Optional<Flaw> probe(Term call) {
     var function = call.called()
-        .filter(called -> called.module().isLibrary() && functions.commands().of(call).isEmpty());
+        .filter(called -> called.module().isLibrary() && commands.of(call).isEmpty());
     if (function.isEmpty()) {
       return Optional.empty();
     }
@@ -140,7 +131,7 @@ final class Coverage {
         .map(names -> names.stream().flatMap(name -> Nodes.argument(call, name).stream()).toList())
         .orElse(given).stream().flatMap(list -> Nodes.groups(list.parts()).stream()).toList();
     boolean elsewhere = covered.isEmpty()
-        ? marks.covered().filter(List::isEmpty).isPresent() && new Trace(functions.commands(), Term.of(loop, module))
+        ? marks.covered().filter(List::isEmpty).isPresent() && new Trace(commands, Term.of(loop, module))
             .events().stream().anyMatch(event -> event.is(Mark.Step.START))
         : !covered.contains(group.orElse(null)) && group.isPresent();
     return leavesOut(call).or(() -> hasBetter && elsewhere && !call.isAbout(loop)
@@ -179,7 +170,6 @@ final class Coverage {
 
   private Optional<Flaw> unlessClusterWide(Term check, String reason, boolean certain) {
     var parts = ownParts(check);
-    var commands = functions.commands();
     var seen = parts.stream().flatMap(part -> commands.of(part).stream()).toList();
     // The rest of the probe may pick one server's field from an answer about the cluster, or the other way round.
     var words = parts.stream()
@@ -187,7 +177,7 @@ final class Coverage {
     boolean wide = isMarked(parts, Marks::isClusterGate)
         || (!isMarked(parts, Marks::isNodeGate)
             && (seen.isEmpty() ? Stream.of(List.of("")) : seen.stream().map(Invocation::words))
-                .anyMatch(start -> commands.table().is(Trait.CLUSTER_WIDE,
+                .anyMatch(start -> commands.is(Trait.CLUSTER_WIDE,
                     new Invocation(Stream.concat(start.stream(), words.stream()).toList()))));
     return wide
         ? Optional.empty()
@@ -199,8 +189,7 @@ final class Coverage {
   private boolean seesOneServer(Term check) {
     var parts = ownParts(check);
     return isMarked(parts, Marks::isNodeGate) || parts.stream()
-        .anyMatch(part -> functions.commands().has(Trait.ONE_SERVER, part)
-            || functions.commands().has(Trait.SHALLOW, part)
+        .anyMatch(part -> commands.has(Trait.ONE_SERVER, part) || commands.has(Trait.SHALLOW, part)
             || (Vocabulary.UP.names(part.calledName()) && isAskedOfEachNode(part)));
   }
 

@@ -227,7 +227,6 @@ public final class HealthPaths implements Paths.Meaning<Health> {
   }
 
   private Health script(Term script, List<Invocation> programs, Expression site, Health before) {
-    var table = commands.table();
     boolean changes = Commands.isChange(script);
     boolean canFail = isUsers() && script.node() instanceof Expression.RemoteCommand command
         && command.accept().isEmpty();
@@ -235,7 +234,7 @@ public final class HealthPaths implements Paths.Meaning<Health> {
     for (var program : programs) {
       var stop = starts.get(program.text());
       if (changes
-          && (table.is(Trait.DISRUPTS, program)
+          && (commands.is(Trait.DISRUPTS, program)
               || (isUsers() && !restoring && rounds.filter(loop -> loop.suspects(program)).isPresent()))
           && counts(script, site)) {
         now = disrupted(site, now);
@@ -245,9 +244,9 @@ public final class HealthPaths implements Paths.Meaning<Health> {
       }
       onFailure = onFailure.join(now);
       // A probe whose result isn't used is there for its exit status, unless it only prints.
-      if (canFail && (table.is(Trait.CHECKS, program) || program.isPolled()
-          || (!changes && !table.is(Trait.PRINTS, program)))) {
-        now = passed(table.is(Trait.CLUSTER_WIDE, program) ? Gate.CLUSTER : Gate.NODE, script, true, now);
+      if (canFail && (commands.is(Trait.CHECKS, program) || program.isPolled()
+          || (!changes && !commands.is(Trait.PRINTS, program)))) {
+        now = passed(commands.is(Trait.CLUSTER_WIDE, program) ? Gate.CLUSTER : Gate.NODE, script, true, now);
       }
     }
     return now;

@@ -17,11 +17,9 @@ import java.util.stream.Stream;
  * <p>By default, a statement that fails has had its effect: what it was about to do may have happened. A loop is taken to run at least once,
  * since a rule about nodes that aren't there would be of no use.
  */
-public final class Paths<S> {
+public record Paths<S>(Meaning<S> meaning) {
   /** More rounds than a loop needs until nothing new comes of it. */
   private static final int MOST_ROUNDS = 8;
-
-  private final Meaning<S> meaning;
 
   /** What a step on a path does to what is known. */
   public interface Meaning<S> {
@@ -55,10 +53,6 @@ public final class Paths<S> {
     public Stream<S> completed() {
       return Stream.concat(normal.stream(), returned.stream());
     }
-  }
-
-  public Paths(Meaning<S> meaning) {
-    this.meaning = meaning;
   }
 
   public Ends<S> follow(List<Statement> statements, S start) {

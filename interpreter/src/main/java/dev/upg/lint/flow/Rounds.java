@@ -104,9 +104,9 @@ public final class Rounds {
     if (module.isLibrary()) {
       return true;
     }
-    var flaw = new Conditions(new Coverage(functions, loop, module, previous), new Answers(functions.commands()),
-        let -> stale.contains(let.span()))
-        .flaw(check, wanted)
+    var group = Nodes.of(loop, Term.of(loop, module)).map(Nodes::group);
+    var flaw = new Conditions(new Coverage(functions.commands(), module, loop, group, previous),
+        new Answers(functions.commands()), let -> stale.contains(let.span())).flaw(check, wanted)
         .filter(found -> found.doubt() == Doubt.CHECKS ? doubt == Doubt.CHECKS : found.doubt().compareTo(doubt) <= 0);
     // In the second round, a check that follows a change is meant for that one.
     flaw.filter(any -> !previous || !changed)

@@ -228,15 +228,13 @@ public final class Trace {
     if (event.step().isPresent() || !Commands.isChange(term)) {
       return event.is(step);
     }
-    var table = commands.table();
     var programs = commands.of(term);
     return switch (step) {
       case STOP -> commands.leavesDown(term) || programs.stream().anyMatch(commands::isUnknown);
       case START -> programs.isEmpty()
           ? (term.marks().has(Mark.Kind.DISRUPTS) && term.callee().isEmpty())
               || term.reaches(function -> function.marks().has(Mark.Kind.STARTS))
-          : programs.stream().anyMatch(one -> commands.isUnknown(one) || table.is(Trait.STARTS, one)
-              || (table.is(Trait.DISRUPTS, one) && !table.is(Trait.STOPS, one)));
+          : programs.stream().anyMatch(commands::mayStart);
       case DRAIN -> commands.drains(term);
       case HAND_OVER ->
         Vocabulary.HAND_OVER.names(term.calledName() + programs.stream().map(Invocation::text).toList());

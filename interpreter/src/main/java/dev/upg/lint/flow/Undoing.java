@@ -47,14 +47,14 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
       var programs = commands.of(change);
       for (var program : programs) {
         var undone = earlier.stream().filter(
-            set -> (inForce.contains(set) || !commands.table().is(Trait.HARMLESS, set)) && Shapes.undoes(program, set))
+            set -> (inForce.contains(set) || !commands.is(Trait.HARMLESS, set)) && Shapes.undoes(program, set))
             .toList();
         undone.forEach(set -> undoByShape.putIfAbsent(set, program));
-        if (commands.table().is(Trait.DISRUPTS, program) || (undone.isEmpty() && commands.isUnknown(program))) {
+        if (commands.is(Trait.DISRUPTS, program) || (undone.isEmpty() && commands.isUnknown(program))) {
           inForce.addAll(earlier);
         }
         if (undone.isEmpty()
-            && (!commands.table().is(Trait.DISRUPTS, program) || program.words().getLast().startsWith("disable"))) {
+            && (!commands.is(Trait.DISRUPTS, program) || program.words().getLast().startsWith("disable"))) {
           earlier.add(program);
         }
       }

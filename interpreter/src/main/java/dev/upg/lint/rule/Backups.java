@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 /** Changes that leave no way back. */
 final class Backups {
+  private static final String OVERWRITTEN = "Files are overwritten without a backup";
   private static final Pattern BACKUP = Pattern.compile("(?i).*(\\.(bak|old|orig|before|prev)|backup).*");
   /** Programs that read the files among their operands. */
   private static final Set<String> FILTERS = Set.of("cat", "sed", "awk", "grep", "jq", "yq", "sort", "head", "tail");
@@ -47,10 +48,10 @@ final class Backups {
       } else if (one.program().equals("sed")
           && one.arguments().stream().anyMatch(word -> word.text().matches("-[nErz]*i"))
           && !isCopiedFirst(text, at)) {
-        reportOverwritten(text, one, "`sed -i` edits the file in place", "Keep a backup: `sed -i.before …`.", at);
+        at.report(OVERWRITTEN, text.span(one), "`sed -i` edits the file in place", "Keep a backup: `sed -i.before …`.");
       } else if (unpacksOver(one, text)) {
-        reportOverwritten(text, one, "unpacks over the existing files",
-            "Unpack into a new directory and swap, or use `package.replace`, which keeps old versions.", at);
+        at.report(OVERWRITTEN, text.span(one), "unpacks over the existing files",
+            "Unpack into a new directory and swap, or use `package.replace`, which keeps old versions.");
       }
     }
   }
@@ -68,10 +69,6 @@ final class Backups {
         .allMatch(file -> earlier.contains(file.target()));
   }
 
-  private static void reportOverwritten(CommandText text, ShellCommand one, String label, String help, Place at) {
-    at.report("Files are overwritten without a backup", text.span(one), label, help);
-  }
-
   /** Into a folder that the same text doesn't make. */
   private static boolean unpacksOver(ShellCommand one, CommandText text) {
     boolean unpacks = (one.program().equals("tar") && !one.arguments().isEmpty()
@@ -83,12 +80,11 @@ final class Backups {
   }
 
   static void keepsNothing(Expression.Call call, Place at) {
-    at.called(call).flatMap(function -> function.marks().get(Mark.Kind.KEEPS))
-        .ifPresent(mark -> at.term(call).argument(mark.rest())
-            .filter(value -> value.number().filter(kept -> kept < 1).isPresent())
-            .ifPresent(
-                value -> at.report("The old version isn't kept", value.node().span(), "makes a rollback impossible",
-                    "Keep at least one: `" + mark.rest() + ": 1`.")));
+    var term = at.term(call);
+    term.marks().get(Mark.Kind.KEEPS).ifPresent(mark -> term.argument(mark.rest())
+        .filter(value -> value.number().filter(kept -> kept < 1).isPresent())
+        .ifPresent(value -> at.report("The old version isn't kept", value.node().span(), "makes a rollback impossible",
+            "Keep at least one: `" + mark.rest() + ": 1`.")));
   }
 
   /** The first backup comes after the change that it should protect against. */

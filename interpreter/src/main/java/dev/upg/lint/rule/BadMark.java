@@ -13,8 +13,9 @@ import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Subject;
 import java.util.HashSet;
-import java.util.Set;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A mark that is misspelled, can't be read or stands where nobody reads it: the rules that go by it would find nothing, and nobody would know. */
 final class BadMark {
@@ -30,8 +31,10 @@ final class BadMark {
 
   static void listen(Listeners on) {
     on.file(at -> {
-      at.module().functions().values()
-          .forEach(function -> function.marks().mistakes().forEach(mistake -> report(mistake, function, at)));
+      for (var function : at.module().functions().values()) {
+        function.marks().mistakes().forEach(mistake -> at.report(mistake.title(), place(mistake, function),
+            mistake.label(), "`upg explain bad-mark` lists the marks and their arguments."));
+      }
       Subject.files(at.module()).forEach(file -> elsewhere(file, at));
     });
   }
@@ -41,7 +44,9 @@ final class BadMark {
     if (file.text().indexOf("@") < 0) {
       return;
     }
-    var read = read(file, at);
+    var read = new HashSet<Integer>();
+    at.module().functions().values().stream().map(function -> function.declaration().span())
+        .filter(function -> function.file() == file).forEach(function -> read.addAll(commentLines(function)));
     INTERNAL.matcher(file.text()).results().forEach(mark -> read.add(file.line(mark.start())));
     if (at.module().unit() instanceof SourceUnit.Playbook playbook) {
       Docs.rollback(playbook.doc()).flatMap(name -> ROLLBACK.matcher(file.text()).results().findFirst())
@@ -63,20 +68,10 @@ final class BadMark {
     }
   }
 
-  /** The lines of the comments above functions. */
-  private static Set<Integer> read(SourceFile file, Place at) {
-    var lines = new HashSet<Integer>();
-    for (var function : at.module().functions().values()) {
-      var span = function.declaration().span();
-      for (int line = span.line() - 1; span.file() == file && isDoc(file, line); line--) {
-        lines.add(line);
-      }
-    }
-    return lines;
-  }
-
-  private static boolean isDoc(SourceFile file, int line) {
-    return line > 0 && file.lineText(line).strip().startsWith("##");
+  /** The lines of the comment above a function, the nearest first. */
+  private static List<Integer> commentLines(Span function) {
+    return Stream.iterate(function.line() - 1, line -> line - 1)
+        .takeWhile(line -> line > 0 && function.file().lineText(line).strip().startsWith("##")).toList();
   }
 
   /** A `#` of a command is none of upg's. */
@@ -85,16 +80,11 @@ final class BadMark {
         && text.span().contains(span));
   }
 
-  private static void report(Marks.Mistake mistake, CheckedFunction function, Place at) {
-    at.report(mistake.title(), place(mistake.word(), mistake, function), mistake.label(),
-        "`upg explain bad-mark` lists the marks and their arguments.");
-  }
-
-  /** A word of the mark in the comment above the function. */
-  private static Span place(String word, Marks.Mistake mark, CheckedFunction function) {
-    var span = function.declaration().span();
-    var file = span.file();
-    for (int line = span.line() - 1; isDoc(file, line); line--) {
+  /** The wrong word of the mark in the comment above the function. */
+  private static Span place(Marks.Mistake mark, CheckedFunction function) {
+    var word = mark.word();
+    var file = function.declaration().span().file();
+    for (int line : commentLines(function.declaration().span())) {
       var text = file.lineText(line);
       if (text.matches("\\s*## ?@\\s*\\Q" + mark.name() + "\\E\\b.*") && text.contains(mark.rest())
           && text.contains(word)) {

@@ -1,7 +1,6 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.check.Mark;
-import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.Invocation;
 import dev.upg.language.meaning.Changes;
@@ -20,13 +19,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The part of {@code step-out-of-order} that is about shell commands. */
-final class CommandOrder {
+record CommandOrder(Place at, Commands commands) {
   /** Stands for a call of the library that takes a server down. */
   private static final Invocation CALL = new Invocation(List.of("stop"));
-
-  private final Place at;
-  private final Commands commands;
-  private final CommandTable table;
 
   private record Step(Trace.Event event, Invocation program) {
     /** Whether both may be about the same group. */
@@ -40,12 +35,6 @@ final class CommandOrder {
     }
   }
 
-  CommandOrder(Place at) {
-    this.at = at;
-    commands = at.commands();
-    table = commands.table();
-  }
-
   void check() {
     var steps = at.trace().events().stream().filter(event -> Commands.isChange(event.term()))
         .flatMap(event -> (commands.of(event.term()).isEmpty() && at.trace().disrupts(event)
@@ -55,16 +44,17 @@ final class CommandOrder {
     for (int i = 0; i < steps.size(); i++) {
       var step = steps.get(i);
       var before = steps.subList(0, i);
-      if (stages(step) && isTooLate(step, before, steps.subList(i + 1, steps.size()))) {
+      var after = steps.subList(i + 1, steps.size());
+      if (stages(step) && isTooLate(step, before, after)) {
         report(step, "This change comes only after the restart", "the running server may never see it",
             "Make the change first, then restart.");
       } else if (is(Trait.STARTS, step) && step.program.has("start") && isStillRunning(step, before)) {
         report(step, "This starts a server that was never stopped", "does nothing if it is running",
             "Restart it, or stop it first.");
-      } else if (staysStopped(step, steps.subList(i + 1, steps.size()))) {
+      } else if (staysStopped(step, after)) {
         report(step, "This server is stopped and never started", "no start on the same node follows",
             "Stop and start the node of this round.");
-      } else if (Changes.drains(step.program, table) && comesLast(step, before, steps.subList(i + 1, steps.size()))) {
+      } else if (drains(step) && comesLast(step, before, after)) {
         report(step, "The server is drained only after it went down", "its clients were cut off", "Drain it first.");
       } else if (is(Trait.STARTS, step) && followsSignal(step, before)) {
         report(step, "This may start before the old process has exited", "a signal doesn't wait",
@@ -77,7 +67,11 @@ final class CommandOrder {
   }
 
   private boolean is(Trait trait, Step step) {
-    return table.is(trait, step.program);
+    return commands.is(trait, step.program);
+  }
+
+  private boolean drains(Step step) {
+    return Changes.drains(step.program, commands.table());
   }
 
   private boolean stages(Step step) {
@@ -86,7 +80,7 @@ final class CommandOrder {
 
   /** Whether it may end the server's process. */
   private boolean mayEnd(Step step) {
-    return !stages(step) && !Changes.drains(step.program, table) && !step.program.has("disable(gossip|binary)")
+    return !stages(step) && !drains(step) && !step.program.has("disable(gossip|binary)")
         && (is(Trait.DISRUPTS, step) || commands.isUnknown(step.program));
   }
 
@@ -105,8 +99,7 @@ final class CommandOrder {
   private boolean isStillRunning(Step step, List<Step> before) {
     return !is(Trait.BACKS_UP, step) && step.event.inside(Statement.If.class).isEmpty()
         && step.event.nodes().filter(Nodes::areDown).isEmpty()
-        && before.stream().filter(step::isNear)
-            .anyMatch(earlier -> stages(earlier) || Changes.drains(earlier.program, table))
+        && before.stream().filter(step::isNear).anyMatch(earlier -> stages(earlier) || drains(earlier))
         && before.stream().noneMatch(this::mayEnd) && !isFoundDown(step)
         && at.trace().before(step.event).anyMatch(event -> event.term().node() instanceof Statement.Require);
   }
@@ -118,8 +111,7 @@ final class CommandOrder {
         && after.stream()
             .filter(later -> later.node().equals(step.node())
                 || (step.isNear(later) && !later.event.around().containsAll(loops)))
-            .noneMatch(later -> is(Trait.STARTS, later) || commands.isUnknown(later.program)
-                || (is(Trait.DISRUPTS, later) && !is(Trait.STOPS, later)))
+            .noneMatch(later -> commands.mayStart(later.program))
         && at.trace().after(step.event)
             .noneMatch(later -> later.term().called().isPresent() && at.trace().mayBe(later, Mark.Step.START))
         && at.trace().after(step.event).filter(later -> later.around().containsAll(loops))
@@ -133,10 +125,10 @@ final class CommandOrder {
   private boolean comesLast(Step drain, List<Step> before, List<Step> after) {
     Predicate<Step> takesDown = step -> step.event.around().equals(drain.event.around()) && mayEnd(step);
     return !drain.event.inside(Foreach.class).isEmpty() && drain.event.inside(Statement.Try.class).isEmpty()
-        && table.undoes(drain.program).isEmpty() && !is(Trait.PERMANENT, drain)
+        && commands.table().undoes(drain.program).isEmpty() && !is(Trait.PERMANENT, drain)
         && !drain.program.has("off|false|.*disable")
         && before.stream().anyMatch(takesDown.and(step -> is(Trait.DISRUPTS, step)))
-        && before.stream().noneMatch(step -> Changes.drains(step.program, table))
+        && before.stream().noneMatch(step -> drains(step))
         && after.stream().noneMatch(this::mayEnd);
   }
 
@@ -153,8 +145,7 @@ final class CommandOrder {
 
   private boolean isFenced(Step step, List<Step> before) {
     return isFoundDown(step) || before.stream()
-        .anyMatch(earlier -> is(Trait.FENCES, earlier) || earlier.program.equals(CALL)
-            || Changes.drains(earlier.program, table)
+        .anyMatch(earlier -> is(Trait.FENCES, earlier) || earlier.program.equals(CALL) || drains(earlier)
             || (is(Trait.DISRUPTS, earlier) && is(Trait.STOPS, earlier) && before.stream()
                 .noneMatch(later -> later.event.index() >= earlier.event.index() && is(Trait.STARTS, later)
                     && later.node().equals(earlier.node()))));

@@ -98,7 +98,7 @@ final class DestroysData {
     }
     return Optional.of("can't be undone")
         .filter(any -> term.marks().has(Mark.Kind.DESTROYS) || commands.of(term).stream()
-            .anyMatch(one -> commands.table().is(Trait.DESTROYS, one) && !commands.table().is(Trait.AUXILIARY, one)));
+            .anyMatch(one -> commands.is(Trait.DESTROYS, one) && !commands.is(Trait.AUXILIARY, one)));
   }
 
   /** The loop whose nodes it runs on. */

@@ -92,19 +92,19 @@ final class HiddenFailures {
 
   /** Whether an upgrade relies on this part of a command, and no check follows. Cleaning up after a failure may be best effort. */
   private static boolean isVital(String part, Expression.RemoteCommand command, Place at) {
-    var table = at.commands().table();
+    var commands = at.commands();
     var next = at.following(command).findFirst();
     Predicate<Invocation> isVital = one -> Stream.of(Trait.BACKS_UP, Trait.MIGRATES, Trait.STAGES)
-        .anyMatch(trait -> table.is(trait, one))
+        .anyMatch(trait -> commands.is(trait, one))
         || one.text().matches("(sha\\d+|md5)sum .*|gpg .*--verify.*|(tar|cp|scp) .*backup.*")
-        || (table.is(Trait.DISRUPTS, one)
-            && (table.is(Trait.INSTALLS, one)
-                || (one.program().matches("systemctl|service|nodetool") && !table.is(Trait.DELAYED, one)))
-            && !(table.is(Trait.STOPS, one) && next.filter(WaitUntil.class::isInstance).isPresent()));
+        || (commands.is(Trait.DISRUPTS, one)
+            && (commands.is(Trait.INSTALLS, one)
+                || (one.program().matches("systemctl|service|nodetool") && !commands.is(Trait.DELAYED, one)))
+            && !(commands.is(Trait.STOPS, one) && next.filter(WaitUntil.class::isInstance).isPresent()));
     return command.changes() && next.filter(Statement.Require.class::isInstance).isEmpty()
         && !at
             .isInside(node -> node instanceof Statement.Try attempt && !attempt.body().span().contains(command.span()))
-        && at.commands().in(part, command, at.term(command)).stream().anyMatch(isVital);
+        && commands.in(part, command, at.term(command)).stream().anyMatch(isVital);
   }
 
   /** A command that says it went well whatever happened. */
@@ -128,7 +128,7 @@ final class HiddenFailures {
       if (one.after() == ShellCommand.Joint.BACKGROUND
           && commands.stream().noneMatch(other -> other.program().equals("wait"))
           && at.commands().in(text.text().substring(one.start(), one.end()), text.command(), at.term(text.command()))
-              .stream().anyMatch(program -> at.commands().table().is(Trait.BACKS_UP, program))
+              .stream().anyMatch(program -> at.commands().is(Trait.BACKS_UP, program))
           && at.following(text.command()).limit(1).noneMatch(WaitUntil.class::isInstance)) {
         at.report("Nothing waits for this backup", text.span(one), "runs in the background",
             "Remove the `&`, and give the command a `timeout`.").harmful(true);

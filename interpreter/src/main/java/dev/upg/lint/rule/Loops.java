@@ -90,7 +90,7 @@ final class Loops {
   static boolean onlyStages(Term loop, Place at) {
     var commands = at.commands();
     Predicate<Term> restarts = change -> commands.of(change).isEmpty() || commands.of(change).stream()
-        .anyMatch(one -> commands.table().is(Trait.DISRUPTS, one) && !commands.table().is(Trait.INSTALLS, one));
+        .anyMatch(one -> commands.is(Trait.DISRUPTS, one) && !commands.is(Trait.INSTALLS, one));
     return commands.disruptions(loop).stream().noneMatch(restarts) && Bodies.statements(at.body()).stream()
         .filter(later -> later.span().end() > loop.node().span().end())
         .flatMap(later -> commands.disruptions(at.term(later)).stream()).anyMatch(restarts);
@@ -117,12 +117,10 @@ final class Loops {
   /** A loop that may take further servers down while one that failed is still down. */
   static void goesOn(Foreach loop, Place at) {
     loop.stopAfter().ifPresent(limit -> {
-      var number = at.term(limit).number();
-      if (number.filter(count -> Math.min(count, largest(loop, at)) > 1).isPresent()
-          && !loop.isRestricted() && disrupts(loop, at)
-          && !isGuarded(loop, at)) {
+      long down = Math.min(at.term(limit).number().orElse(0L), largest(loop, at));
+      if (down > 1 && !loop.isRestricted() && disrupts(loop, at) && !isGuarded(loop, at)) {
         at.report("The loop keeps taking servers down after a failure", limit.span(),
-            "up to " + Math.min(number.get(), largest(loop, at)) + " may be left down",
+            "up to " + down + " may be left down",
             "Stop after the first failure, or wrap the loop in a `guard` that checks how many are up.");
       }
     });

@@ -18,7 +18,7 @@ final class MarkedCalls {
   /** An action for which the library has a scope. */
   static void useScope(Expression.Call call, Place at) {
     // A scope restores the setting, and a module is responsible for its own scopes.
-    at.called(call).filter(function -> function.module() != at.module())
+    at.term(call).called().filter(function -> function.module() != at.module())
         .filter(function -> at.declaration().filter(Declaration.Scope.class::isInstance).isEmpty())
         .ifPresent(function -> function.marks().get(Mark.Kind.SCOPE)
             .ifPresent(mark -> at.report("This setting isn't restored automatically", call.span(),
@@ -29,7 +29,7 @@ final class MarkedCalls {
 
   /** A function that its library advises against. */
   static void deprecated(Expression.Call call, Place at) {
-    at.called(call).ifPresent(function -> function.marks().get(Mark.Kind.DEPRECATED).ifPresent(mark -> {
+    at.term(call).called().ifPresent(function -> function.marks().get(Mark.Kind.DEPRECATED).ifPresent(mark -> {
       var words = mark.words();
       var instead = words.size() > 1 && words.getFirst().equals("use")
           ? function.module().function(words.get(1))
@@ -45,7 +45,7 @@ final class MarkedCalls {
 
   /** A version that the library's functions weren't written for. */
   static void unsupported(Expression.Call call, Place at) {
-    at.called(call).flatMap(function -> function.marks().get(Mark.Kind.VERSIONS)).ifPresent(mark -> {
+    at.term(call).marks().get(Mark.Kind.VERSIONS).ifPresent(mark -> {
       var words = mark.words();
       at.term(call).argument(words.getFirst()).ifPresent(argument -> version(argument).ifPresent(version -> {
         boolean below = words.size() > 1 && version.compareTo(Version.parse(words.get(1))) < 0;

@@ -5,49 +5,35 @@ import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.CommandText;
 import dev.upg.language.command.FileChange;
 import dev.upg.language.command.ShellCommand;
-import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
-import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
-import dev.upg.lint.Profile;
-import dev.upg.lint.Rule;
 import java.util.List;
 import java.util.Optional;
 
 /** A change that can't be made twice, although a resume reruns it, or nothing says what a resume shall do. */
-final class NotRepeatable extends Rule {
-  static final Rule WITHOUT_POLICY = new NotRepeatable(Code.NOT_REPEATABLE, Profile.STRICT, Severity.WARNING);
-  static final Rule RERUN = new NotRepeatable(Code.RERUN_NOT_REPEATABLE, Profile.ESSENTIAL, Severity.ERROR);
+final class NotRepeatable {
   private static final String TWICE = "not safe to run twice";
 
-  private NotRepeatable(Code code, Profile profile, Severity severity) {
-    super(code, profile, severity);
-  }
+  private NotRepeatable() {}
 
-  @Override
-  public void listen(Listeners on) {
-    on.command(code() == Code.NOT_REPEATABLE ? this::withoutPolicy : this::rerun);
-  }
-
-  private void withoutPolicy(CommandText text, Place at) {
+  static void withoutPolicy(CommandText text, Place at) {
     if (text.command().changes() && text.command().onResume().isEmpty()
         && !at.isInside(Statement.Ensure.class::isInstance)) {
-      unrepeatable(text).ifPresent(part -> at.report(finding("This command has no `on resume` policy", part, TWICE)
-          .help("Make it idempotent and add `on resume rerun`, wrap it in an `ensure`, or add `on resume ask`.")));
+      unrepeatable(text).ifPresent(part -> at.report("This command has no `on resume` policy", part, TWICE,
+          "Make it idempotent and add `on resume rerun`, wrap it in an `ensure`, or add `on resume ask`."));
     }
   }
 
-  private void rerun(CommandText text, Place at) {
+  static void rerun(CommandText text, Place at) {
     var title = "This command is rerun on resume, but isn't idempotent";
     if (text.command().onResume().equals(Optional.of(OnResume.RERUN))) {
-      unrepeatable(text).map(part -> finding(title, part, TWICE))
-          .or(() -> doubt(text, at).map(label -> finding(title, text.command().command().span(), label).asWarning()))
-          .ifPresent(
-              found -> at.report(found.help("Make it idempotent (for example, `mkdir -p`), or use `on resume ask`.")));
+      unrepeatable(text).map(part -> at.report(title, part, TWICE))
+          .or(() -> doubt(text, at)
+              .map(label -> at.report(title, text.command().command().span(), label).certain(false)))
+          .ifPresent(found -> found.help("Make it idempotent (for example, `mkdir -p`), or use `on resume ask`."));
     }
   }
 
@@ -84,8 +70,8 @@ final class NotRepeatable extends Rule {
       }
     }
     return Optional.of(TWICE).filter(any -> text.commands().stream().anyMatch(one -> onlyOnce(one, text.commands()))
-        || commands.of(term).stream().takeWhile(one -> !commands.table().is(Trait.REMOVES, one))
-            .anyMatch(one -> commands.table().is(Trait.ONCE, one)));
+        || commands.of(term).stream().takeWhile(one -> !commands.is(Trait.REMOVES, one))
+            .anyMatch(one -> commands.is(Trait.ONCE, one)));
   }
 
   private static boolean onlyOnce(ShellCommand one, List<ShellCommand> all) {

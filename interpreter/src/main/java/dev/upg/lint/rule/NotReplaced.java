@@ -9,7 +9,6 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Parameter;
-import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TemplatePart;
 import dev.upg.language.type.Type;
@@ -42,8 +41,8 @@ final class NotReplaced {
 
   /** The shell's variables have the names of upg's only by mistake, unless the command sets them. */
   private static void variables(Expression.Template template, TemplatePart.Text piece, Place at) {
-    var whole = at.around().isEmpty() ? template : at.around().getLast();
-    var context = whole instanceof Expression.RemoteCommand command ? command.span().text() : template.span().text();
+    var context = (at.around().getLast() instanceof Expression.RemoteCommand command ? command : template).span()
+        .text();
     var found = VARIABLE.matcher(piece.span().text());
     while (found.find()) {
       if (names(at).contains(found.group(1)) && !isSet(found.group(1), context)) {
@@ -96,9 +95,7 @@ final class NotReplaced {
       }
     }));
     at.program().ifPresent(program -> names.addAll(program.declaredParameters().keySet()));
-    if (at.module().unit() instanceof SourceUnit.Playbook playbook) {
-      playbook.groups().forEach(group -> names.add(group.name().text()));
-    }
+    at.module().unit().groups().forEach(group -> names.add(group.name().text()));
     for (Node around : at.around()) {
       switch (around) {
         case Foreach loop -> names.add(loop.variable().text());

@@ -113,7 +113,7 @@ final class Processes {
       if (one.program().equals("ssh") && !one.hasArgument("-V", "-Q")) {
         at.report("This command runs `ssh` from the node", text.span(one.words().getFirst()),
             "its failures, keys and timeouts are invisible to upg",
-            "Add the other host to the inventory and use `" + (text.command().changes() ? "remote" : "probe")
+            "Add the other host to the inventory and use `" + word(text)
                 + "` on it. If it needs a jump host, set `ProxyJump` in ~/.ssh/config.");
       }
     }

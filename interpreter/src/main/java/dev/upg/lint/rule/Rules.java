@@ -33,7 +33,7 @@ public final class Rules {
       warning(Code.NO_PRECONDITION, on -> on.each(SourceUnit.Playbook.class, MissingGates::precondition)),
       essential(Code.NEWLINE_COMPARED, on -> on.each(Expression.Binary.class, NewlineCompared::comparison)),
       warning(Code.WEAK_GATE, WeakGate::listen),
-      Rule.of(Code.UNCHECKED_CHANGE, Profile.ESSENTIAL, Severity.NOTE,
+      new Rule(Code.UNCHECKED_CHANGE, Profile.ESSENTIAL, Severity.NOTE,
           on -> on.each(Foreach.class, MissingGates::unknown)),
       warning(Code.VERSION_AS_TEXT, VersionAsText::listen),
       warning(Code.MISSING_CHECK, MissingCheck::listen),
@@ -50,7 +50,7 @@ public final class Rules {
       warning(Code.TIMEOUT_TOO_SHORT, on -> on.each(Expression.Call.class, Timeouts::tooShort)),
       error(Code.POLL_OUTLASTS_TIMEOUT, on -> on.each(WaitUntil.class, Timeouts::pollsTooRarely)),
 
-      Rule.of(Code.BATCH_TOO_LARGE, Profile.STANDARD, Severity.ERROR, BatchTooLarge::listen),
+      new Rule(Code.BATCH_TOO_LARGE, Profile.STANDARD, Severity.ERROR, BatchTooLarge::listen),
       warning(Code.LEADER_NOT_LAST,
           on -> on.each(Foreach.class, Leaders::loop).file(Leaders::playbook).file(Leaders::leftOut)),
       warning(Code.ROLES_UNORDERED, on -> on.file(EarlyCalls::rolesUnordered)),
@@ -79,8 +79,9 @@ public final class Rules {
       warning(Code.SECOND_SHELL, on -> on.command(UnquotedValues::secondShell)),
 
       warning(Code.NO_BACKUP, on -> on.command(Backups::overwrites).each(Expression.Call.class, Backups::keepsNothing)),
-      NotRepeatable.WITHOUT_POLICY, NotRepeatable.RERUN,
-      Rule.of(Code.STALE_PROBE, Profile.STRICT, Severity.WARNING, Probes::stale),
+      new Rule(Code.NOT_REPEATABLE, Profile.STRICT, Severity.WARNING, on -> on.command(NotRepeatable::withoutPolicy)),
+      error(Code.RERUN_NOT_REPEATABLE, on -> on.command(NotRepeatable::rerun)),
+      new Rule(Code.STALE_PROBE, Profile.STRICT, Severity.WARNING, Probes::stale),
       error(Code.PROBE_CHANGES, on -> on.command(Probes::command)),
       warning(Code.DESTROYS_DATA, DestroysData::listen),
       warning(Code.LATE_BACKUP, on -> on.file(Backups::lateForData).file(Backups::lateForFiles)),
@@ -95,14 +96,14 @@ public final class Rules {
   private Rules() {}
 
   private static Rule error(Code code, Consumer<Listeners> listen) {
-    return Rule.of(code, Profile.ESSENTIAL, Severity.ERROR, listen);
+    return new Rule(code, Profile.ESSENTIAL, Severity.ERROR, listen);
   }
 
   private static Rule essential(Code code, Consumer<Listeners> listen) {
-    return Rule.of(code, Profile.ESSENTIAL, Severity.WARNING, listen);
+    return new Rule(code, Profile.ESSENTIAL, Severity.WARNING, listen);
   }
 
   private static Rule warning(Code code, Consumer<Listeners> listen) {
-    return Rule.of(code, Profile.STANDARD, Severity.WARNING, listen);
+    return new Rule(code, Profile.STANDARD, Severity.WARNING, listen);
   }
 }

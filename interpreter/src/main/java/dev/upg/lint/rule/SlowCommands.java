@@ -7,15 +7,12 @@ import java.util.Set;
 
 /** Commands that may take until their timeout. */
 final class SlowCommands {
-  private static final Set<String> LONG = Set.of("tar", "rsync", "scp", "dd", "wget", "curl", "unzip", "gzip", "gunzip",
-      "apt", "apt-get", "yum", "dnf", "zypper", "pip", "pip3", "make", "docker", "podman", "pg_dump", "pg_upgrade",
-      "pg_basebackup", "mysqldump", "mongodump", "mongorestore", "xtrabackup", "fsck", "mkfs", "git", "zip");
-  private static final Set<String> LONG_WHEN_RECURSIVE = Set.of("cp", "chown", "chmod");
-  private static final Set<String> ALWAYS = Set.of("vi", "vim", "nano", "emacs", "less", "more", "htop", "watch",
+  private static final Set<String> LONG = Set.of("rsync", "scp", "dd", "wget", "unzip", "gzip", "gunzip", "zip", "apt",
+      "apt-get", "yum", "dnf", "zypper", "pip", "pip3", "make", "pg_dump", "pg_upgrade", "pg_basebackup", "mysqldump",
+      "mongodump", "mongorestore", "xtrabackup", "fsck", "mkfs");
+  private static final Set<String> NEEDS_TERMINAL = Set.of("vi", "vim", "nano", "emacs", "less", "more", "htop",
+      "watch",
       "passwd", "visudo", "fdisk", "screen", "tmux");
-  private static final Set<String> PACKAGES = Set.of("apt", "apt-get", "yum", "dnf", "zypper");
-  private static final Set<String> INSTALLS = Set.of("install", "remove", "upgrade", "dist-upgrade", "purge",
-      "autoremove", "update");
 
   private SlowCommands() {}
 
@@ -43,18 +40,16 @@ final class SlowCommands {
   }
 
   private static boolean isLong(ShellCommand one) {
-    var program = one.program();
     if (one.hasArgument("--version", "-V", "--help")) {
       return false;
     }
-    return switch (program) {
+    return switch (one.program()) {
       case "docker", "podman" -> one.hasArgument("pull", "build", "load", "save");
       case "git" -> one.hasArgument("clone", "fetch", "pull");
-      case "make" -> true;
       case "curl" -> one.hasArgument("-O", "-o", "--output", "--remote-name") && !one.hasArgument("-m", "--max-time");
       case "tar" -> !one.arguments().isEmpty() && !one.arguments().getFirst().text().matches("-{0,2}(t.*|list)");
-      default -> LONG.contains(program)
-          || (LONG_WHEN_RECURSIVE.contains(program) && (one.hasFlag('r') || one.hasFlag('R') || one.hasFlag('a')));
+      case "cp", "chown", "chmod" -> one.hasFlag('r') || one.hasFlag('R') || one.hasFlag('a');
+      default -> LONG.contains(one.program());
     };
   }
 
@@ -73,30 +68,21 @@ final class SlowCommands {
   }
 
   private static String why(ShellCommand one) {
-    var program = one.program();
-    if (ALWAYS.contains(program)) {
-      return "needs a terminal";
-    }
-    if (program.equals("top") && !one.hasFlag('b')) {
-      return "needs a terminal without `-b`";
-    }
-    if ((program.equals("tail") || program.equals("journalctl")) && (one.hasFlag('f') || one.hasArgument("--follow",
-        "-F"))) {
-      return "follows the log and never exits";
-    }
-    if (PACKAGES.contains(program) && one.arguments().stream().anyMatch(word -> INSTALLS.contains(word.text()))
-        && !one.hasArgument("update") && !one.hasFlag('y') && !one.hasArgument("--yes", "--assume-yes",
-            "--non-interactive", "-qq")) {
-      return "asks for confirmation without `-y`";
-    }
-    if (program.equals("read") && one.hasArgument("-p")) {
-      return "prompts for input";
-    }
-    if ((program.equals("rm") || program.equals("cp") || program.equals("mv")) && one.hasFlag('i')) {
-      return "prompts for each file";
-    }
-    return program.equals("ssh-keygen") && one.hasArgument("-t") && !one.hasArgument("-N")
-        ? "asks for a passphrase"
-        : "";
+    return switch (one.program()) {
+      case "top" -> one.hasFlag('b') ? "" : "needs a terminal without `-b`";
+      case "tail", "journalctl" ->
+        one.hasFlag('f') || one.hasArgument("--follow", "-F") ? "follows the log and never exits" : "";
+      case "apt", "apt-get", "yum", "dnf", "zypper" -> asksFirst(one) ? "asks for confirmation without `-y`" : "";
+      case "read" -> one.hasArgument("-p") ? "prompts for input" : "";
+      case "rm", "cp", "mv" -> one.hasFlag('i') ? "prompts for each file" : "";
+      case "ssh-keygen" -> one.hasArgument("-t") && !one.hasArgument("-N") ? "asks for a passphrase" : "";
+      default -> NEEDS_TERMINAL.contains(one.program()) ? "needs a terminal" : "";
+    };
+  }
+
+  private static boolean asksFirst(ShellCommand packages) {
+    return packages.hasArgument("install", "remove", "upgrade", "dist-upgrade", "purge", "autoremove")
+        && !packages.hasFlag('y')
+        && !packages.hasArgument("update", "--yes", "--assume-yes", "--non-interactive", "-qq");
   }
 }

@@ -32,7 +32,7 @@ final class StepOutOfOrder {
     on.file(at -> at.trace().events().forEach(event -> event.inside(Statement.With.class)
         .forEach(
             with -> ((Statement.With) with.node()).scopes().forEach(scope -> inScope(event, with.at(scope), at)))));
-    on.file(at -> new CommandOrder(at).check());
+    on.file(at -> new CommandOrder(at, at.commands()).check());
     on.file(at -> at.trace().events().forEach(event -> {
       event.step().or(() -> Optional.of(Mark.Step.DRAIN).filter(any -> drains(event, at))).ifPresent(step -> new Placed(
           event, at.trace()).mistake(step)

@@ -74,7 +74,7 @@ final class UnusedName {
   private void note(Node node) {
     switch (node) {
       case Expression.NameUse use -> all.add(use.name());
-      case Expression.Call call -> at.called(call).ifPresent(function -> {
+      case Expression.Call call -> at.term(call).called().ifPresent(function -> {
         modules.add(function.module());
         if (function.module() == at.module()) {
           all.add(function.signature().name());

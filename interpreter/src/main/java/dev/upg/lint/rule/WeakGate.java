@@ -110,7 +110,7 @@ final class WeakGate {
 
   /** If so, {@link MissingCheck} reports it. */
   private static boolean isNeeded(Term check, Foreach loop, Place at) {
-    return Children.any(loop, step -> at.term(step).called().flatMap(function -> function.marks().get(Mark.Kind.NEEDS))
+    return Children.any(loop, step -> at.term(step).marks().get(Mark.Kind.NEEDS)
         .filter(mark -> mark.words().contains(check.calledName())).isPresent());
   }
 

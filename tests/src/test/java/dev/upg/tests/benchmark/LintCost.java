@@ -3,11 +3,17 @@ package dev.upg.tests.benchmark;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.library.Library;
 import dev.upg.language.source.SourceFile;
+import dev.upg.lint.LibraryFacts;
 import dev.upg.lint.Linter;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Settings;
 import dev.upg.lint.Subject;
 import dev.upg.lint.rule.Rules;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -48,7 +54,7 @@ final class LintCost {
 
   private static void warm(Path folder) {
     var compiler = new Compiler(Library.standard());
-    var linter = new Linter(Rules.ALL, LocalDate.EPOCH);
+    var linter = new Linter(Rules.ALL, LocalDate.EPOCH, LibraryFacts.NONE);
     var settings = Settings.of(Profile.STRICT);
     var text = LongPlaybook.ofLines(LINES);
     double[] compiling = new double[FILES];

@@ -9,12 +9,17 @@ import dev.upg.Thorough;
 import dev.upg.cli.Session;
 import dev.upg.language.library.Library;
 import dev.upg.lint.Finding;
+import dev.upg.lint.LibraryFacts;
 import dev.upg.lint.Linter;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Settings;
 import dev.upg.lint.Subject;
 import dev.upg.lint.rule.Rules;
 import dev.upg.tests.check.Programs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -37,7 +42,7 @@ final class CleanTest {
   @TestFactory
   Stream<DynamicTest> modulesOfTheLibrary() {
     var library = Library.standard();
-    var linter = new Linter(Rules.ALL, Linted.TODAY);
+    var linter = new Linter(Rules.ALL, Linted.TODAY, LibraryFacts.NONE);
     return library.libraryModules().stream().map(name -> DynamicTest.dynamicTest(name,
         () -> assertEquals("", Programs.rendered(linter
             .lint(Subject.of(library.load(name), Optional.empty()), Settings.of(Profile.STRICT)).stream()

@@ -3,11 +3,15 @@ package dev.upg.tests.lint;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.lint.Finding;
+import dev.upg.lint.LibraryFacts;
 import dev.upg.lint.Linter;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Settings;
 import dev.upg.lint.Subject;
 import dev.upg.lint.rule.Rules;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -20,7 +24,7 @@ final class Linted {
   private Linted() {}
 
   static List<Finding> findings(Compilation compilation, Profile profile) {
-    return compilation.module().map(module -> new Linter(Rules.ALL, TODAY)
+    return compilation.module().map(module -> new Linter(Rules.ALL, TODAY, LibraryFacts.NONE)
         .lint(Subject.of(module, compilation.program()), Settings.of(profile))).orElse(List.of());
   }
 
