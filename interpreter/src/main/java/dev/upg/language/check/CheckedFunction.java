@@ -32,7 +32,7 @@ public record CheckedFunction(Signature signature, Declaration declaration, Chec
     return signature.name().hashCode();
   }
 
-  static List<Parameter> parametersOf(Declaration declaration) {
+  public static List<Parameter> parametersOf(Declaration declaration) {
     return switch (declaration) {
       case Declaration.Function function -> function.parameters();
       case Declaration.Scope scope -> scope.parameters();

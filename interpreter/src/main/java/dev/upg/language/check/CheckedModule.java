@@ -161,14 +161,18 @@ public final class CheckedModule {
                 own.mistakes())));
   }
 
-  /** Its functions, and those of the modules that it uses, directly or not. */
-  public Stream<CheckedFunction> reachableFunctions() {
+  /** This module, and those that it uses, directly or not. */
+  public List<CheckedModule> reachableModules() {
     var modules = new ArrayList<>(List.of(this));
     for (int i = 0; i < modules.size(); i++) {
       modules.get(i).uses.values().stream().distinct().filter(used -> !modules.contains(used)).toList()
           .forEach(modules::add);
     }
-    return modules.stream().flatMap(module -> module.functions.values().stream());
+    return modules;
+  }
+
+  public Stream<CheckedFunction> reachableFunctions() {
+    return reachableModules().stream().flatMap(module -> module.functions.values().stream());
   }
 
   /** Whether one of its functions has this mark. */

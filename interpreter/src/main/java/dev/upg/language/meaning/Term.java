@@ -16,6 +16,8 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TemplatePart;
+import dev.upg.language.type.Effect;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -87,6 +89,13 @@ public final class Term {
         .filter(function -> function.declaration() instanceof Declaration.Function declared && declared.isNative()
             && List.of(names).contains(declared.name().text()))
         .isPresent();
+  }
+
+  /** Whether this is a command that changes something, or a call of an action. */
+  public boolean isChange() {
+    return node instanceof Expression.RemoteCommand command
+        ? command.changes()
+        : node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION;
   }
 
   /** The arguments that a call gives, the receiver first. */

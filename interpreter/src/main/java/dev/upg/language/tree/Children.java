@@ -1,5 +1,7 @@
 package dev.upg.language.tree;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -20,6 +22,17 @@ public final class Children {
       visitor.accept(node);
       Children.each(node, this);
     }
+  }
+
+  /** Those of this kind among the node and all below it, outermost first. */
+  public static <N extends Node> List<N> all(Node node, Class<N> kind) {
+    var found = new ArrayList<N>();
+    walk(node, part -> {
+      if (kind.isInstance(part)) {
+        found.add(kind.cast(part));
+      }
+    });
+    return found;
   }
 
   /** Whether the node or any part of it is like that. */
