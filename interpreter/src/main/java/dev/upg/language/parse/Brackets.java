@@ -74,6 +74,15 @@ final class Brackets {
     };
   }
 
+  /** How a token changes the number of open brackets. */
+  static int depth(int type) {
+    return switch (type) {
+      case LPAREN, LBRACKET, LBRACE, HOLE, RAW_HOLE -> 1;
+      case RPAREN, RBRACKET, RBRACE -> -1;
+      default -> 0;
+    };
+  }
+
   private final class Pass {
     /** Ends with a token of code; what stands behind that one waits until the next. */
     private final List<Token> output = new ArrayList<>();
@@ -153,7 +162,7 @@ final class Brackets {
         reports.add(Diagnostic
             .error(Code.UNEXPECTED,
                 "Mismatched brackets: `" + spans.text(opener) + "` is closed by `" + spans.text(closer) + "`",
-                spans.of(closer), "expected `" + sign(closerOf(opener.getType())) + "`")
+                spans.of(closer), "expected `" + TokenNames.literal(closerOf(opener.getType())) + "`")
             .related(spans.of(opener), "opened here"));
         put(StringLexer.empty(closerOf(opener.getType()), closer));
       } else {
@@ -344,8 +353,8 @@ final class Brackets {
       if (reports.size() < MOST_REPORTS) {
         reports.add(Diagnostic
             .error(Code.UNCLOSED, "Unclosed `" + sign + "`", spans.of(opener),
-                "this `" + sign + "` has no matching `" + sign(closer) + "`")
-            .help("Add the closing `" + sign(closer) + "`."));
+                "this `" + sign + "` has no matching `" + TokenNames.literal(closer) + "`")
+            .help("Add the closing `" + TokenNames.literal(closer) + "`."));
       }
       muted.add(spans.of(opener, last));
       output.add(emptyAfter(closer, last));
@@ -370,10 +379,6 @@ final class Brackets {
 
   private int type(int index) {
     return tokens.get(index).getType();
-  }
-
-  private static String sign(int closer) {
-    return closer == RPAREN ? ")" : closer == RBRACKET ? "]" : "}";
   }
 
   private static String opening(int closer) {

@@ -1,8 +1,7 @@
 package dev.upg.language.parse;
 
 import dev.upg.grammar.UpgParser;
-import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.grammar.UpgParser.*;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Argument;
 import dev.upg.language.tree.Expression;
@@ -10,20 +9,48 @@ import dev.upg.language.tree.Expression.Binary;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Expression.Unary;
 import dev.upg.language.tree.Expression.UnaryOperator;
+import dev.upg.language.tree.MapEntry;
+import dev.upg.language.tree.TemplatePart;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.tree.ParseTree;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-import dev.upg.grammar.UpgParser.*;
-import org.antlr.v4.runtime.tree.ParseTree;
-
-/** Operators, conditions, lambdas and what follows a value: {@code .name}, calls, indexes. */
+/** Expressions: operators, what follows a value, literals, commands and strings. */
 final class ExpressionBuilder extends Family {
-  ExpressionBuilder(Building building) {
-    super(building);
+  /** The variables of the {@code env} statements in scope, outermost first. */
+  private List<Expression.MapLiteral> environments = List.of();
+
+  ExpressionBuilder(Spans spans, Problems problems) {
+    super(spans, problems);
+  }
+
+  List<Expression.MapLiteral> environments() {
+    return environments;
+  }
+
+  /** Passes these variables to every command that is built from now until the end of the current block. */
+  void inherit(Expression.MapLiteral variables) {
+    environments = Stream.concat(environments.stream(), Stream.of(variables)).toList();
+  }
+
+  /** Builds a block, whose {@code env} statements end with it. */
+  <T> T nested(Supplier<T> block) {
+    var outer = environments;
+    var built = block.get();
+    environments = outer;
+    return built;
+  }
+
+  /** A part that may be absent. */
+  Optional<Expression> optional(ParserRuleContext context) {
+    return Optional.ofNullable(context).map(this::build);
   }
 
   Expression build(ParseTree tree) {
@@ -32,7 +59,7 @@ final class ExpressionBuilder extends Family {
       tree = tree.getChild(0);
     }
     return switch (tree) {
-      case PrimaryContext context -> building.primaries.build(context);
+      case PrimaryContext context -> primary(context);
       case NameLambdaContext context ->
         new Expression.Lambda(span(context), List.of(name(context.name)), build(context.body));
       case NamesLambdaContext context ->
@@ -56,9 +83,7 @@ final class ExpressionBuilder extends Family {
 
   private Expression comparison(ComparisonContext context) {
     if (context.comparisonOperator().size() > 1) {
-      building.report(Diagnostic
-          .error(Code.MISPLACED, "Comparisons can't be chained", span(context.comparisonOperator(1)),
-              "second comparison")
+      report(misplaced("Comparisons can't be chained", span(context.comparisonOperator(1)), "second comparison")
           .related(span(context.comparisonOperator(0)), "first comparison")
           .help("Join two comparisons with `and`, such as `1 < n and n < 5`."));
     }
@@ -68,7 +93,7 @@ final class ExpressionBuilder extends Family {
   private Expression postfix(PostfixContext context) {
     var target = build(context.primary());
     for (var suffix : context.suffix()) {
-      target = applied(suffix, target, building.spans.of(context.start, suffix.stop));
+      target = applied(suffix, target, spans.of(context.start, suffix.stop));
     }
     return target;
   }
@@ -76,7 +101,7 @@ final class ExpressionBuilder extends Family {
   private Expression chain(List<? extends ParserRuleContext> operands, IntFunction<BinaryOperator> operator) {
     var left = build(operands.getFirst());
     for (int i = 1; i < operands.size(); i++) {
-      var span = building.spans.of(operands.getFirst().start, operands.get(i).stop);
+      var span = spans.of(operands.getFirst().start, operands.get(i).stop);
       left = new Binary(span, operator.apply(i - 1), left, build(operands.get(i)));
     }
     return left;
@@ -87,21 +112,7 @@ final class ExpressionBuilder extends Family {
   }
 
   private static BinaryOperator operator(Token sign) {
-    return switch (sign.getType()) {
-      case UpgParser.EQUAL -> BinaryOperator.EQUAL;
-      case UpgParser.NOT_EQUAL -> BinaryOperator.NOT_EQUAL;
-      case UpgParser.LESS -> BinaryOperator.LESS;
-      case UpgParser.LESS_OR_EQUAL -> BinaryOperator.LESS_OR_EQUAL;
-      case UpgParser.GREATER -> BinaryOperator.GREATER;
-      case UpgParser.GREATER_OR_EQUAL -> BinaryOperator.GREATER_OR_EQUAL;
-      case UpgParser.MATCHES -> BinaryOperator.MATCHES;
-      case UpgParser.IN -> BinaryOperator.IN;
-      case UpgParser.PLUS -> BinaryOperator.ADD;
-      case UpgParser.MINUS -> BinaryOperator.SUBTRACT;
-      case UpgParser.STAR -> BinaryOperator.MULTIPLY;
-      case UpgParser.SLASH -> BinaryOperator.DIVIDE;
-      default -> throw new IllegalStateException("not an operator: " + sign);
-    };
+    return BinaryOperator.of(TokenNames.literal(sign.getType()));
   }
 
   /** What follows a value, applied to it. */
@@ -118,5 +129,108 @@ final class ExpressionBuilder extends Family {
 
   private Argument argument(ArgumentContext context) {
     return new Argument(span(context), Optional.ofNullable(context.name).map(this::name), build(context.value));
+  }
+
+  private Expression primary(PrimaryContext primary) {
+    return switch (primary) {
+      case IntPrimaryContext context ->
+        new Expression.IntLiteral(span(context), literals.integer(span(context)));
+      case FloatPrimaryContext context -> literals.floating(span(context));
+      case DurationPrimaryContext context -> literals.duration(span(context));
+      case SizePrimaryContext context -> literals.size(span(context));
+      case PercentPrimaryContext context -> literals.percent(span(context));
+      case BoolPrimaryContext context ->
+        new Expression.BoolLiteral(span(context), context.value.getType() == UpgParser.TRUE);
+      case NonePrimaryContext context -> new Expression.NoneLiteral(span(context));
+      case TemplatePrimaryContext context -> template(context.template());
+      case NamePrimaryContext context -> new Expression.NameUse(span(context), span(context).text());
+      case ParenthesesPrimaryContext context -> build(context.expression());
+      case ListPrimaryContext context ->
+        new Expression.ListLiteral(span(context), context.expression().stream().map(this::build).toList());
+      case MapPrimaryContext context -> map(context.map());
+      case RemotePrimaryContext context -> command(context);
+      default -> throw unknown(primary);
+    };
+  }
+
+  Expression.MapLiteral map(MapContext context) {
+    return new Expression.MapLiteral(span(context), context.mapEntry().stream().map(this::entry).toList());
+  }
+
+  private MapEntry entry(MapEntryContext entry) {
+    return switch (entry) {
+      case WordEntryContext context -> {
+        var key = span(context.key);
+        var text = new Expression.Template(key, List.of(new TemplatePart.Text(key, key.text())));
+        yield new MapEntry(span(context), text, build(context.value));
+      }
+      case TemplateEntryContext context ->
+        new MapEntry(span(context), template(context.text), build(context.value));
+      default -> throw unknown(entry);
+    };
+  }
+
+  private Expression command(RemotePrimaryContext context) {
+    boolean changes = context.kind.getType() == UpgParser.REMOTE;
+    var onResume = once(context.getRuleContexts(ResumeClauseContext.class),
+        clause -> clause.onResume().RESUME().getSymbol()).map(ResumeClauseContext::onResume);
+    if (!changes && onResume.isPresent()) {
+      report(misplaced("`on resume` is only allowed on a `remote` command", span(onResume.get()),
+          "a probe changes nothing, so it always runs again").help("Remove it."));
+    }
+    return new Expression.RemoteCommand(span(context), changes, build(context.target), clause(context, UpgParser.AS),
+        clause(context, UpgParser.IN), clause(context, UpgParser.ENV), clause(context, UpgParser.STDIN),
+        clause(context, UpgParser.TIMEOUT), clause(context, UpgParser.ACCEPT), onResume.map(Family::onResume),
+        template(context.command), environments);
+  }
+
+  private Optional<Expression> clause(RemotePrimaryContext command, int keyword) {
+    var clauses = command.getRuleContexts(ValueClauseContext.class).stream()
+        .filter(clause -> clause.kind.getType() == keyword).toList();
+    return once(clauses, clause -> clause.kind).map(clause -> build(clause.value));
+  }
+
+  Expression.Template template(TemplateContext template) {
+    return switch (template) {
+      case StringTemplateContext context -> new Expression.Template(span(context), parts(context.templatePart()));
+      case RawTemplateContext context ->
+        new Expression.Template(span(context), Indentation.strip(parts(context.templatePart())));
+      default -> throw unknown(template);
+    };
+  }
+
+  private List<TemplatePart> parts(List<TemplatePartContext> contexts) {
+    var result = new ArrayList<TemplatePart>();
+    for (var context : contexts) {
+      var part = part(context);
+      if (part instanceof TemplatePart.Text(var span, var text) && !result.isEmpty()
+          && result.getLast() instanceof TemplatePart.Text(var before, var textBefore)) {
+        result.set(result.size() - 1, new TemplatePart.Text(before.to(span), textBefore + text));
+      } else {
+        result.add(part);
+      }
+    }
+    return result;
+  }
+
+  private TemplatePart part(TemplatePartContext part) {
+    return switch (part) {
+      case TextPartContext context -> new TemplatePart.Text(span(context), span(context).text());
+      case EscapePartContext context -> new TemplatePart.Text(span(context), escaped(span(context).text().charAt(1)));
+      // Reported by the scanner; here it stands for itself.
+      case BadEscapePartContext context -> new TemplatePart.Text(span(context), span(context).text());
+      case HolePartContext context -> new TemplatePart.Hole(span(context), build(context.expression()),
+          context.kind.getType() == UpgParser.RAW_HOLE);
+      default -> throw unknown(part);
+    };
+  }
+
+  private static String escaped(char letter) {
+    return switch (letter) {
+      case 'n' -> "\n";
+      case 't' -> "\t";
+      case '\r', '\n' -> "";
+      default -> String.valueOf(letter);
+    };
   }
 }

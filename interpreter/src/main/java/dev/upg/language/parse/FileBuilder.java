@@ -1,6 +1,7 @@
 package dev.upg.language.parse;
 
-import dev.upg.language.diagnostic.Code;
+import dev.upg.grammar.UpgParser;
+import dev.upg.grammar.UpgParser.*;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Declaration;
@@ -12,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import dev.upg.grammar.UpgParser;
-import dev.upg.grammar.UpgParser.*;
-
 /** A whole file: what may stand in it, and in which order. */
 final class FileBuilder extends Family {
+  private final DocComments docs;
+  private final ExpressionBuilder expressions;
+  private final StatementBuilder statementBuilder;
   private final DeclarationBuilder declarationBuilder;
   private final List<SourceUnit.Use> uses = new ArrayList<>();
   private final List<Declaration> declarations = new ArrayList<>();
@@ -30,9 +31,12 @@ final class FileBuilder extends Family {
   private ItemContext afterUses;
   private StatementItemContext firstStatement;
 
-  FileBuilder(Building building) {
-    super(building);
-    this.declarationBuilder = new DeclarationBuilder(building);
+  FileBuilder(Spans spans, Problems problems, DocComments docs, boolean isOutline) {
+    super(spans, problems);
+    this.docs = docs;
+    this.expressions = new ExpressionBuilder(spans, problems);
+    this.statementBuilder = new StatementBuilder(expressions);
+    this.declarationBuilder = new DeclarationBuilder(expressions, docs, isOutline);
   }
 
   /** @return empty when the file has no header; that is reported then */
@@ -44,26 +48,25 @@ final class FileBuilder extends Family {
       return Optional.empty();
     }
     if (header instanceof ModuleItemContext) {
-      building.docs.inherit(span(header));
+      docs.inherit(span(header));
     }
     // A top-level `env` also applies to the functions declared above it, so it is built first.
     for (var item : items) {
       if (item instanceof StatementItemContext line && isEnv(line)) {
-        environments.add((Statement.Env) building.statement(line.statement()));
+        environments.add((Statement.Env) statementBuilder.build(line.statement()));
       }
     }
     statements.addAll(environments);
     for (var item : items) {
       add(item);
     }
-    var whole = new Span(building.spans.file(), 0, building.spans.file().text().length());
-    return switch (header) {
-      case PlaybookItemContext playbook -> Optional.of(new SourceUnit.Playbook(whole,
-          Optional.of(building.template(playbook.title)), uses, groups, declarations, statements, doc()));
-      case ModuleItemContext module ->
-        Optional.of(new SourceUnit.Module(whole, name(module.name), uses, environments, declarations, members, doc()));
-      default -> throw new IllegalStateException("not a header: " + header.getClass());
-    };
+    var whole = new Span(spans.file(), 0, spans.file().text().length());
+    var doc = docs.top(span(header));
+    return Optional.of(header instanceof PlaybookItemContext playbook
+        ? new SourceUnit.Playbook(whole, Optional.of(expressions.template(playbook.title)), uses, groups, declarations,
+            statements, doc)
+        : new SourceUnit.Module(whole, name(((ModuleItemContext) header).name), uses, environments, declarations,
+            members, doc));
   }
 
   private static boolean isHeader(ItemContext item) {
@@ -90,11 +93,11 @@ final class FileBuilder extends Family {
 
   private boolean addHeader(ItemContext item) {
     if (item != header) {
-      building.report(misplaced("A file can have only one `playbook` or `module` line", item, "repeated here")
+      report(misplaced("A file can have only one `playbook` or `module` line", item, "repeated here")
           .related(first(header), "first appears here")
           .help("Remove one of them. Each module needs its own file."));
     } else if (afterUses != null || !uses.isEmpty()) {
-      building.report(misplaced("`" + first(item).text() + "` must come first in the file", item, "move this up")
+      report(misplaced("`" + first(item).text() + "` must come first in the file", item, "move this up")
           .help("Move it to the top of the file."));
     }
     return false;
@@ -111,7 +114,7 @@ final class FileBuilder extends Family {
       Optional<List<SourceUnit.Binding>> bindings) {
     var word = first(use).text();
     if (afterUses != null) {
-      building.report(misplaced("`" + word + "` must be at the top of the file", use, "move this up")
+      report(misplaced("`" + word + "` must be at the top of the file", use, "move this up")
           .related(first(afterUses), "`" + word + "` must come before this")
           .help("Move it directly below the `playbook` or `module` line."));
     }
@@ -120,21 +123,16 @@ final class FileBuilder extends Family {
       uses.add(new SourceUnit.Use(span(use), Optional.empty(), name(name), alias, bindings));
       return false;
     }
-    var template = building.template(path);
+    var template = expressions.template(path);
     if (template.constant().isEmpty()) {
-      building.report(Diagnostic
-          .error(Code.MISPLACED, "A module path must be a plain string", template.span(), "`${…}` is not allowed here")
+      report(misplaced("A module path must be a plain string", template.span(), "`${…}` is not allowed here")
           .help("Write a literal path, such as `\"./lib/minos.upg\"`."));
     } else if (alias.isEmpty() && !template.constant().get().matches(".*(/|\\.upg$).*")) {
-      building.report(Diagnostic
-          .error(Code.MISSING_CLAUSE, "Library modules are imported without quotes", template.span(),
-              "quotes make this a file path")
+      report(missing("Library modules are imported without quotes", template.span(), "quotes make this a file path")
           .help("Write `" + word + " " + template.constant().get() + "`, or `" + word
               + " \"./file.upg\" as name` for a file."));
     } else if (alias.isEmpty()) {
-      building.report(Diagnostic
-          .error(Code.MISSING_CLAUSE, "An imported file needs a name", building.spans.after(path.stop),
-              "expected `as` and a name")
+      report(missing("An imported file needs a name", spans.after(path.stop), "expected `as` and a name")
           .help("Write `" + word + " " + template.span().text() + " as name`."));
     } else {
       uses.add(new SourceUnit.Use(span(use), template.constant(), alias.get(), alias, bindings));
@@ -144,14 +142,14 @@ final class FileBuilder extends Family {
 
   private boolean addInventory(InventoryItemContext block) {
     if (header instanceof ModuleItemContext) {
-      building.report(misplaced("A module can't have an inventory", block, "this belongs in a playbook")
+      report(misplaced("A module can't have an inventory", block, "this belongs in a playbook")
           .related(first(header), "this file is a module")
           .help("Pass nodes to the module's functions as arguments instead."));
     } else if (inventory != null) {
-      building.report(misplaced("A playbook can have only one `inventory` block", block, "repeated here")
+      report(misplaced("A playbook can have only one `inventory` block", block, "repeated here")
           .related(first(inventory), "first appears here").help("Put all groups into one block."));
     } else {
-      beforeStatements(block, "inventory");
+      beforeStatements(block, "`inventory`", "Move it above the first statement.");
       inventory = block;
     }
     block.inventoryBody().group().stream().filter(group -> group.exception == null).map(declarationBuilder::group)
@@ -170,16 +168,16 @@ final class FileBuilder extends Family {
     if (word == UpgParser.REQUIRED || word == UpgParser.OPTIONAL) {
       addMember(item, declaration);
     } else if (declaration instanceof Declaration.Export && !(header instanceof ModuleItemContext)) {
-      building.report(misplaced("Only a module can re-export", item, "nothing can import a playbook")
+      report(misplaced("Only a module can re-export", item, "nothing can import a playbook")
           .help("Call the function by its own name."));
     } else if (word == UpgParser.PARAM) {
       if (header instanceof ModuleItemContext) {
-        building.report(misplaced("A module can't have a `param`", item, "this belongs in a playbook")
+        report(misplaced("A module can't have a `param`", item, "this belongs in a playbook")
             .related(first(header), "this file is a module")
             .help("Make `" + declaration.name().text()
                 + "` a parameter of the functions that need it, or a field of a record that playbooks take with `param … from`."));
       } else {
-        beforeStatements(item, "param");
+        beforeStatements(item, "`param`", "Move it above the first statement.");
       }
     }
     return true;
@@ -187,7 +185,7 @@ final class FileBuilder extends Family {
 
   private void addMember(DeclarationItemContext item, Declaration declaration) {
     if (!(header instanceof ModuleItemContext) || declaration instanceof Declaration.Export) {
-      building.report(misplaced("`" + first(item).text() + "` is not allowed here", item,
+      report(misplaced("`" + first(item).text() + "` is not allowed here", item,
           "only for the members of a module that is an interface").help("Remove it."));
     }
     members.add(new SourceUnit.Member(declaration.name(), item.start.getType() == UpgParser.REQUIRED,
@@ -203,19 +201,18 @@ final class FileBuilder extends Family {
     var first = environments.getFirst().span();
     var help = "A top-level `env` applies to the whole file. To limit it to some commands, put it in a block with them, such as a `step`.";
     if (first.start() != span(item).start()) {
-      building.report(misplaced("A file can have only one top-level `env`", item, "duplicate")
+      report(misplaced("A file can have only one top-level `env`", item, "duplicate")
           .related(first, "first appears here").help(help));
-    } else if (firstStatement != null) {
-      building.report(misplaced("A top-level `env` must come before the statements", item, "move this up")
-          .related(first(firstStatement), "first statement").help(help));
+    } else {
+      beforeStatements(item, "A top-level `env`", help);
     }
     return true;
   }
 
-  private void beforeStatements(ItemContext item, String word) {
+  private void beforeStatements(ItemContext item, String what, String help) {
     if (firstStatement != null) {
-      building.report(misplaced("`" + word + "` must come before the statements", item, "move this up")
-          .related(first(firstStatement), "first statement").help("Move it above the first statement."));
+      report(misplaced(what + " must come before the statements", item, "move this up")
+          .related(first(firstStatement), "first statement").help(help));
     }
   }
 
@@ -225,12 +222,11 @@ final class FileBuilder extends Family {
       return false;
     }
     if (header instanceof ModuleItemContext) {
-      building.report(
-          misplaced("A module can't have top-level statements", item, "only allowed in a playbook or a function")
-              .related(first(header), "this file is a module")
-              .help("Move it into a function or a playbook."));
+      report(misplaced("A module can't have top-level statements", item, "only allowed in a playbook or a function")
+          .related(first(header), "this file is a module")
+          .help("Move it into a function or a playbook."));
     }
-    var statement = building.statement(item.statement());
+    var statement = statementBuilder.build(item.statement());
     statements.add(statement);
     boolean acts = StatementBuilder.acts(statement);
     if (acts && firstStatement == null) {
@@ -244,21 +240,16 @@ final class FileBuilder extends Family {
         && first.statement().exception != null) {
       return; // The header may be what couldn't be read; that is reported.
     }
-    var at = file.item().isEmpty() ? new Span(building.spans.file(), 0, 0) : first(file.item(0));
-    building.report(Diagnostic
-        .error(Code.MISSING_CLAUSE, "Missing `playbook` or `module` line", at, "expected `playbook` or `module` first")
+    var at = file.item().isEmpty() ? new Span(spans.file(), 0, 0) : first(file.item(0));
+    report(missing("Missing `playbook` or `module` line", at, "expected `playbook` or `module` first")
         .help("Start the file with `playbook \"title\"`, or with `module name` if it only contains declarations."));
   }
 
-  private String doc() {
-    return building.docs.top(span(header));
-  }
-
   private Diagnostic misplaced(String title, ItemContext item, String label) {
-    return Diagnostic.error(Code.MISPLACED, title, first(item), label);
+    return misplaced(title, first(item), label);
   }
 
   private Span first(ParserRuleContext context) {
-    return building.spans.of(context.start);
+    return spans.of(context.start);
   }
 }

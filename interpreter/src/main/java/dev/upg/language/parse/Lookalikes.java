@@ -2,6 +2,7 @@ package dev.upg.language.parse;
 
 import dev.upg.grammar.UpgLexer;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -10,27 +11,19 @@ import java.util.Optional;
  * the place of plain ones.
  */
 final class Lookalikes {
-  /**
-   * @param type the token that was meant
-   * @param wanted how it is written
-   */
-  record Meant(int type, String wanted) {}
 
-  private static final Map<String, Meant> SIGNS = Map.ofEntries(entry("&&", UpgLexer.AND, "and"),
-      entry("||", UpgLexer.OR, "or"), entry("!", UpgLexer.NOT, "not"), entry("===", UpgLexer.EQUAL, "=="),
-      entry("!==", UpgLexer.NOT_EQUAL, "!="), entry(":=", UpgLexer.ASSIGN, "="), entry("=>", UpgLexer.ARROW, "->"),
-      entry("=~", UpgLexer.MATCHES, "matches"), entry("<>", UpgLexer.NOT_EQUAL, "!="),
-      entry("，", UpgLexer.COMMA, ","), entry("、", UpgLexer.COMMA, ","), entry("；", UpgLexer.SEMICOLON, ";"),
-      entry("：", UpgLexer.COLON, ":"), entry("（", UpgLexer.LPAREN, "("), entry("）", UpgLexer.RPAREN, ")"),
-      entry("【", UpgLexer.LBRACKET, "["), entry("】", UpgLexer.RBRACKET, "]"), entry("［", UpgLexer.LBRACKET, "["),
-      entry("］", UpgLexer.RBRACKET, "]"), entry("｛", UpgLexer.LBRACE, "{"), entry("｝", UpgLexer.RBRACE, "}"),
-      entry("。", UpgLexer.DOT, "."), entry("．", UpgLexer.DOT, "."), entry("＝", UpgLexer.ASSIGN, "="),
-      entry("＜", UpgLexer.LESS, "<"), entry("＞", UpgLexer.GREATER, ">"), entry("＋", UpgLexer.PLUS, "+"),
-      entry("－", UpgLexer.MINUS, "-"), entry("–", UpgLexer.MINUS, "-"), entry("—", UpgLexer.MINUS, "-"),
-      entry("−", UpgLexer.MINUS, "-"), entry("×", UpgLexer.STAR, "*"), entry("÷", UpgLexer.SLASH, "/"),
-      entry("→", UpgLexer.ARROW, "->"), entry("≠", UpgLexer.NOT_EQUAL, "!="), entry("≤", UpgLexer.LESS_OR_EQUAL, "<="),
-      entry("≥", UpgLexer.GREATER_OR_EQUAL, ">="), entry("？", UpgLexer.QUESTION, "?"),
-      entry("！", UpgLexer.NOT, "not"), entry("｜", UpgLexer.PIPE, "|"), entry("…", UpgLexer.RANGE, ".."));
+  /** By the token that was meant. */
+  private static final Map<Integer, List<String>> SIGNS = Map.ofEntries(entry(UpgLexer.AND, "&&"),
+      entry(UpgLexer.OR, "||"), entry(UpgLexer.NOT, "!", "！"), entry(UpgLexer.EQUAL, "==="),
+      entry(UpgLexer.NOT_EQUAL, "!==", "<>", "≠"), entry(UpgLexer.ASSIGN, ":=", "＝"),
+      entry(UpgLexer.ARROW, "=>", "→"), entry(UpgLexer.MATCHES, "=~"), entry(UpgLexer.COMMA, "，", "、"),
+      entry(UpgLexer.SEMICOLON, "；"), entry(UpgLexer.COLON, "："), entry(UpgLexer.LPAREN, "（"),
+      entry(UpgLexer.RPAREN, "）"), entry(UpgLexer.LBRACKET, "【", "［"), entry(UpgLexer.RBRACKET, "】", "］"),
+      entry(UpgLexer.LBRACE, "｛"), entry(UpgLexer.RBRACE, "｝"), entry(UpgLexer.DOT, "。", "．"),
+      entry(UpgLexer.LESS, "＜"), entry(UpgLexer.GREATER, "＞"), entry(UpgLexer.PLUS, "＋"),
+      entry(UpgLexer.MINUS, "－", "–", "—", "−"), entry(UpgLexer.STAR, "×"), entry(UpgLexer.SLASH, "÷"),
+      entry(UpgLexer.LESS_OR_EQUAL, "≤"), entry(UpgLexer.GREATER_OR_EQUAL, "≥"), entry(UpgLexer.QUESTION, "？"),
+      entry(UpgLexer.PIPE, "｜"), entry(UpgLexer.RANGE, "…"));
 
   private static final Map<Integer, String> SPACES = Map.of(0xA0, "a no-break space", 0x3000, "a full-width space",
       0x200B, "a zero-width space", 0x202F, "a narrow no-break space", 0x2028, "a line separator", 0x2003,
@@ -38,8 +31,9 @@ final class Lookalikes {
 
   private Lookalikes() {}
 
-  static Optional<Meant> of(String sign) {
-    return Optional.ofNullable(SIGNS.get(sign));
+  /** The type of the token that was meant. */
+  static Optional<Integer> of(String sign) {
+    return SIGNS.keySet().stream().filter(type -> SIGNS.get(type).contains(sign)).findFirst();
   }
 
   /** How to call a space that isn't a plain one. */
@@ -47,7 +41,7 @@ final class Lookalikes {
     return Optional.ofNullable(SPACES.get(codePoint));
   }
 
-  private static Map.Entry<String, Meant> entry(String sign, int type, String wanted) {
-    return Map.entry(sign, new Meant(type, wanted));
+  private static Map.Entry<Integer, List<String>> entry(int type, String... signs) {
+    return Map.entry(type, List.of(signs));
   }
 }

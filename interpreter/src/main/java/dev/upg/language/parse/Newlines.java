@@ -15,8 +15,6 @@ import static dev.upg.grammar.UpgLexer.*;
  * grammar each rule would need to allow for them.
  */
 final class Newlines {
-  private static final Set<Integer> OPENING = Set.of(LPAREN, LBRACKET, LBRACE, HOLE, RAW_HOLE);
-  private static final Set<Integer> CLOSING = Set.of(RPAREN, RBRACKET, RBRACE);
   private static final Set<Integer> BINARY = Set.of(OR_ELSE, OR, AND, EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL,
       GREATER_OR_EQUAL, IN, MATCHES, PLUS, MINUS, STAR, SLASH, ARROW, PIPE, ASSIGN, COLON, COMMA, SEMICOLON);
   /** After these something has to follow. {@code >} isn't among them: it ends a type. */
@@ -48,9 +46,9 @@ final class Newlines {
     var open = new ArrayDeque<Integer>();
     int last = -1;
     for (int i = 0; i < previous.length; i++) {
-      if (OPENING.contains(type(i))) {
+      if (Brackets.depth(type(i)) > 0) {
         open.push(i);
-      } else if (CLOSING.contains(type(i)) && !open.isEmpty()) {
+      } else if (Brackets.depth(type(i)) < 0 && !open.isEmpty()) {
         closing[open.pop()] = i;
       }
       previous[i] = last;
@@ -81,9 +79,9 @@ final class Newlines {
         }
         continue;
       }
-      if (OPENING.contains(type)) {
+      if (Brackets.depth(type) > 0) {
         brackets.push(type);
-      } else if (CLOSING.contains(type) && !brackets.isEmpty()) {
+      } else if (Brackets.depth(type) < 0 && !brackets.isEmpty()) {
         brackets.pop();
       }
       previous = i;

@@ -97,9 +97,9 @@ public final class Parser {
   }
 
   private List<Statement> statements(BlockContext context, List<Expression.MapLiteral> inherited) {
-    var building = building(false);
-    inherited.forEach(building::inherit);
-    return building.statements(context.statement());
+    var expressions = new ExpressionBuilder(spans, problems);
+    inherited.forEach(expressions::inherit);
+    return new StatementBuilder(expressions).all(context.statement());
   }
 
   private record Whole(FileContext context, SourceUnit unit) {}
@@ -107,12 +107,9 @@ public final class Parser {
   private Optional<Whole> file(boolean isOutline) {
     return OtherFiles.isOne(tokens, spans, problems) || !Nesting.isBounded(tokens, spans, problems)
         ? Optional.empty()
-        : tree(UpgParser::file).flatMap(context -> new FileBuilder(building(isOutline)).build(context)
-            .map(unit -> new Whole(context, unit)));
-  }
-
-  private Building building(boolean isOutline) {
-    return new Building(spans, problems, new DocComments(tokens, spans), isOutline);
+        : tree(UpgParser::file)
+            .flatMap(context -> new FileBuilder(spans, problems, new DocComments(tokens, spans), isOutline)
+                .build(context).map(unit -> new Whole(context, unit)));
   }
 
   private <T> Optional<T> ifValid(Optional<T> result, Diagnostics diagnostics) {
@@ -141,8 +138,7 @@ public final class Parser {
     try {
       return Optional.of(rule.apply(parser));
     } catch (ParseCancellationException notSimple) {
-      return thorough(parser(new CommonTokenStream(new ListTokenSource(tokens)), PredictionMode.LL,
-          new Recovery(tokens, new SyntaxErrors(spans, problems))), rule);
+      return thorough(rule);
     }
   }
 
@@ -154,7 +150,9 @@ public final class Parser {
     return parser;
   }
 
-  private static <C extends ParserRuleContext> Optional<C> thorough(UpgParser parser, Function<UpgParser, C> rule) {
+  private <C extends ParserRuleContext> Optional<C> thorough(Function<UpgParser, C> rule) {
+    var parser = parser(new CommonTokenStream(new ListTokenSource(tokens)), PredictionMode.LL,
+        new Recovery(tokens, new SyntaxErrors(spans, problems)));
     try {
       return Optional.of(rule.apply(parser));
     } catch (RecognitionException noWayOn) {

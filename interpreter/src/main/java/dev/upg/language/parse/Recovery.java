@@ -4,7 +4,7 @@ import dev.upg.grammar.UpgParser;
 import dev.upg.grammar.UpgParser.NativeDeclarationContext;
 import dev.upg.grammar.UpgParser.RecordDeclarationContext;
 import dev.upg.grammar.UpgParser.ScopeDeclarationContext;
-import org.antlr.v4.runtime.ANTLRErrorStrategy;
+import org.antlr.v4.runtime.DefaultErrorStrategy;
 import org.antlr.v4.runtime.InputMismatchException;
 import org.antlr.v4.runtime.Parser;
 import org.antlr.v4.runtime.ParserRuleContext;
@@ -19,7 +19,7 @@ import java.util.Set;
  * or left out; what has an error has the exception in its context and isn't built. A block inside the skipped text is
  * read, so that its own errors are found too.
  */
-final class Recovery implements ANTLRErrorStrategy {
+final class Recovery extends DefaultErrorStrategy {
   static final Set<Integer> LISTS = Set.of(UpgParser.RULE_file, UpgParser.RULE_block, UpgParser.RULE_scopeBody,
       UpgParser.RULE_fields, UpgParser.RULE_nodeVariables, UpgParser.RULE_inventoryBody, UpgParser.RULE_groupBody);
   private static final Set<Integer> WITH_COMMAS = Set.of(UpgParser.RULE_field, UpgParser.RULE_groupMember,
@@ -39,34 +39,15 @@ final class Recovery implements ANTLRErrorStrategy {
     int[] depths = new int[tokens.size()];
     int depth = 0;
     for (int i = 0; i < depths.length; i++) {
-      depth += switch (tokens.get(i).getType()) {
-        case UpgParser.LPAREN, UpgParser.LBRACKET, UpgParser.LBRACE, UpgParser.HOLE, UpgParser.RAW_HOLE -> 1;
-        case UpgParser.RPAREN, UpgParser.RBRACKET, UpgParser.RBRACE -> -1;
-        default -> 0;
-      };
+      depth += Brackets.depth(tokens.get(i).getType());
       depths[i] = depth;
     }
     return depths;
   }
 
   @Override
-  public void reset(Parser parser) {
-    reported = null;
-  }
-
-  @Override
   public Token recoverInline(Parser parser) {
     throw new InputMismatchException(parser);
-  }
-
-  @Override
-  public boolean inErrorRecoveryMode(Parser parser) {
-    return false;
-  }
-
-  @Override
-  public void reportMatch(Parser parser) {
-    // Nothing is kept between tokens.
   }
 
   @Override

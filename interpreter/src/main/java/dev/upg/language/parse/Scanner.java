@@ -1,7 +1,6 @@
 package dev.upg.language.parse;
 
 import dev.upg.grammar.UpgLexer;
-import dev.upg.grammar.UpgParser;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Label;
@@ -137,8 +136,7 @@ final class Scanner {
     var span = spans.of(token);
     var rest = span.file().lineText(span.line()).substring(span.end() - span.file().lineStart(span.line()))
         .stripLeading();
-    return !rest.isEmpty() && tokens.reversed().stream().filter(before -> before.getChannel() == Token.DEFAULT_CHANNEL)
-        .filter(before -> before.getType() != UpgLexer.NEWLINE).findFirst()
+    return !rest.isEmpty() && tokens.reversed().stream().filter(Following::isCode).findFirst()
         .filter(before -> before.getType() == UpgLexer.RBRACE && (rest.charAt(0) == '{'
             || Character.isLetter(rest.charAt(0)) || before.getLine() == token.getLine()))
         .isPresent();
@@ -147,8 +145,8 @@ final class Scanner {
   private void foreignClause(CommonToken token) {
     var span = spans.of(token);
     token.setType(CLAUSES.get(span.text()));
-    var own = UpgParser.VOCABULARY.getLiteralName(token.getType()).replace("'", "`");
-    found.add(Diagnostic.error(Code.UNEXPECTED, "Unknown keyword `" + span.text() + "`", span, "write " + own));
+    found.add(Mismatch.unexpected("Unknown keyword `" + span.text() + "`", span,
+        "write `" + TokenNames.literal(token.getType()) + "`"));
   }
 
   private void badCharacter(CommonToken token) {
@@ -171,8 +169,8 @@ final class Scanner {
         && Set.of("list", "map").contains(spans.text(tokens.getLast()));
   }
 
-  private void lookalike(CommonToken token, Lookalikes.Meant meant) {
-    if (meant.type() == UpgLexer.ASSIGN && !tokens.isEmpty() && tokens.getLast() instanceof CommonToken before
+  private void lookalike(CommonToken token, int meant) {
+    if (meant == UpgLexer.ASSIGN && !tokens.isEmpty() && tokens.getLast() instanceof CommonToken before
         && before.getType() == UpgLexer.ASSIGN && before.getStopIndex() + 1 == token.getStartIndex()
         && lookalikes.containsKey(token.getLine())) {
       before.setType(UpgLexer.EQUAL);
@@ -184,8 +182,8 @@ final class Scanner {
     lookalikes.computeIfAbsent(token.getLine(), line -> new ArrayList<>())
         .add(new Label(spans.of(token), isEmptyBrackets(token)
             ? "expected an item type between the brackets"
-            : "write `" + meant.wanted() + "`"));
-    token.setType(meant.type());
+            : "write `" + TokenNames.literal(meant) + "`"));
+    token.setType(meant);
     tokens.add(token);
   }
 

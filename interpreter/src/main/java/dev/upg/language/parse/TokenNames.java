@@ -24,7 +24,7 @@ final class TokenNames {
   /** They may follow a type, but are hardly ever what is missing. */
   private static final Set<Integer> TYPE_SUFFIXES = Set.of(UpgParser.DOT, UpgParser.LESS, UpgParser.QUESTION,
       UpgParser.PIPE);
-  private static final Set<Integer> STRINGS = Set.of(UpgParser.STRING_START, UpgParser.RAW_START);
+  static final Set<Integer> STRINGS = Set.of(UpgParser.STRING_START, UpgParser.RAW_START);
   static final Set<Integer> ENDS = Set.of(UpgParser.NEWLINE, UpgParser.SEMICOLON, Token.EOF, Expected.END);
 
   /** Tokens that several alternatives of the grammar have in common, and how all of them together are called. */
@@ -48,13 +48,10 @@ final class TokenNames {
   private TokenNames() {}
 
   private static Set<Integer> any() {
-    var all = new HashSet<Integer>();
-    for (int type = 1; type <= UpgParser._ATN.maxTokenType; type++) {
-      all.add(type);
-    }
-    all.removeAll(Set.of(UpgParser.COMMA, UpgParser.RBRACE, UpgParser.RPAREN, UpgParser.RBRACKET, UpgParser.NEWLINE,
-        UpgParser.SEMICOLON));
-    return all;
+    var separators = Set.of(UpgParser.COMMA, UpgParser.RBRACE, UpgParser.RPAREN, UpgParser.RBRACKET, UpgParser.NEWLINE,
+        UpgParser.SEMICOLON);
+    return IntStream.rangeClosed(1, UpgParser._ATN.maxTokenType).boxed().filter(type -> !separators.contains(type))
+        .collect(Collectors.toSet());
   }
 
   static boolean beginsValue(int type) {
@@ -82,7 +79,7 @@ final class TokenNames {
       left.removeAll(SUFFIXES);
     }
     boolean end = left.removeAll(ENDS);
-    if (left.size() > TYPE_SUFFIXES.size() || end || !names.isEmpty() || !TYPE_SUFFIXES.containsAll(left)) {
+    if (end || !names.isEmpty() || !TYPE_SUFFIXES.containsAll(left)) {
       left.removeAll(TYPE_SUFFIXES);
     }
     if (end) {
@@ -99,11 +96,15 @@ final class TokenNames {
     if (type == UpgParser.ON) {
       return "`on resume`";
     }
-    var literal = UpgParser.VOCABULARY.getLiteralName(type);
-    if (literal == null) {
-      return NAMED.getOrDefault(type, "something else");
-    }
-    return "`" + literal.substring(1, literal.length() - 1) + "`";
+    return UpgParser.VOCABULARY.getLiteralName(type) == null
+        ? NAMED.getOrDefault(type, "something else")
+        : "`" + literal(type) + "`";
+  }
+
+  /** How a keyword or sign is written. */
+  static String literal(int type) {
+    var quoted = UpgParser.VOCABULARY.getLiteralName(type);
+    return quoted.substring(1, quoted.length() - 1);
   }
 
   private static final Map<Integer, String> NAMED = Map.ofEntries(Map.entry(UpgParser.NAME, "a name"),

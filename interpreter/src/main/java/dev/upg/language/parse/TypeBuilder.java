@@ -7,10 +7,7 @@ import dev.upg.grammar.UpgParser.NamedTypeContext;
 import dev.upg.grammar.UpgParser.NodeTypeContext;
 import dev.upg.grammar.UpgParser.ParenthesesTypeContext;
 import dev.upg.grammar.UpgParser.TypeContext;
-import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Span;
-import dev.upg.language.tree.Name;
 import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.TypeName;
 import org.antlr.v4.runtime.ParserRuleContext;
@@ -23,8 +20,11 @@ import java.util.function.Function;
 
 /** Types as written. */
 final class TypeBuilder extends Family {
-  TypeBuilder(Building building) {
-    super(building);
+  private final ExpressionBuilder expressions;
+
+  TypeBuilder(ExpressionBuilder expressions) {
+    super(expressions.spans, expressions.problems);
+    this.expressions = expressions;
   }
 
   TypeName build(TypeContext type) {
@@ -52,17 +52,16 @@ final class TypeBuilder extends Family {
   private TypeName literalsType(LiteralsTypeContext context) {
     var values = new ArrayList<String>();
     for (var template : context.template()) {
-      var text = building.template(template);
+      var text = expressions.template(template);
       text.constant().ifPresentOrElse(values::add,
-          () -> building.report(Diagnostic
-              .error(Code.MISPLACED, "A type can't depend on a value", text.span(), "`${…}` is not allowed here")
+          () -> report(misplaced("A type can't depend on a value", text.span(), "`${…}` is not allowed here")
               .help("List the allowed strings, such as `\"steady\" | \"lively\"`.")));
     }
     return new TypeName.Literals(span(context), values);
   }
 
   private TypeName namedType(NamedTypeContext context) {
-    var module = context.module == null ? Optional.<Name>empty() : Optional.of(name(context.module));
+    var module = Optional.ofNullable(context.module).map(this::name);
     return orNone(context, context.mark,
         span -> new TypeName.Named(span, module, name(context.name), types(context.type())));
   }
@@ -75,7 +74,7 @@ final class TypeBuilder extends Family {
   /** A field of a record, a variable of a group or a node. */
   private Parameter field(FieldContext context) {
     return new Parameter(span(context), name(context.name), build(context.type()),
-        Optional.ofNullable(context.defaultValue).map(building::expression));
+        expressions.optional(context.defaultValue));
   }
 
   private TypeName orNone(ParserRuleContext context, Token mark, Function<Span, TypeName> item) {
@@ -83,7 +82,7 @@ final class TypeBuilder extends Family {
       return item.apply(span(context));
     }
     var whole = span(context);
-    return new TypeName.OptionalOf(whole, item.apply(new Span(whole.file(), whole.start(), span(mark).start())));
+    return new TypeName.OptionalOf(whole, item.apply(new Span(whole.file(), whole.start(), spans.of(mark).start())));
   }
 
   private List<TypeName> types(List<TypeContext> contexts) {

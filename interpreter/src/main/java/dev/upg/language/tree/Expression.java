@@ -1,8 +1,10 @@
 package dev.upg.language.tree;
 
 import dev.upg.language.source.Span;
+
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -135,6 +137,10 @@ public sealed interface Expression extends Node {
 
     BinaryOperator(String symbol) {
       this.symbol = symbol;
+    }
+
+    public static BinaryOperator of(String symbol) {
+      return Arrays.stream(values()).filter(operator -> operator.symbol.equals(symbol)).findFirst().orElseThrow();
     }
 
     public String symbol() {
