@@ -29,8 +29,9 @@ public final class EvidenceFile implements EventListener, AutoCloseable {
   private boolean torn;
   private long lost;
 
-  private EvidenceFile(OutputStream file) {
+  private EvidenceFile(OutputStream file, boolean torn) {
     this.file = file;
+    this.torn = torn;
   }
 
   /** Goes on with a file, or begins one. Where it can't be opened, nothing is kept, and {@link #failure} says why. */
@@ -38,11 +39,9 @@ public final class EvidenceFile implements EventListener, AutoCloseable {
     try {
       // A process that died may have left half a line.
       boolean torn = endsInsideLine(run);
-      var opened = new EvidenceFile(run.append(RunFiles.EVIDENCE));
-      opened.torn = torn;
-      return opened;
+      return new EvidenceFile(run.append(RunFiles.EVIDENCE), torn);
     } catch (IOException e) {
-      var none = new EvidenceFile(OutputStream.nullOutputStream());
+      var none = new EvidenceFile(OutputStream.nullOutputStream(), false);
       none.failure = Optional.of(e);
       return none;
     }

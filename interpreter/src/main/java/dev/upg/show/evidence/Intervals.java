@@ -2,22 +2,25 @@ package dev.upg.show.evidence;
 
 import dev.upg.run.event.RunEvent;
 import dev.upg.show.evidence.Evidence.Time;
+import dev.upg.show.evidence.Span.Result;
+import dev.upg.show.view.Words;
 import dev.upg.transport.host.OutputListener;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** What has a beginning and an end. What another process begins doesn't end what this one left. */
 final class Intervals {
-  final Spans<Evidence.Visit> visits = new Spans<>();
-  final Spans<Evidence.Step> steps = new Spans<>();
+  final Spans<Span> visits = new Spans<>();
+  final Spans<Span> steps = new Spans<>();
   final Spans<Evidence.Command> commands = new Spans<>();
   final Spans<Evidence.Wait> waits = new Spans<>();
-  final Spans<Evidence.Scope> scopes = new Spans<>();
+  final Spans<Span> scopes = new Spans<>();
   final Spans<Evidence.Guard> guards = new Spans<>();
   private int process;
 
@@ -58,43 +61,59 @@ final class Intervals {
 
   /** @param line a {@link RunEvent} or an {@link EvidenceLine} */
   void on(Object line, Instant at) {
-    var now = new Time(process, at, Optional.empty());
     switch (line) {
-      case RunEvent.NodeStarted e -> visits.begin(e.node(), new Evidence.Visit(now, e.node(), Optional.empty(), false));
-      case RunEvent.NodeEnded e -> visits.end(e.node(), visit -> new Evidence.Visit(ended(visit.time(), at), e.node(),
-          e.stopped() ? Optional.empty() : Optional.of(e.succeeded()), e.waiting()));
-      case RunEvent.StepStarted e ->
-        steps.begin(List.of(e.node(), e.title()), new Evidence.Step(now, e.node(), e.title(), Optional.empty(), false));
-      case RunEvent.StepEnded e -> steps.end(List.of(e.node(), e.title()),
-          step -> new Evidence.Step(ended(step.time(), at), e.node(), e.title(), Optional.of(e.succeeded()),
-              e.waiting()));
-      case RunEvent.CommandStarted e -> commands.begin(e.id(), new Evidence.Command(now, e.id(), e.node(), e.changes(),
-          e.text(), e.input(), Optional.empty(), new ArrayList<>(), 0, 0));
+      case RunEvent.NodeStarted e -> visits.begin(e.node(), begun(at, Optional.of(e.node()), e.node(), ""));
+      case RunEvent.NodeEnded e -> visits.end(e.node(), visit -> visit.ended(at, e.took(),
+          e.stopped() ? Result.INTERRUPTED : result(e.succeeded(), e.waiting()), e.word()));
+      case RunEvent.StepStarted e -> steps.begin(List.of(e.node(), e.title()), begun(at, e.node(), e.title(), ""));
+      case RunEvent.StepEnded e -> steps.end(List.of(e.node(), e.title()), step -> ended(step, e));
+      case RunEvent.CommandStarted e -> commands.begin(e.id(), new Evidence.Command(now(at), e.id(), e.node(),
+          e.changes(), e.text(), e.input(), Optional.empty(), new ArrayList<>(), 0, 0));
       case EvidenceLine.CommandOutput e -> commands.change(e.id(), command -> printed(command, e));
       case EvidenceLine.OutputLeftOut e -> commands.change(e.id(),
           command -> new Evidence.Command(command.time(), e.id(), command.node(),
               command.changes(), command.text(), command.input(), command.code(), command.output(), e.lines(),
               e.characters()));
       case RunEvent.CommandEnded e -> commands.end(e.id(),
-          command -> new Evidence.Command(ended(command.time(), at), e.id(), command.node(),
+          command -> new Evidence.Command(command.time().ended(at, e.took()), e.id(), command.node(),
               command.changes(), command.text(), command.input(), e.code(), command.output(), command.leftOutLines(),
               command.leftOutCharacters()));
       case RunEvent.WaitStarted e -> waits.begin(e.id(),
-          new Evidence.Wait(now, e.node(), e.condition(), e.timeout(), Optional.empty(), 0, new ArrayList<>()));
+          new Evidence.Wait(begun(at, e.node(), e.text(), e.condition()), e.timeout(), 0, new ArrayList<>()));
       case RunEvent.WaitPolled e -> waits.change(e.id(), wait -> polled(wait, e));
       case RunEvent.WaitEnded e -> waits.end(e.id(), wait -> ended(wait, e));
       case RunEvent.ScopeEntered e ->
-        scopes.begin(List.of(e.node(), e.scope()), new Evidence.Scope(now, e.node(), e.scope(), Optional.empty()));
-      case RunEvent.ScopeLeft e -> scopes.end(List.of(e.node(), e.scope()),
-          scope -> new Evidence.Scope(ended(scope.time(), at), e.node(), e.scope(), Optional.of(e.succeeded())));
-      case RunEvent.GuardEntered e ->
-        guards.begin(e.id(), new Evidence.Guard(now, e.node(), e.condition(), e.every(), Optional.empty()));
-      case RunEvent.GuardBroken e -> guards.end(e.id(), guard -> left(guard, at, Optional.of(e.why())));
-      case RunEvent.GuardLeft e -> guards.end(e.id(), guard -> left(guard, at, Optional.empty()));
+        scopes.begin(List.of(e.node(), e.scope()), begun(at, e.node(), e.text(), e.scope()));
+      case RunEvent.ScopeLeft e -> left(e);
+      case RunEvent.GuardEntered e -> guards.begin(e.id(), new Evidence.Guard(
+          begun(at, e.node(), e.detail() ? "a guard of the library" : "", e.condition()), e.every(), e.detail()));
+      case RunEvent.GuardBroken e -> guards.end(e.id(), guard -> ended(guard, at, Result.FAILED, e.why()));
+      case RunEvent.GuardLeft e -> guards.end(e.id(), guard -> ended(guard, at, Result.OK, "passed"));
       default -> {
         // It neither begins nor ends anything.
       }
     }
+  }
+
+  private Time now(Instant at) {
+    return new Time(process, at, Optional.empty(), Optional.empty());
+  }
+
+  private Span begun(Instant at, Optional<String> node, String text, String source) {
+    var title = source.isEmpty() ? text : Words.textOr(text, source);
+    return new Span(now(at), node, title, source, Result.INTERRUPTED, "interrupted");
+  }
+
+  private static Result result(boolean succeeded, boolean waiting) {
+    if (succeeded) {
+      return Result.OK;
+    }
+    return waiting ? Result.WAITING : Result.FAILED;
+  }
+
+  private static Span ended(Span step, RunEvent.StepEnded end) {
+    var result = result(end.succeeded(), end.waiting());
+    return step.ended(end.at(), end.took(), result, end.succeeded() ? "done" : result.name().toLowerCase(Locale.ROOT));
   }
 
   private static Evidence.Command printed(Evidence.Command command, EvidenceLine.CommandOutput output) {
@@ -109,27 +128,41 @@ final class Intervals {
 
   private static Evidence.Wait polled(Evidence.Wait wait, RunEvent.WaitPolled poll) {
     if (!poll.values().isEmpty()) {
-      wait.polls().add(new Evidence.Poll(poll.at(), poll.values()));
+      // Afterwards, "passed 1 of 2 checks" would read as its result.
+      boolean isPassing = poll.values().containsKey(RunEvent.WaitPolled.IN_A_ROW) && !poll.text().isEmpty();
+      wait.polls().add(new Evidence.Poll(poll.at(), poll.values(), isPassing ? poll.text() : Words.progress(poll)));
     }
-    return new Evidence.Wait(wait.time(), wait.node(), wait.condition(), wait.timeout(), wait.held(), wait.looks() + 1,
-        wait.polls());
+    return new Evidence.Wait(titled(wait.span(), poll.text()), wait.timeout(), wait.checks() + 1, wait.polls());
   }
 
-  /** The look at which the condition held isn't reported as a poll. */
+  /** The check at which the condition held isn't reported as a poll. */
   private static Evidence.Wait ended(Evidence.Wait wait, RunEvent.WaitEnded end) {
     if (!end.values().isEmpty() && wait.polls().size() != end.polls()) {
-      wait.polls().add(new Evidence.Poll(end.at(), end.values()));
+      wait.polls().add(new Evidence.Poll(end.at(), end.values(), Words.progress(end)));
     }
-    return new Evidence.Wait(ended(wait.time(), end.at()), wait.node(), wait.condition(), wait.timeout(),
-        Optional.of(end.held()), end.polls(), wait.polls());
+    var span = titled(wait.span(), end.text());
+    span = !end.held() && end.took().compareTo(wait.timeout()) < 0
+        ? span.ended(end.at(), end.took(), Result.EARLY, "ended early")
+        : span.ended(end.at(), end.took(), result(end.held(), false), end.held() ? "passed" : "timed out");
+    return new Evidence.Wait(span, wait.timeout(), end.polls(), wait.polls());
   }
 
-  private static Evidence.Guard left(Evidence.Guard guard, Instant at, Optional<String> broken) {
-    return new Evidence.Guard(ended(guard.time(), at), guard.node(), guard.condition(), guard.every(), broken);
+  /** A title may have values, which are unknown before the first check. */
+  private static Span titled(Span wait, String text) {
+    return wait.titled(Words.textOr(Words.title(text), wait.source()));
   }
 
-  private static Time ended(Time time, Instant at) {
-    return new Time(time.process(), time.start(), Optional.of(at));
+  private static Evidence.Guard ended(Evidence.Guard guard, Instant at, Result result, String outcome) {
+    return new Evidence.Guard(guard.span().ended(at, result, outcome), guard.every(), guard.isDetail());
   }
 
+  /** An abort restores what an earlier process has set. */
+  private void left(RunEvent.ScopeLeft left) {
+    var key = List.of(left.node(), left.scope());
+    if (!scopes.open.containsKey(key)) {
+      scopes.begin(key, begun(left.at(), left.node(), left.text(), left.scope()));
+    }
+    scopes.end(key, scope -> scope.ended(left.at(), result(left.succeeded(), false),
+        Words.restored(left) + Words.textOr(left.text(), left.scope())));
+  }
 }

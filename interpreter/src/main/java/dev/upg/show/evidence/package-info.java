@@ -14,7 +14,5 @@
  *
  * <p>Nothing depends on it: what can't be written is told, and the run goes on. It isn't synced to the disk. A line that isn't whole was
  * being written when the process died or the disk was full, and is passed over.
- *
- * <p>
  */
 package dev.upg.show.evidence;

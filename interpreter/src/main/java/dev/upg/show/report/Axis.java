@@ -18,6 +18,7 @@ final class Axis {
       43_200, 86_400};
 
   private final List<Stretch> stretches = new ArrayList<>();
+  private final List<Break> breaks = new ArrayList<>();
 
   /**
    * @param from where it begins
@@ -37,19 +38,18 @@ final class Axis {
   record Break(double at, Duration took) {}
 
   Axis(List<Evidence.Process> processes) {
-    double room = 100 - BREAK * Math.max(0, processes.size() - 1) - NARROWEST * processes.size();
+    // With so many processes that their least widths don't fit, these and the breaks shrink.
+    double scale = Math.min(1, 100 / ((NARROWEST + BREAK) * processes.size()));
+    double room = 100 - scale * ((NARROWEST + BREAK) * processes.size() - BREAK);
     double all = Math.max(1, processes.stream().mapToLong(Axis::millis).sum());
     double from = 0;
     for (var process : processes) {
-      double width = NARROWEST + Math.max(0, room) * millis(process) / all;
+      if (!stretches.isEmpty()) {
+        breaks.add(new Break(from - scale * BREAK / 2, Duration.between(stretches.getLast().end(), process.began())));
+      }
+      double width = scale * NARROWEST + room * millis(process) / all;
       stretches.add(new Stretch(process.began(), process.last(), from, width));
-      from += width + BREAK;
-    }
-    if (room < 0) {
-      // So many processes that their least widths don't fit: all are squeezed.
-      double squeeze = 100 / (from - BREAK);
-      stretches.replaceAll(stretch -> new Stretch(stretch.start(), stretch.end(), stretch.from() * squeeze, stretch
-          .width() * squeeze));
+      from += width + scale * BREAK;
     }
   }
 
@@ -82,13 +82,6 @@ final class Axis {
   }
 
   List<Break> breaks() {
-    var breaks = new ArrayList<Break>();
-    for (int i = 1; i < stretches.size(); i++) {
-      var before = stretches.get(i - 1);
-      var next = stretches.get(i);
-      breaks.add(new Break((before.from() + before.width() + next.from()) / 2, Duration.between(before.end(), next
-          .start())));
-    }
     return breaks;
   }
 }

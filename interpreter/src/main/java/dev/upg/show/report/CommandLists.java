@@ -1,84 +1,94 @@
 package dev.upg.show.report;
 
+import dev.upg.run.clock.TimeText;
 import dev.upg.show.evidence.Evidence;
 import dev.upg.show.evidence.Evidence.Command;
-import java.time.Instant;
+import dev.upg.show.evidence.Span;
+import dev.upg.show.view.Words;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Each command with its output, by the node on which it ran. The same probe with the same answer, again and again, is told once. */
+/**
+ * Each command with its output, by the node on which it ran, as far as a page has room that a browser is to open. The same probe with the same
+ * answer, again and again, is listed once.
+ */
 final class CommandLists {
+  /** So many commands are listed. */
+  private static final int COMMANDS = 5_000;
+  /** So many characters of commands and outputs are shown. */
+  private static final long CHARACTERS = 3_000_000;
+  /** Of one command. */
+  private static final int LONGEST = 40_000;
+
   private final Times times;
   private final Html html;
   private final Evidence evidence;
-  private final Budget budget;
+  /** For each command that is listed, whether its text and output are shown too. */
+  private final Map<Command, Boolean> listed = new IdentityHashMap<>();
 
-  private CommandLists(RunReport report, Times times, Html html) {
+  CommandLists(Evidence evidence, Times times, Html html) {
     this.times = times;
     this.html = html;
-    this.evidence = report.evidence();
-    this.budget = new Budget(evidence.commands());
-  }
-
-  /** One command, or a probe that was asked {@code times} with one answer. */
-  private record Told(Command command, int times, Instant last) {}
-
-  static void write(RunReport report, Times times, Html html) {
-    if (!report.evidence().commands().isEmpty()) {
-      new CommandLists(report, times, html).write();
+    this.evidence = evidence;
+    long left = CHARACTERS;
+    // First those without exit status 0, then changes, then probes.
+    var byWeight = Comparator.comparing(Command::isZero)
+        .thenComparing(command -> command.isZero() && !command.changes());
+    for (var command : evidence.commands().stream().sorted(byWeight).limit(COMMANDS).toList()) {
+      long size = Math.min(LONGEST, command.text().length() + command.input().orElse("").length()
+          + command.output().stream().mapToLong(line -> line.text().length() + 1).sum());
+      listed.put(command, size <= left);
+      left -= size <= left ? size : 0;
     }
   }
 
-  private void write() {
-    Map<String, List<Command>> byNode = new LinkedHashMap<>();
-    evidence.commands().forEach(command -> byNode.computeIfAbsent(command.node(), node -> new ArrayList<>()).add(
-        command));
-    long changes = evidence.commands().stream().filter(Command::changes).count();
+  void write() {
+    if (evidence.commands().isEmpty()) {
+      return;
+    }
+    var byNode = evidence.commands().stream()
+        .collect(Collectors.groupingBy(Command::node, LinkedHashMap::new, Collectors.toList()));
     html.section("commands", "Commands");
-    html.text("p", RunReport.count(changes, "change") + " and "
-        + RunReport.count(evidence.commands().size() - changes,
-            "probe")
-        + " on "
-        + RunReport.count(byNode.size(), "node")
+    html.text("p", counts(evidence.commands()) + " on " + RunReport.count(byNode.size(), "node")
         + ". A non-zero exit status is not always an error; failures are listed at the top.");
-    var unlisted = evidence.commands().size() - Math.min(evidence.commands().size(), Budget.COMMANDS);
-    if (unlisted > 0 || budget.withoutOutput() > 0) {
-      html.text("p", "Omitted to keep this page small: " + (unlisted > 0
-          ? RunReport.count(unlisted, "command") + " (probes first) and "
-          : "")
-          + "the text and output of " + RunReport.count(budget.withoutOutput(), "command")
-          + ". Use `upg report --format json` for everything that was recorded.", "class", "note");
+    int unlisted = evidence.commands().size() - listed.size();
+    int withoutOutput = Collections.frequency(listed.values(), false);
+    if (unlisted > 0 || withoutOutput > 0) {
+      html.note("Omitted to keep this page small: "
+          + (unlisted > 0 ? RunReport.count(unlisted, "command") + " (probes first) and " : "")
+          + "the text and output of " + RunReport.count(withoutOutput, "command")
+          + ". Use `upg report --format json` for everything that was recorded.");
     }
     byNode.forEach(this::node);
     html.close();
   }
 
-  private void node(String node, List<Command> commands) {
+  private static String counts(List<Command> commands) {
     long changes = commands.stream().filter(Command::changes).count();
-    long other = commands.stream().filter(Budget::failed).count();
-    html.open("details", "class", "node").open("summary").text("b", node).open("span", "class", "dim").write(RunReport
-        .count(changes, "change") + ", " + RunReport.count(commands.size() - changes, "probe")
-        + (other > 0
-            ? ", " + other + " without exit status 0"
-            : ""))
-        .close().close();
-    told(commands.stream().filter(budget::lists).toList()).forEach(this::command);
-    html.close();
+    return RunReport.count(changes, "change") + " and " + RunReport.count(commands.size() - changes, "probe");
   }
 
-  private static List<Told> told(List<Command> commands) {
-    var told = new ArrayList<Told>();
-    for (var command : commands) {
-      var before = told.isEmpty() ? null : told.getLast();
-      if (before != null && isSame(before.command(), command)) {
-        told.set(told.size() - 1, new Told(before.command(), before.times() + 1, command.time().start()));
-      } else {
-        told.add(new Told(command, 1, command.time().start()));
+  private void node(String node, List<Command> commands) {
+    long other = commands.stream().filter(command -> !command.isZero()).count();
+    html.open("details", "class", "node").open("summary").text("b", node)
+        .text("span", counts(commands) + (other > 0 ? ", " + other + " without exit status 0" : ""), "class", "dim")
+        .close();
+    var repeats = new ArrayList<List<Command>>();
+    for (var command : commands.stream().filter(listed::containsKey).toList()) {
+      if (repeats.isEmpty() || !isSame(repeats.getLast().getFirst(), command)) {
+        repeats.add(new ArrayList<>());
       }
+      repeats.getLast().add(command);
     }
-    return told;
+    repeats.forEach(this::command);
+    html.close();
   }
 
   private static boolean isSame(Command a, Command b) {
@@ -87,25 +97,28 @@ final class CommandLists {
             .isPresent() == b.time().end().isPresent();
   }
 
-  private void command(Told told) {
-    var command = told.command();
-    html.open("details", "class", command.changes() ? "cmd change" : "cmd").open("summary");
-    html.text("time", times.clock(command.time().start())).text("span", result(command), "class",
-        "exit" + (Budget.failed(
-            command) ? " other" : ""));
-    html.text("span", command.changes() ? "change" : "probe", "class", "kind");
-    html.text("code", firstLine(command.text())).open("span", "class", "dim").write(told.times() > 1
-        ? told.times() + " times until " + times.clock(told.last()) + ", same output"
-        : Times.took(evidence.took(command.time()))).close().close();
-    if (budget.showsWhole(command)) {
-      if (command.text().lines().count() > 1 || command.text().length() > 80) {
+  /** @param repeats one command, or a probe that was sent several times with one answer */
+  private void command(List<Command> repeats) {
+    var command = repeats.getFirst();
+    var span = span(command);
+    var took = evidence.took(command.time());
+    // A tenth of a second is too coarse for most commands.
+    var once = took.toMillis() < 100 ? Math.max(0, took.toMillis()) + " ms" : TimeText.of(took);
+    var often = repeats.size() + " times until " + times.clock(repeats.getLast().time().start()) + ", same output";
+    html.open("details", "class", command.changes() ? "cmd change" : "cmd").open("summary")
+        .text("time", times.clock(command.time().start()))
+        .text("span", span.outcome(), "class", span.isOk() ? "exit" : "exit other")
+        .text("span", command.changes() ? "change" : "probe", "class", "kind").text("code", span.title())
+        .text("span", repeats.size() > 1 ? often : once, "class", "dim").close();
+    if (listed.get(command)) {
+      if (!span.title().equals(command.text()) || command.text().length() > 80) {
         html.text("pre", shortened(command.text()), "class", "text");
       }
       command.input().ifPresent(input -> html.text("p", "stdin:", "class", "dim").text("pre", shortened(input),
           "class", "text"));
       output(command);
     } else {
-      html.text("p", "Command text and output omitted.", "class", "note");
+      html.note("Command text and output omitted.");
     }
     html.close();
   }
@@ -116,7 +129,7 @@ final class CommandLists {
       return;
     }
     html.open("pre", "class", "output", "tabindex", "0");
-    int left = Budget.LONGEST;
+    int left = LONGEST;
     for (var line : command.output()) {
       left -= line.text().length() + 1;
       if (left < 0) {
@@ -136,17 +149,16 @@ final class CommandLists {
     html.close();
   }
 
-  private static String result(Command command) {
-    return command.code().map(code -> "exit " + code)
-        .orElse(command.time().end().isPresent() ? "no status" : "interrupted");
-  }
-
-  private static String firstLine(String text) {
-    var line = text.strip().lines().findFirst().orElse("");
-    return line.length() > 160 ? line.substring(0, 160) + "…" : text.strip().lines().count() > 1 ? line + " …" : line;
+  /** It is {@code FAILED} with any exit status but 0, though the playbook may accept that. */
+  static Span span(Command command) {
+    var title = Words.command(Plain.uncolored(command.text()), command.input().map(Plain::uncolored));
+    var otherwise = command.time().end().isPresent() ? "no status" : "interrupted";
+    return new Span(command.time(), Optional.of(command.node()), title, command.text(),
+        command.isZero() ? Span.Result.OK : Span.Result.FAILED,
+        command.code().map(code -> "exit " + code).orElse(otherwise));
   }
 
   private static String shortened(String text) {
-    return text.length() <= Budget.LONGEST ? text : text.substring(0, Budget.LONGEST) + "…";
+    return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
   }
 }

@@ -1,14 +1,14 @@
 package dev.upg.show.report;
 
 import dev.upg.run.clock.TimeText;
-import dev.upg.show.evidence.Evidence;
+import dev.upg.run.event.RunEvent;
 import dev.upg.show.evidence.ProcessFacts;
-import java.time.Duration;
-import java.util.ArrayList;
+import dev.upg.show.view.RunPage;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Who, when, where, with what; the nodes with their versions; what was measured. */
 record Facts(RunReport report, Times times, Html html) {
@@ -17,10 +17,12 @@ record Facts(RunReport report, Times times, Html html) {
   void summary() {
     html.section("summary", "Summary").open("dl", "class", "facts");
     row("name", report.run());
-    report.workers().forEach(worker -> row(worker.how(), worker.user() + "@" + worker.host() + ", " + times.withZone(
-        worker.at()) + ", process " + worker.pid()));
+    report.workers().forEach(this::process);
     report.last().ifPresent(last -> row("last update", times.withZone(last)));
-    report.worked().ifPresent(worked -> row("active time", TimeText.of(worked)));
+    report.record().ifPresent(record -> {
+      record.rollsBack().ifPresent(run -> row("rolls back", "run " + run));
+      RunPage.returned(record).values().stream().distinct().forEach(run -> row("rolled back", "by run " + run));
+    });
     report.evidence().practice().ifPresent(text -> row("cluster", text));
     var facts = report.workers().reversed().stream().flatMap(worker -> worker.facts().stream()).findFirst();
     facts.ifPresent(known -> {
@@ -32,54 +34,51 @@ record Facts(RunReport report, Times times, Html html) {
     html.close();
   }
 
+  private void process(RunReport.Worker worker) {
+    var began = worker.began();
+    row(began.how(), began.user() + "@" + began.host() + ", " + times.withZone(began.at()) + ", process " + began.pid()
+        + worker.events().map(events -> ": " + report.ending(events)).orElse(""));
+  }
+
   private void given(ProcessFacts facts) {
     html.open("details").text("summary", "Options, parameters and file checksums").open("dl", "class", "facts");
     facts.options().forEach(option -> row("option", option));
     facts.parameters().forEach((name, value) -> row("parameter " + name, value));
-    facts.files().forEach((file, digest) -> {
-      html.text("dt", file).open("dd").write(digest.startsWith("not known") ? "" : "SHA-256 ").text("code", digest)
-          .close();
-    });
+    facts.files().forEach((file, digest) -> row(file, (digest.startsWith("not known") ? "" : "SHA-256 ") + digest));
     html.close().close();
   }
 
   private void row(String title, String text) {
-    html.text("dt", title).text("dd", text);
+    html.label("dt", title).label("dd", text);
   }
 
   void nodes() {
     if (report.nodes().isEmpty()) {
       return;
     }
-    Map<String, Integer> counts = new LinkedHashMap<>();
-    report.nodes().forEach(node -> counts.merge(node.label(), 1, Integer::sum));
-    var words = new ArrayList<String>();
-    counts.forEach((label, count) -> words.add(count + " " + label));
-    html.section("nodes", "Nodes").text("p", String.join("; ", words) + ".")
+    var counts = report.nodes().stream()
+        .collect(Collectors.groupingBy(NodeRow::label, LinkedHashMap::new, Collectors.counting())).entrySet().stream()
+        .map(count -> count.getValue() + " " + count.getKey()).collect(Collectors.joining("; "));
+    html.section("nodes", "Nodes").text("p", counts + ".")
         .table(List.of("node", "result", "version before", "after", "time", "steps"),
             () -> report.nodes().forEach(this::node))
         .close();
   }
 
   private void node(NodeRow node) {
-    html.open("tr").text("th", node.name(), "scope", "row").open("td").text("span", node.label(), "class",
-        "badge " + (node.waiting() ? "warn" : kind(node.result()))).close();
-    version(node.before().orElse(""), "unknown");
-    version(node.after().orElse(""), node.result() == NodeRow.Result.DONE ? "unknown" : "");
-    html.text("td", node.took().map(TimeText::whole).orElse("")).text("td", node.why().isEmpty()
-        ? String.join(", ", node.steps())
-        : "excluded from " + node.why()).close();
+    html.open("tr").label("th", node.name()).open("td").text("span", node.label(), "class", "badge " + kind(node))
+        .close().label("td", node.before().orElse("unknown"))
+        .label("td", node.after().orElse(node.result() == NodeRow.Result.DONE ? "unknown" : ""))
+        .label("td", node.took().map(TimeText::whole).orElse(""))
+        .label("td", node.why().isEmpty() ? String.join(", ", node.steps()) : "excluded from " + node.why()).close();
   }
 
-  private void version(String version, String otherwise) {
-    html.text("td", version.isEmpty() ? otherwise : version, "class", version.isEmpty() ? "dim" : "");
-  }
-
-  private static String kind(NodeRow.Result result) {
-    return switch (result) {
-      case FAILED, GIVEN_UP -> "bad";
+  private static String kind(NodeRow node) {
+    return switch (node.result()) {
+      case FAILED -> node.waiting() ? "warn" : "bad";
+      case GIVEN_UP -> "bad";
       case HALF_DONE -> "warn";
-      case DONE -> "ok";
+      case DONE -> node.isRolledBack() ? "idle" : "ok";
       case NOT_STARTED, LEFT_OUT, SEEN -> "idle";
     };
   }
@@ -90,57 +89,25 @@ record Facts(RunReport report, Times times, Html html) {
       return;
     }
     html.section("availability", "Availability");
-    report.evidence().practice()
-        .ifPresent(any -> html.text("p", "Totals for the practice cluster, in simulated time."));
+    if (report.evidence().isSimulated()) {
+      html.text("p", "Totals for the practice cluster, in simulated time.");
+    }
     measurements.forEach(this::measurement);
     html.close();
   }
 
-  private void measurement(Evidence.Measurement measurement) {
+  private void measurement(RunEvent.Measured measurement) {
     html.open("div", "class", "measure")
-        .text("b", TimeText.of(measurement.total()), "class", measurement.total().isZero()
-            ? "good"
-            : "")
-        .write(" ").text("span", measurement.title());
-    if (!measurement.parts().isEmpty()) {
-      var longest = measurement.parts().values().stream().max(Duration::compareTo).orElseThrow().toMillis();
-      html.open("ul", "class", "bars");
-      measurement.parts().entrySet().stream().sorted(Map.Entry.<String, Duration>comparingByValue(Comparator
-          .reverseOrder())).limit(PARTS).forEach(part -> html.open("li").text("span", part.getKey(), "class", "part")
-              .open("span", "class", "bar", "style",
-                  "width:" + Math.max(1, 60 * part.getValue().toMillis() / Math.max(1,
-                      longest)) + "%")
-              .close().text("span", TimeText.of(part.getValue())).close());
-      html.close();
-      if (measurement.parts().size() > PARTS) {
-        html.text("p", "and " + (measurement.parts().size() - PARTS) + " more", "class", "note");
-      }
+        .text("b", TimeText.of(measurement.total()), "class", measurement.total().isZero() ? "good" : "")
+        .write(" " + measurement.title()).open("ul", "class", "bars");
+    var parts = measurement.parts().entrySet().stream().sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+        .limit(PARTS).toList();
+    for (var part : parts) {
+      long width = 60 * part.getValue().toMillis() / Math.max(1, parts.getFirst().getValue().toMillis());
+      html.open("li").label("span", part.getKey())
+          .text("span", "", "class", "bar", "style", "width:" + Math.max(1, width) + "%")
+          .text("span", TimeText.of(part.getValue())).close();
     }
-    html.close();
-  }
-
-  void remarks() {
-    var remarks = report.evidence().remarks();
-    if (!remarks.isEmpty()) {
-      html.section("remarks", "Messages").open("ul");
-      remarks.forEach(remark -> html.open("li").text("time", times.clock(remark.at())).write(" " + remark.node().map(
-          node -> node + ": ").orElse("") + switch (remark.kind()) {
-            case "stop-asked" -> "stop requested: ";
-            case "drifted" -> "on resume: ";
-            default -> "";
-          } + remark.text()).close());
-      html.close().close();
-    }
-    if (!report.evidence().guards().isEmpty()) {
-      html.section("guards", "Guards").open("ul");
-      report.evidence().guards().forEach(guard -> html.open("li").text("time", times.clock(guard.time().start())).write(
-          " " + guard.node().map(node -> node + ": ").orElse("")).text("code", guard.condition()).write(
-              guard.broken()
-                  .map(why -> ": failed after " + TimeText.of(report.evidence().took(guard.time())) + ": " + why)
-                  .orElse(guard.time().end().isPresent() ? ": passed" : ": interrupted")
-                  + ", checked every " + TimeText.of(guard.every()))
-          .close());
-      html.close().close();
-    }
+    html.close().more(measurement.parts().size() - PARTS, "part").close();
   }
 }

@@ -8,7 +8,6 @@ import java.io.PrintWriter;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * One page that needs nothing else: no script, no font, no picture from elsewhere. What failed comes first. Light or dark as the reader's
@@ -41,22 +40,28 @@ public final class HtmlReport {
     html.text("title", title(report) + ": " + (violations.isEmpty() ? report.label() : REHEARSAL_FAILED))
         .style(Resources.text("/run-report.css")).close().open("body");
     header(report, !violations.isEmpty(), times, html);
-    html.open("main");
-    violations(violations, rehearsal, html);
-    new Failures(report, times, html).write();
-    var facts = new Facts(report, times, html);
-    facts.summary();
-    Timeline.write(report, times, html);
-    facts.nodes();
-    facts.measured();
-    WaitPlots.write(report, times, html);
-    facts.remarks();
-    journalChanges(report, times, html);
-    CommandLists.write(report, times, html);
-    html.close();
+    html.withLinks(sections(report, violations, rehearsal, times));
     footer(report, times, html);
     html.close().close();
     out.print("<!doctype html>\n" + html);
+  }
+
+  private static Html sections(RunReport report, List<Violation> violations, String rehearsal, Times times) {
+    var html = new Html();
+    var facts = new Facts(report, times, html);
+    var remarks = new Remarks(report, times, html);
+    violations(violations, rehearsal, html);
+    new Failures(report, times, html).write();
+    remarks.ofOperator();
+    facts.summary();
+    new Timeline(report, times, html).write();
+    facts.nodes();
+    facts.measured();
+    new WaitPlots(report.evidence(), times, html).write();
+    remarks.ofPlaybook();
+    journalChanges(report, times, html);
+    new CommandLists(report.evidence(), times, html).write();
+    return html;
   }
 
   private static void violations(List<Violation> violations, String rehearsal, Html html) {
@@ -66,7 +71,7 @@ public final class HtmlReport {
     html.section("violations", "Violations");
     for (var violation : violations) {
       html.open("article", "class", "problem").text("h3", violation.message()).open("dl");
-      violation.details().forEach((label, text) -> html.text("dt", label).open("dd")
+      violation.details().forEach((label, text) -> html.label("dt", label).open("dd")
           .text("code", text, "style", "white-space:pre-wrap").close());
       html.close().close();
     }
@@ -87,7 +92,7 @@ public final class HtmlReport {
   }
 
   private static void header(RunReport report, boolean violated, Times times, Html html) {
-    html.open("header").text("p", "upg run " + report.run(), "class", "dim").text("h1", title(report));
+    html.open("header").text("p", "upg run " + report.run(), "class", "dim").label("h1", title(report));
     html.open("p", "class", "result");
     if (violated) {
       html.text("span", REHEARSAL_FAILED, "class", "badge bad").text("span", "the run " + report.state().word());
@@ -95,34 +100,26 @@ public final class HtmlReport {
       html.text("span", report.label(), "class",
           "badge " + kind(report.isWaiting() ? RunReport.State.STOPPED : report.state()));
     }
-    html.text("span", report.worked().map(worked -> (report.state() == RunReport.State.RUNNING ? "for " : "after ")
-        + TimeText.of(worked)).orElse("") + (report.why().isEmpty() || report.state() == RunReport.State.ABORTED
-            ? ""
-            : ": " + shortened(report.why())))
-        .close();
-    html.text("p", report.began().map(times::withZone).orElse("") + report.workers().stream().findFirst().map(
-        worker -> " by " + worker.user() + "@" + worker.host()).orElse("")
-        + (report.evidence().practice().isPresent()
-            ? ", on a practice cluster"
-            : ""),
-        "class", "dim");
-    html.open("nav", "aria-label", "Sections");
-    links(report).forEach(link -> html.text("a", link, "href", "#" + link));
-    html.close().close();
+    boolean tellsWhy = !report.why().isEmpty() && report.state() != RunReport.State.ABORTED;
+    html.label("span", duration(report) + (tellsWhy ? ": " + report.why() : "")).close();
+    var by = report.workers().stream().findFirst().map(RunReport.Worker::began)
+        .map(began -> " by " + began.user() + "@" + began.host()).orElse("");
+    var on = report.evidence().practice().isPresent() ? ", on a practice cluster" : "";
+    html.text("p", report.began().map(times::withZone).orElse("") + by + on, "class", "dim").close();
   }
 
-  private static List<String> links(RunReport report) {
-    var evidence = report.evidence();
-    return Stream.of("summary", evidence.isEmpty() ? "" : "timeline", report.nodes().isEmpty()
-        ? ""
-        : "nodes", evidence.measurements().isEmpty() ? "" : "availability", evidence.waits().isEmpty() ? "" : "waits",
-        evidence.commands().isEmpty() ? "" : "commands").filter(link -> !link.isEmpty()).toList();
-  }
-
-  /** The whole of it comes right below. */
-  private static String shortened(String why) {
-    int end = why.length() <= 90 ? why.length() : why.lastIndexOf(' ', 90);
-    return end == why.length() ? why : why.substring(0, end < 0 ? 90 : end) + " …";
+  /** That of the last process, as the terminal showed it, then the sum. The abort at the end of a rollback has none. */
+  private static String duration(RunReport report) {
+    var processes = report.evidence().processes();
+    if (processes.isEmpty()) {
+      return "";
+    }
+    var workers = report.workers();
+    var last = processes.getLast();
+    boolean isEarlier = !workers.isEmpty() && workers.getLast().events().isEmpty();
+    var sum = (processes.stream().allMatch(process -> process.end().isPresent()) ? "; " : "; at least ")
+        + TimeText.of(report.worked().orElseThrow()) + " in " + processes.size() + " processes";
+    return (isEarlier ? "earlier: " + report.ending(last) : report.took(last)) + (processes.size() > 1 ? sum : "");
   }
 
   private static String kind(RunReport.State state) {
@@ -141,11 +138,10 @@ public final class HtmlReport {
       report.notKnown().forEach(sentence -> html.text("li", sentence));
       html.close();
     }
-    html.text("p", "Time zone: " + times.zone()
-        + ". The run directory contains journal (used to resume), evidence.jsonl (the event log behind this page), "
-        + "run.log (commands and output) and sources.json (the playbook as it was run). "
-        + "Secrets are redacted in all of them.", "class", "dim");
-    html.text("p", "Generated by " + report.upg() + ", " + times.withZone(report.made()), "class", "dim").close();
+    html.note("Files of the run: journal (used to resume), evidence.jsonl (the event log), run.log (commands and "
+        + "output), sources.json (the playbook). Secrets are redacted in all.");
+    html.note("Generated by " + report.upg() + ", " + times.withZone(report.made()) + ". Time zone: " + times.zone())
+        .close();
   }
 
   /** Of a run without evidence: the changes that its journal knows. */
@@ -154,11 +150,9 @@ public final class HtmlReport {
       return;
     }
     html.section("changes", "Changes recorded in the journal").table(List.of("started", "node", "change", "result"),
-        () -> report.record().get().nodes().forEach(node -> node.changes().forEach(change -> html.open("tr")
-            .text("td", times.stamp(change.at())).text("td", change.intent().node().orElse(node.name()))
-            .open("td").text("code", change.intent().what()).close()
-            .text("td", label(change.outcome()) + (change.why().isEmpty() ? "" : ": " + Reason.describe(change.why())))
-            .close())))
+        () -> report.record().get().nodes().forEach(node -> node.changes().forEach(change -> html.row(
+            times.withZone(change.at()), change.intent().node().orElse(node.name()), change.intent().title(),
+            label(change.outcome()) + (change.why().isEmpty() ? "" : ": " + Reason.describe(change.why()))))))
         .close();
   }
 }

@@ -3,33 +3,25 @@ package dev.upg.show.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.upg.run.event.JsonEvents;
 import dev.upg.run.history.Caveats;
 import dev.upg.run.history.RunRecord;
-import dev.upg.run.journal.Entry;
 import dev.upg.run.json.JsonOutput;
 import dev.upg.show.evidence.Evidence;
+import dev.upg.show.evidence.Span;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Optional;
 
 /** One object on a line, ASCII only: {@code run-report.schema.json} says what it has. */
-public final class JsonReport {
+public record JsonReport(RunReport report, Evidence evidence, ObjectNode json) {
   public static final int VERSION = 1;
 
-  private final RunReport report;
-  private final Evidence evidence;
-  private final ObjectNode json = JsonNodeFactory.instance.objectNode();
-
-  private JsonReport(RunReport report) {
-    this.report = report;
-    this.evidence = report.evidence();
-  }
-
   public static void write(RunReport report, PrintWriter out) throws IOException {
-    var written = new JsonReport(report);
+    var written = new JsonReport(report, report.evidence(), JsonNodeFactory.instance.objectNode());
     written.head();
     written.journal();
-    written.answers();
     written.nodes();
     written.things();
     written.commands();
@@ -46,15 +38,9 @@ public final class JsonReport {
     report.worked().ifPresent(worked -> json.put("workedMs", worked.toMillis()));
     var processes = json.putArray("processes");
     report.workers().forEach(worker -> {
-      var one = processes.addObject().put("how", worker.how()).put("user", worker.user()).put("host", worker.host())
-          .put("pid", worker.pid()).put("at", worker.at().toString());
-      worker.facts().ifPresent(facts -> {
-        one.put("directory", facts.directory()).put("upg", facts.upg()).put("java", facts.java()).put("system", facts
-            .system());
-        facts.files().forEach(one.putObject("sha256")::put);
-        facts.options().forEach(one.putArray("options")::add);
-        facts.parameters().forEach(one.putObject("parameters")::put);
-      });
+      var one = add(processes, worker.began());
+      worker.events().flatMap(Evidence.Process::end).ifPresent(end -> one.put("tookMs", end.took().toMillis()));
+      worker.facts().ifPresent(facts -> JsonEvents.CODEC.addFields(one, facts).set("sha256", one.remove("files")));
     });
     report.notKnown().forEach(json.putArray("notKnown")::add);
   }
@@ -66,35 +52,22 @@ public final class JsonReport {
     report.record().ifPresent(record -> {
       record.openScopes().forEach(stillSet::add);
       Caveats.write(record, json);
-      record.cut().forEach(intent -> change(unknown.addObject(), intent));
+      record.cut().forEach(intent -> about(unknown.addObject().put("at", intent.at().toString()), intent.node())
+          .put("command", intent.what()).put("written", intent.where()));
       record.skipped().forEach(skip -> {
         var one = skipped.addObject().put("at", skip.at().toString()).put("why", skip.why());
         skip.what().ifPresent(what -> one.put("statement", what));
       });
     });
     var failures = json.putArray("failures");
-    report.failures().forEach(failure -> {
-      var one = about(failures.addObject().put("at", failure.at().toString()), failure.node()).put("code", failure
-          .code()).put("title", failure.title()).put("label", failure.label()).put("stands", report.stands(failure));
-      failure.place().ifPresent(place -> one.put("place", place));
-      var notes = one.putArray("notes");
-      failure.notes().forEach(note -> notes.addObject().put("name", note.getKey()).put("text", note.getValue()));
-    });
+    for (var failure : report.failures()) {
+      add(failures, failure).put("stands", report.stands(failure)).remove(List.of("process", "reason", "asked"));
+    }
     var decisions = json.putArray("decisions");
-    evidence.decisions().forEach(decision -> about(decisions.addObject().put("at", decision.at().toString()), decision
-        .node()).put("statement", decision.statement()).put("decision", decision.decision()).put("reason", decision
-            .reason()));
-  }
-
-  private void answers() {
-    report.answers().forEach(
-        answer -> json.withArray("answers").addObject().put("at", answer.at().toString()).put("question", answer
-            .question()).put("yes", answer.yes()).put("by", answer.by()).put("beforehand", answer.beforehand()));
-  }
-
-  private static void change(ObjectNode json, Entry.Intent intent) {
-    about(json.put("at", intent.at().toString()), intent.node()).put("command", intent.what()).put("written", intent
-        .where());
+    evidence.decisions().forEach(decision -> add(decisions, decision).put("reason", decision.reason()));
+    report.answers().forEach(answer -> json.withArray("answers").addObject().put("at", answer.at().toString())
+        .put("question", answer.question()).put("yes", answer.yes()).put("by", answer.by())
+        .put("beforehand", answer.beforehand()));
   }
 
   private void nodes() {
@@ -111,42 +84,35 @@ public final class JsonReport {
 
   private void things() {
     var steps = json.putArray("steps");
-    evidence.steps().forEach(step -> about(timed(steps, step.time(), step.succeeded(), "succeeded"), step.node()).put(
-        "title", step.title()));
+    evidence.steps().forEach(step -> span(steps, step, "succeeded"));
     var waits = json.putArray("waits");
     evidence.waits().forEach(wait -> {
-      var one = about(timed(waits, wait.time(), wait.held(), "held"), wait.node()).put("condition", wait.condition())
-          .put("timeoutMs", wait.timeout().toMillis()).put("looks", wait.looks());
+      var one = span(waits, wait.span(), "held").put("condition", wait.span().source())
+          .put("timeoutMs", wait.timeout().toMillis()).put("looks", wait.checks());
       var polls = one.putArray("polls");
-      wait.polls().forEach(poll -> poll.values()
-          .forEach(polls.addObject().put("at", poll.at().toString()).putObject("values")::put));
+      wait.polls().forEach(poll -> add(polls, poll));
     });
     var scopes = json.putArray("scopes");
-    evidence.scopes().forEach(scope -> about(timed(scopes, scope.time(), scope.putBack(), "putBack"), scope.node()).put(
-        "scope", scope.text()));
+    evidence.scopes().forEach(scope -> span(scopes, scope, "putBack").put("scope", scope.source()));
     var guards = json.putArray("guards");
     evidence.guards().forEach(guard -> {
-      var one = about(timed(guards, guard.time(), Optional.empty(), ""), guard.node()).put("condition", guard
-          .condition()).put("everyMs", guard.every().toMillis());
-      guard.broken().ifPresent(why -> one.put("broken", why));
+      var span = guard.span();
+      var one = about(timed(guards, span.time()), span.node()).put("condition", span.source())
+          .put("everyMs", guard.every().toMillis());
+      if (span.result() == Span.Result.FAILED) {
+        one.put("broken", span.outcome());
+      }
     });
     var remarks = json.putArray("remarks");
-    evidence.remarks().forEach(remark -> about(remarks.addObject().put("at", remark.at().toString()), remark.node())
-        .put("kind", remark.kind()).put("text", remark.text()));
+    evidence.remarks().forEach(remark -> add(remarks, remark));
     var measured = json.putArray("measured");
-    evidence.measurements().forEach(measurement -> {
-      var one = measured.addObject().put("name", measurement.name()).put("title", measurement.title()).put("totalMs",
-          measurement.total().toMillis());
-      var parts = one.putObject("partsMs");
-      measurement.parts().forEach((part, time) -> parts.put(part, time.toMillis()));
-    });
+    evidence.measurements().forEach(measurement -> add(measured, measurement));
   }
 
   private void commands() {
     var commands = json.putArray("commands");
     evidence.commands().forEach(command -> {
-      var one = timed(commands, command.time(), Optional.empty(), "").put("id", command.id())
-          .put("node", command.node())
+      var one = timed(commands, command.time()).put("id", command.id()).put("node", command.node())
           .put("changes", command.changes()).put("command", command.text());
       command.input().ifPresent(input -> one.put("input", input));
       command.code().ifPresent(code -> one.put("exitCode", code));
@@ -159,10 +125,21 @@ public final class JsonReport {
     });
   }
 
-  private ObjectNode timed(ArrayNode list, Evidence.Time time, Optional<Boolean> result, String name) {
+  /** The components of the record are the fields of the new object. */
+  private static ObjectNode add(ArrayNode list, Object record) {
+    return JsonEvents.CODEC.addFields(list.addObject(), record);
+  }
+
+  /** @param result the name of the field that says whether it succeeded */
+  private static ObjectNode span(ArrayNode list, Span span, String result) {
+    var one = timed(list, span.time());
+    span.succeeded().ifPresent(succeeded -> one.put(result, succeeded));
+    return about(one, span.node()).put("title", span.title());
+  }
+
+  private static ObjectNode timed(ArrayNode list, Evidence.Time time) {
     var one = list.addObject().put("process", time.process() + 1).put("start", time.start().toString());
     time.end().ifPresent(end -> one.put("end", end.toString()));
-    result.ifPresent(truth -> one.put(name, truth));
     return one;
   }
 

@@ -1,16 +1,17 @@
 package dev.upg.show.report;
 
-import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.history.RunRecord;
 import dev.upg.show.evidence.Evidence;
+import dev.upg.show.evidence.Span;
 import dev.upg.show.findings.Xml;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 public record JunitReport(RunReport report) {
   /** Steps outside of loops over nodes. */
   private static final String RUN = "run";
+  private static final String WHOLE_NODE = "the node as a whole";
 
   private enum Result { PASSED, FAILED, ERROR, SKIPPED }
 
@@ -30,15 +32,15 @@ public record JunitReport(RunReport report) {
   public static void write(RunReport report, PrintWriter out) {
     var cases = new JunitReport(report).cases();
     var xml = new Xml(out);
-    var numbers = new Object[]{"tests", cases.size(), "failures", count(cases, Result.FAILED), "errors", count(cases,
-        Result.ERROR), "time",
-        seconds(report.worked().orElse(
-            Duration.ZERO))};
-    xml.open("testsuites", with("name", "upg run", numbers));
+    long failures = count(cases, Result.FAILED);
+    long errors = count(cases, Result.ERROR);
+    var time = seconds(report.worked().orElse(Duration.ZERO));
+    xml.open("testsuites", "name", "upg run", "tests", cases.size(), "failures", failures, "errors", errors, "time",
+        time);
     // Jenkins' schema allows `skipped` only here.
-    xml.open("testsuite", with("name", report.title().isEmpty() ? report.run() : report.title(), with("timestamp",
-        report.began().map(at -> at.toString().replaceFirst("(\\.\\d+)?Z$", "")).orElse("1970-01-01T00:00:00"),
-        with("skipped", count(cases, Result.SKIPPED), numbers))));
+    xml.open("testsuite", "name", report.title().isEmpty() ? report.run() : report.title(), "timestamp",
+        report.began().orElse(Instant.EPOCH).toString().replaceFirst("(\\.\\d+)?Z$", ""), "skipped",
+        count(cases, Result.SKIPPED), "tests", cases.size(), "failures", failures, "errors", errors, "time", time);
     xml.open("properties");
     xml.empty("property", "name", "run", "value", report.run());
     xml.empty("property", "name", "state", "value", report.state().word());
@@ -101,52 +103,48 @@ public record JunitReport(RunReport report) {
     };
     var text = report.state() == RunReport.State.ABORTED
         ? "aborted: only settings were restored"
-        : report.failures().stream().filter(report::stands).map(JunitReport::text).collect(Collectors.joining("\n\n"));
+        : report.standing().stream().map(JunitReport::text).collect(Collectors.joining("\n\n"));
     return new Case(RUN, "the whole run", report.worked().orElse(Duration.ZERO), result, message, text);
   }
 
   private Case node(NodeRow node) {
-    var failure = failure(Optional.of(node.name()));
     var result = switch (node.result()) {
       case DONE, SEEN -> Result.PASSED;
       case FAILED -> Result.FAILED;
       case HALF_DONE -> Result.ERROR;
       case NOT_STARTED, LEFT_OUT, GIVEN_UP -> Result.SKIPPED;
     };
-    var message = switch (node.result()) {
-      case FAILED -> failure.map(Evidence.Problem::title).orElse(report.why());
-      case LEFT_OUT -> "left out by `" + node.why() + "`";
-      default -> givenUp(node.name()).orElse(node.result().word());
-    };
-    var text = result == Result.FAILED ? failure.map(JunitReport::text).orElse("") : "";
-    return new Case(node.name(), "the node as a whole", node.took().orElse(Duration.ZERO), result, message, text);
+    var took = node.took().orElse(Duration.ZERO);
+    if (result == Result.FAILED) {
+      return failed(Optional.of(node.name()), WHOLE_NODE, took, report.why());
+    }
+    var message = node.result() == NodeRow.Result.LEFT_OUT
+        ? "left out by `" + node.why() + "`"
+        : givenUp(node.name()).orElse(node.result().word());
+    return new Case(node.name(), WHOLE_NODE, took, result, message, "");
   }
 
   private void steps(Optional<String> node, List<Case> cases) {
-    Map<String, List<Evidence.Step>> byTitle = new LinkedHashMap<>();
     report.evidence().steps().stream().filter(step -> step.node().equals(node))
-        .forEach(step -> byTitle.computeIfAbsent(step
-            .title(), title -> new ArrayList<>()).add(step));
-    byTitle.forEach((title, times) -> cases.add(step(node, title, times)));
+        .collect(Collectors.groupingBy(Span::title, LinkedHashMap::new, Collectors.toList()))
+        .forEach((title, times) -> cases.add(step(node, title, times)));
   }
 
-  private Case step(Optional<String> node, String title, List<Evidence.Step> times) {
-    var took = times.stream().map(step -> report.evidence().took(step.time())).reduce(Duration.ZERO, Duration::plus);
+  private Case step(Optional<String> node, String title, List<Span> times) {
+    var took = report.evidence().took(times);
     var last = times.getLast();
     var of = node.orElse(RUN);
     var givenUp = node.flatMap(this::givenUp);
-    if (givenUp.isPresent() && !last.succeeded().orElse(false)) {
+    if (givenUp.isPresent() && !last.isOk()) {
       return new Case(of, title, took, Result.SKIPPED, givenUp.get(), "");
     }
     if (last.succeeded().isEmpty()) {
       return new Case(of, title, took, Result.ERROR, "cut: its process ended before it", "");
     }
-    if (!last.succeeded().get()) {
-      var failure = failure(node);
-      return new Case(of, title, took, Result.FAILED, failure.map(Evidence.Problem::title).orElse("it failed"), failure
-          .map(JunitReport::text).orElse(""));
+    if (!last.isOk()) {
+      return failed(node, title, took, "it failed");
     }
-    var before = times.stream().filter(step -> !step.succeeded().orElse(false)).count();
+    var before = times.stream().filter(step -> !step.isOk()).count();
     var text = before == 0
         ? ""
         : RunReport.count(before, "time") + " it failed or was cut, then it was made (" + times.size() + " in all)";
@@ -159,10 +157,10 @@ public record JunitReport(RunReport report) {
   }
 
   /** Why the work on a node ended: told of itself, or of the run, which ended with it. */
-  private Optional<Evidence.Problem> failure(Optional<String> node) {
-    var standing = report.failures().stream().filter(report::stands).toList();
-    return standing.stream().filter(problem -> problem.node().equals(node)).findFirst().or(() -> standing.stream()
-        .findFirst());
+  private Case failed(Optional<String> node, String name, Duration took, String otherwise) {
+    var failure = report.standing().stream().min(Comparator.comparing(problem -> !problem.node().equals(node)));
+    return new Case(node.orElse(RUN), name, took, Result.FAILED, failure.map(Evidence.Problem::title).orElse(otherwise),
+        failure.map(JunitReport::text).orElse(""));
   }
 
   private static String text(Evidence.Problem problem) {
@@ -171,8 +169,8 @@ public record JunitReport(RunReport report) {
     if (!problem.reason().isBlank()) {
       lines.add(problem.reason());
     }
-    problem.notes().forEach(note -> lines.add(note.getKey() + ": " + note.getValue()));
-    return lines.stream().flatMap(String::lines).map(Plain::text).map(Cells::visible).collect(Collectors.joining("\n"));
+    problem.notes().forEach(note -> lines.add(note.name() + ": " + note.text()));
+    return lines.stream().flatMap(String::lines).map(Plain::text).collect(Collectors.joining("\n"));
   }
 
   private static long count(List<Case> cases, Result result) {
@@ -181,11 +179,5 @@ public record JunitReport(RunReport report) {
 
   public static String seconds(Duration took) {
     return String.format(Locale.ROOT, "%.3f", took.toMillis() / 1000.0);
-  }
-
-  private static Object[] with(String name, Object value, Object[] rest) {
-    var all = new ArrayList<Object>(List.of(name, value));
-    all.addAll(List.of(rest));
-    return all.toArray();
   }
 }

@@ -1,8 +1,11 @@
 package dev.upg.show.report;
 
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.NodeState;
 import dev.upg.run.history.RunRecord;
 import dev.upg.show.evidence.Evidence;
+import dev.upg.show.evidence.Span;
+import dev.upg.show.view.RunPage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,19 +13,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A node of the run's loops, or one whose version was seen.
  *
  * @param status its state in the words of the terminal
  * @param took what was worked on it, all loops and processes together; empty when that isn't known
- * @param steps their titles, each once; those that failed and weren't made later end in {@code (failed)}
+ * @param steps their titles, each once; those that weren't completed end in their outcome, such as {@code (failed)}
  * @param why it was left out; empty otherwise
  * @param waiting whether its work last ended at a question that nobody could answer
  */
 record NodeRow(String name, Result result, String status, Optional<String> before, Optional<String> after,
     Optional<Duration> took,
     List<String> steps, String why, boolean waiting) {
+  private static final String ROLLED_BACK = "rolled back";
 
   enum Result {
     FAILED, HALF_DONE, NOT_STARTED, DONE, LEFT_OUT, GIVEN_UP,
@@ -53,7 +58,11 @@ record NodeRow(String name, Result result, String status, Optional<String> befor
 
   /** Whether the run has left work there. */
   boolean remains() {
-    return result == Result.FAILED || result == Result.HALF_DONE || result == Result.NOT_STARTED;
+    return !isRolledBack() && (result == Result.FAILED || result == Result.HALF_DONE || result == Result.NOT_STARTED);
+  }
+
+  boolean isRolledBack() {
+    return status.equals(ROLLED_BACK);
   }
 
   /** Those that failed first, then as the run came to them. */
@@ -61,19 +70,16 @@ record NodeRow(String name, Result result, String status, Optional<String> befor
     var results = new LinkedHashMap<String, Result>();
     record.ifPresent(known -> known.nodes().forEach(node -> results.put(node.name(), result(node))));
     evidence.visits().forEach(visit -> {
-      var result = results.getOrDefault(visit.node(), Result.HALF_DONE);
-      if (result == Result.HALF_DONE && visit.succeeded().isPresent()) {
-        results.put(visit.node(), visit.succeeded().get() ? result : Result.FAILED);
-      } else {
-        results.putIfAbsent(visit.node(), result);
+      var node = visit.node().orElseThrow();
+      results.putIfAbsent(node, Result.HALF_DONE);
+      if (!visit.succeeded().orElse(true)) {
+        results.replace(node, Result.HALF_DONE, Result.FAILED);
       }
     });
-    evidence.versions().keySet().forEach(node -> results.putIfAbsent(node, Result.SEEN));
-    evidence.leftOut().keySet()
-        .forEach(node -> results.merge(node, Result.LEFT_OUT, (known, left) -> known == Result.SEEN
-            ? left
-            : known));
-    var words = record.map(RunRecord::words).orElse(Map.of());
+    Stream.concat(evidence.versions().keySet().stream(), evidence.leftOut().keySet().stream()).forEach(
+        node -> results.putIfAbsent(node, evidence.leftOut().containsKey(node) ? Result.LEFT_OUT : Result.SEEN));
+    var words = new LinkedHashMap<>(record.map(RunRecord::words).orElse(Map.of()));
+    record.ifPresent(known -> RunPage.returned(known).keySet().forEach(node -> words.put(node, ROLLED_BACK)));
     var rows = new ArrayList<NodeRow>();
     words.keySet().forEach(node -> results.putIfAbsent(node, Result.NOT_STARTED));
     results.forEach((node, result) -> rows.add(row(node, result,
@@ -90,18 +96,14 @@ record NodeRow(String name, Result result, String status, Optional<String> befor
 
   private static NodeRow row(String node, Result result, String status, Evidence evidence) {
     var versions = Optional.ofNullable(evidence.versions().get(node));
-    var visits = evidence.visits().stream().filter(visit -> visit.node().equals(node)).toList();
-    var took = visits.isEmpty()
-        ? Optional.<Duration>empty()
-        : Optional.of(visits.stream().map(visit -> evidence.took(visit.time())).reduce(Duration.ZERO, Duration::plus));
+    var visits = evidence.visits().stream().filter(visit -> visit.node().equals(Optional.of(node))).toList();
+    var took = visits.isEmpty() ? Optional.<Duration>empty() : Optional.of(evidence.took(visits));
     Map<String, String> steps = new LinkedHashMap<>();
-    evidence.steps().stream().filter(step -> step.node().equals(Optional.of(node))).forEach(
-        step -> steps.put(step.title(),
-            step.succeeded().orElse(false) ? "" : step.waiting() ? " (waiting)" : " (failed)"));
+    evidence.steps().stream().filter(step -> step.node().equals(Optional.of(node)))
+        .forEach(step -> steps.put(step.title(), step.title() + (step.isOk() ? "" : " (" + step.outcome() + ")")));
     var why = result == Result.LEFT_OUT ? evidence.leftOut().get(node) : "";
-    return new NodeRow(node, result, status, versions.flatMap(Evidence.Versions::before), versions.flatMap(
-        Evidence.Versions::after), took,
-        steps.entrySet().stream().map(step -> step.getKey() + step.getValue()).toList(), why,
-        !visits.isEmpty() && visits.getLast().waiting());
+    return new NodeRow(node, result, status, versions.flatMap(RunEvent.VersionSeen::before),
+        versions.flatMap(RunEvent.VersionSeen::after), took, List.copyOf(steps.values()), why,
+        !visits.isEmpty() && visits.getLast().result() == Span.Result.WAITING);
   }
 }

@@ -13,6 +13,10 @@ final class Plain {
 
   /** Without colours and the like; what other control characters there are is spelled out: {@code \x07}. */
   static String text(String line) {
-    return Cells.visible(line.indexOf('\u001b') < 0 ? line : SEQUENCES.matcher(line).replaceAll(""));
+    return Cells.visible(uncolored(line));
+  }
+
+  static String uncolored(String text) {
+    return text.indexOf('\u001b') < 0 ? text : SEQUENCES.matcher(text).replaceAll("");
   }
 }

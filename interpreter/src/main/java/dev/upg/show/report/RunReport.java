@@ -2,15 +2,18 @@ package dev.upg.show.report;
 
 import dev.upg.run.history.Caveats;
 import dev.upg.run.history.RunRecord;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.GivenAnswer;
 import dev.upg.show.evidence.Evidence;
 import dev.upg.show.evidence.ProcessFacts;
+import dev.upg.show.view.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What is known of a run.
@@ -40,9 +43,13 @@ public record RunReport(String run, String title, State state, String why, Optio
   /**
    * A process of the run.
    *
-   * @param facts empty when it left no evidence
+   * @param events empty when it left no evidence
    */
-  record Worker(String how, String user, String host, long pid, Instant at, Optional<ProcessFacts> facts) {}
+  record Worker(Entry.Began began, Optional<Evidence.Process> events) {
+    Optional<ProcessFacts> facts() {
+      return events.flatMap(Evidence.Process::facts);
+    }
+  }
 
   /**
    * @param damage why there is no record
@@ -64,7 +71,7 @@ public record RunReport(String run, String title, State state, String why, Optio
 
   /** Its state, for people. */
   String label() {
-    return isWaiting() ? "waiting" : state.word();
+    return record.map(RunRecord::word).orElse(state.word());
   }
 
   /** To the playbook's questions. */
@@ -76,20 +83,31 @@ public record RunReport(String run, String title, State state, String why, Optio
     return record.map(Caveats::of).orElseGet(Caveats::new);
   }
 
+  /** As the journal has them, or else the evidence. One process of the machine may run and then roll back, so each is matched once. */
   List<Worker> workers() {
+    var recorded = new ArrayList<Worker>();
+    evidence.processes().forEach(process -> process.facts()
+        .map(facts -> new Entry.Began(process.began(), facts.how(), facts.user(), facts.host(), facts.pid()))
+        .ifPresent(began -> recorded.add(new Worker(began, Optional.of(process)))));
     var workers = new ArrayList<Worker>();
-    record.ifPresent(known -> known.processes().forEach(began -> workers.add(new Worker(began.how(), began.user(), began
-        .host(), began.pid(), began.at(), facts(began.pid(), began.host())))));
-    if (workers.isEmpty()) {
-      evidence.processes().forEach(process -> process.facts().ifPresent(facts -> workers.add(new Worker(facts.how(),
-          facts.user(), facts.host(), facts.pid(), process.began(), Optional.of(facts)))));
+    for (var began : record.map(RunRecord::processes).orElse(List.of())) {
+      var same = recorded.stream().filter(worker -> worker.began().pid() == began.pid()
+          && worker.began().host().equals(began.host())).findFirst();
+      same.ifPresent(recorded::remove);
+      workers.add(new Worker(began, same.flatMap(Worker::events)));
     }
-    return workers;
+    return workers.isEmpty() ? recorded : workers;
   }
 
-  private Optional<ProcessFacts> facts(long pid, String host) {
-    return evidence.processes().stream().flatMap(process -> process.facts().stream()).filter(facts -> facts.pid() == pid
-        && facts.host().equals(host)).findFirst();
+  /** How a process ended, as the terminal said it: {@code failed after 12s}. */
+  String ending(Evidence.Process process) {
+    return process.end().map(end -> end.word() + " ").orElse("") + took(process);
+  }
+
+  /** The same without the outcome. */
+  String took(Evidence.Process process) {
+    return process.end().map(end -> Words.took(end, evidence.isSimulated()))
+        .orElseGet(() -> "last event after " + Words.duration(process.took(), evidence.isSimulated()));
   }
 
   Optional<Instant> began() {
@@ -106,16 +124,20 @@ public record RunReport(String run, String title, State state, String why, Optio
   Optional<Duration> worked() {
     return evidence.isEmpty()
         ? Optional.empty()
-        : Optional.of(evidence.processes().stream().map(process -> Duration.between(process.began(), process.last()))
-            .reduce(Duration.ZERO, Duration::plus));
+        : Optional.of(evidence.processes().stream().map(Evidence.Process::took).reduce(Duration.ZERO, Duration::plus));
   }
 
   /** What stands, the last first; then what went wrong on the way. */
   List<Evidence.Problem> failures() {
-    var failures = evidence.problems().stream().filter(problem -> !isRepeated(problem)).toList();
-    var sorted = new ArrayList<>(failures.stream().filter(this::stands).toList().reversed());
-    failures.stream().filter(problem -> !stands(problem)).forEach(sorted::add);
-    return sorted;
+    return Stream.concat(standing().stream(), earlier().stream()).toList();
+  }
+
+  List<Evidence.Problem> earlier() {
+    return evidence.problems().stream().filter(problem -> !stands(problem) && !isRepeated(problem)).toList();
+  }
+
+  List<Evidence.Problem> standing() {
+    return evidence.problems().stream().filter(this::stands).toList().reversed();
   }
 
   /** Whether a failure is why the run is as it is. */
@@ -131,12 +153,11 @@ public record RunReport(String run, String title, State state, String why, Optio
   }
 
   private static List<String> notKnown(Optional<RunRecord> record, Evidence evidence) {
-    var sentences = new ArrayList<String>();
     if (evidence.isEmpty()) {
-      sentences.add("This run has no event log, so commands, waits, versions and timings are unknown. "
+      return List.of("This run has no event log, so commands, waits, versions and timings are unknown. "
           + "It was deleted or never written. See `run.log` for the output.");
-      return sentences;
     }
+    var sentences = new ArrayList<String>();
     if (record.isEmpty()) {
       sentences.add("The journal is unreadable, so unfinished nodes and temporary settings are unknown.");
     }
@@ -153,10 +174,9 @@ public record RunReport(String run, String title, State state, String why, Optio
             + " of this run recorded no events."));
     boolean isRunning = record.filter(known -> known.state() == RunRecord.State.RUNNING).isPresent();
     for (int i = 0; i < evidence.processes().size(); i++) {
-      if (evidence.processes().get(i).outcome().isEmpty() && !(isRunning && i == evidence.processes().size() - 1)) {
-        sentences
-            .add("The event log of process " + (i + 1)
-                + " stops early, so work in progress at that point has no result.");
+      if (evidence.processes().get(i).end().isEmpty() && !(isRunning && i == evidence.processes().size() - 1)) {
+        sentences.add("The event log of process " + (i + 1) + " stops early, so work in progress at that point has no "
+            + "result.");
       }
     }
     if (evidence.versions().isEmpty()) {

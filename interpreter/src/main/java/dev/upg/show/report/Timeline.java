@@ -1,16 +1,22 @@
 package dev.upg.show.report;
 
+import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.run.clock.TimeText;
 import dev.upg.show.evidence.Evidence;
-import dev.upg.show.report.Lanes.Lane;
+import dev.upg.show.evidence.Span;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * The run as a picture. Places from left to right are percents, so that it is as wide as the page; texts keep their size. Names of lanes are
- * beside it, as text.
+ * The run as a picture, with a lane for the run as a whole and one for each node at which something happened. Places from left to right are
+ * percents, so that it is as wide as the page; texts keep their size. Names of lanes are beside it, as text.
  */
 final class Timeline {
   private static final int HEAD = 26;
@@ -18,48 +24,66 @@ final class Timeline {
   private static final int TIGHT = 20;
   /** With more lanes than this they are lower. */
   private static final int FEW = 30;
-  /** A bar has its title in it when it is as wide as this, in percent of the picture. */
-  private static final double READABLE = 7;
+  /** With more bars than this, commands aren't drawn. */
+  private static final int BARS = 8_000;
+  /** So many characters of a label fit into one percent of the picture. A bar with less room than {@link #READABLE} has none. */
+  private static final double CHARACTERS = 1.3;
+  private static final int READABLE = 8;
   private static final int BAND = 16;
   private static final int BANDS = 8;
   private static final int ROWS = 1_000;
+
+  /** @param y from the top of a roomy lane; a tight one is scaled down */
+  private record Bar(String kind, int y, int height, Span span) {}
 
   private final RunReport report;
   private final Evidence evidence;
   private final Times times;
   private final Html html;
   private final Axis axis;
-  private final Lanes lanes;
+  private final Map<Optional<String>, List<Bar>> lanes = new LinkedHashMap<>();
+  private final boolean drawsCommands;
   private final int lane;
-  /** Scopes of the run as a whole, each a band with its title. */
-  private final List<Evidence.Scope> bands = new ArrayList<>();
+  /** The settings of the run as a whole. The first ones are each a band with its title. */
+  private final List<Span> settings;
 
-  private Timeline(RunReport report, Times times, Html html) {
+  Timeline(RunReport report, Times times, Html html) {
     this.report = report;
     this.evidence = report.evidence();
     this.times = times;
     this.html = html;
     this.axis = new Axis(evidence.processes());
-    this.lanes = new Lanes(report);
-    this.lane = lanes.all().size() > FEW ? TIGHT : ROOMY;
-    evidence.scopes().stream().filter(scope -> scope.node().isEmpty()).limit(BANDS).forEach(bands::add);
-  }
-
-  static void write(RunReport report, Times times, Html html) {
-    if (!report.evidence().isEmpty()) {
-      new Timeline(report, times, html).write();
+    this.settings = evidence.scopes().stream().filter(scope -> scope.node().isEmpty()).toList();
+    lanes.put(Optional.empty(), new ArrayList<>());
+    add("visit", 2, 26, evidence.visits().stream());
+    add("scope", 2, 2, evidence.scopes().stream().filter(scope -> scope.node().isPresent()));
+    add("step", 6, 11, evidence.steps().stream());
+    add("wait", 23, 4, evidence.waits().stream().filter(Evidence.Wait::heldUp).map(Evidence.Wait::span));
+    var changes = evidence.commands().stream().filter(Evidence.Command::changes).toList();
+    this.drawsCommands = lanes.values().stream().mapToInt(List::size).sum() + changes.size() <= BARS;
+    if (drawsCommands) {
+      add("cmd", 19, 3, changes.stream().map(CommandLists::span));
     }
+    lanes.values().removeIf(List::isEmpty);
+    this.lane = lanes.size() > FEW ? TIGHT : ROOMY;
   }
 
-  private void write() {
+  private void add(String kind, int y, int height, Stream<Span> spans) {
+    spans.forEach(span -> lanes.computeIfAbsent(span.node(), any -> new ArrayList<>())
+        .add(new Bar(kind, y, height, span)));
+  }
+
+  void write() {
+    if (evidence.isEmpty()) {
+      return;
+    }
     html.section("timeline", "Timeline");
     legend();
     html.open("div", "class", "timeline", "tabindex", "0", "role", "region", "aria-label",
         "Timeline, scrolls sideways");
     html.open("ol", "class", lane == TIGHT ? "lanes tight" : "lanes", "style", "padding-top:" + top() + "px");
-    for (var one : lanes.all()) {
-      html.text("li", one.name(), "title", one.name(), "class", one.isOfRun() ? "whole" : failed(one) ? "bad" : "");
-    }
+    lanes.keySet()
+        .forEach(node -> html.text("li", name(node), "title", name(node), "class", failed(node) ? "bad" : ""));
     html.close();
     picture();
     html.close();
@@ -69,7 +93,7 @@ final class Timeline {
   }
 
   private int top() {
-    return HEAD + bands.size() * BAND;
+    return HEAD + Math.min(BANDS, settings.size()) * BAND;
   }
 
   private void legend() {
@@ -84,142 +108,106 @@ final class Timeline {
   }
 
   private void picture() {
-    int height = top() + lanes.all().size() * lane + 4;
+    int height = top() + lanes.size() * lane + 4;
     html.open("svg", "class", "chart", "width", "100%", "height", height, "role", "img", "aria-label", description());
-    html.empty("rect", "class", "ground", "width", "100%", "height", height);
-    for (int i = 0; i < lanes.all().size(); i++) {
-      html.empty("line", "class", "rule", "x1", 0, "x2", "100%", "y1", y(i) + lane, "y2", y(i) + lane);
-    }
     double last = -100;
     for (var tick : axis.ticks()) {
       html.empty("line", "class", "tick", "x1", percent(tick.at()), "x2", percent(tick.at()), "y1", HEAD - 6, "y2",
           height);
-      if (tick.at() - last > 8 && tick.at() < 94) {
+      if (tick.at() - last > 8 && tick.at() > 4 && tick.at() < 96) {
         html.text("text", times.clock(tick.time()), "class", "hour", "x", percent(tick.at()), "y", 13);
         last = tick.at();
       }
     }
-    for (int i = 0; i < bands.size(); i++) {
-      band(bands.get(i), HEAD + i * BAND, height);
+    int y = HEAD;
+    for (var setting : settings.stream().limit(BANDS).toList()) {
+      draw("shade", setting, y, height - y, false);
+      draw("scope", setting, y + 1, BAND - 3, true);
+      y += BAND;
     }
-    for (int i = 0; i < lanes.all().size(); i++) {
-      draw(lanes.all().get(i), y(i));
+    for (var bars : lanes.values()) {
+      for (var bar : bars) {
+        draw(bar.kind(), bar.span(), y + bar.y() * lane / ROOMY, Math.ceilDiv(bar.height() * lane, ROOMY),
+            lane == ROOMY && bar.kind().equals("step"));
+      }
+      y += lane;
+      html.empty("line", "class", "rule", "x1", 0, "x2", "100%", "y1", y, "y2", y);
     }
     for (var pause : axis.breaks()) {
-      html.open("g", "class", "break").empty("rect", "x", percent(pause.at() - 1.2), "width", "2.4%", "y", 0, "height",
-          height);
+      html.open("g", "class", "break").empty("rect", "x", percent(pause.at() - 1.2), "width", "2.4%", "y", HEAD - 6,
+          "height", height);
       html.text("title", "idle for " + TimeText.of(pause.took())).close();
     }
     html.close();
   }
 
-  private int y(int number) {
-    return top() + number * lane;
-  }
-
-  private void band(Evidence.Scope scope, int y, int height) {
-    var x = axis.at(scope.time().process(), scope.time().start());
-    var width = axis.at(scope.time().process(), evidence.end(scope.time())) - x;
-    html.empty("rect", "class", "shade", "x", percent(x), "width", percent(width), "y", y, "height", height - y);
-    bar("scope" + (scope.putBack().orElse(false) ? "" : " open"), scope.time(), y + 1, BAND - 3, scope.text(), title(
-        scope));
-  }
-
-  private void draw(Lane one, int y) {
-    boolean roomy = lane == ROOMY;
-    one.visits.forEach(visit -> bar("visit" + result(visit.succeeded().filter(any -> !visit.waiting())), visit.time(),
-        y + 2, lane - 4, "", visit.node()
-            + ": " + span(visit.time())));
-    one.scopes.stream().filter(scope -> scope.node().isPresent()).forEach(scope -> bar("scope" + (scope.putBack()
-        .orElse(false) ? "" : " open"), scope.time(), y + 2, 2, "", title(scope)));
-    one.steps.forEach(step -> bar("step" + result(step.succeeded().filter(any -> !step.waiting())), step.time(),
-        y + (roomy ? 6 : 4), roomy ? 11 : 7,
-        roomy ? step.title() : "", step.title() + ": " + span(step.time()) + word(step)));
-    one.changes.forEach(command -> bar("cmd", command.time(), y + (roomy ? 19 : 12), roomy ? 3 : 2, "", command.text()
-        .lines().findFirst().orElse("") + ": " + span(command.time())));
-    one.waits.forEach(wait -> bar("wait" + result(wait.held()), wait.time(), y + (roomy ? 23 : 15), roomy ? 4 : 3, "",
-        wait.condition() + ": " + span(wait.time()) + (wait.held().orElse(false) ? ", then true" : ", still false")));
-  }
-
-  private void bar(String kind, Evidence.Time time, int y, int height, String label, String title) {
+  private void draw(String kind, Span span, int y, int height, boolean isLabeled) {
+    var time = span.time();
     var x = axis.at(time.process(), time.start());
     var width = axis.at(time.process(), evidence.end(time)) - x;
-    html.open("rect", "class", kind, "x", percent(x), "width", percent(width), "y", y, "height", height);
-    html.text("title", title).close();
-    if (!label.isEmpty() && width > READABLE) {
-      // A picture within the picture cuts its text off at its edge.
+    html.open("rect", "class", kind + " " + style(span), "x", percent(x), "width", percent(width), "y", y, "height",
+        height);
+    html.text("title", span.title() + ": " + times.clock(time.start()) + " for " + TimeText.of(evidence.took(time))
+        + ", " + span.outcome()).close();
+    int room = (int) (width * CHARACTERS);
+    if (isLabeled && room >= READABLE) {
+      // In a narrow window, a picture within the picture cuts its text off at its edge.
       html.open("svg", "x", percent(x), "width", percent(width), "y", y, "height", height);
-      html.text("text", label, "class", "label", "x", 4, "y", height - 2).close();
+      html.text("text", Cells.cut(span.title(), room, "…"), "class", "label " + style(span), "x", 4, "y", height - 2)
+          .close();
     }
   }
 
   private void remarks() {
-    if (!lanes.drawsCommands()) {
-      html.text("p", "Individual commands are not shown: there are too many.",
-          "class", "note");
+    if (!drawsCommands) {
+      html.note("Individual commands are not shown: there are too many.");
     }
-    var more = evidence.scopes().stream().filter(scope -> scope.node().isEmpty()).count() - bands.size();
-    if (more > 0) {
-      html.text("p", RunReport.count(more, "more setting") + " not shown.", "class", "note");
-    }
-    for (var pause : axis.breaks()) {
-      html.text("p", "The run was idle for " + TimeText.of(pause.took())
-          + " between two processes; the gap is not drawn to scale.", "class", "note");
-    }
+    html.more(settings.size() - BANDS, "setting");
+    axis.breaks().forEach(pause -> html.note("The run was idle for " + TimeText.of(pause.took())
+        + " between two processes; the gap is not drawn to scale."));
   }
 
-  /** The same for those who don't see the picture. */
+  /** The steps and settings for those who don't see the picture. */
   private void table() {
-    html.open("details").text("summary", "The timeline as a table");
-    var rows = evidence.steps().stream().limit(ROWS).toList();
-    html.table(List.of("started", "duration", "node", "what", "result"), () -> rows.forEach(this::row));
-    if (evidence.steps().size() > rows.size()) {
-      html.text("p", RunReport.count(evidence.steps().size() - rows.size(), "more step")
-          + " not shown; use `--format json` for the full list.", "class", "note");
-    }
-    html.close();
-  }
-
-  private void row(Evidence.Step step) {
-    html.open("tr").text("td", times.clock(step.time().start())).text("td", TimeText.of(evidence.took(step.time())))
-        .text("td", step.node().orElse("")).text("td", step.title()).text("td", word(step).replace(", ", "")).close();
+    var rows = Stream.concat(evidence.scopes().stream(), evidence.steps().stream())
+        .sorted(Comparator.comparing(span -> span.time().start())).toList();
+    html.open("details").text("summary", "Steps and settings as a table")
+        .table(List.of("started", "duration", "node", "what", "result"),
+            () -> rows.stream().limit(ROWS).forEach(span -> html.row(times.clock(span.time().start()),
+                TimeText.of(evidence.took(span.time())), span.node().orElse(""), span.title(), span.outcome())))
+        .more(rows.size() - ROWS, "row").close();
   }
 
   private String description() {
-    var failed = lanes.all().stream().filter(Timeline::failed).map(Lane::name).toList();
-    return RunReport.count(lanes.all().size(), "lane") + " from " + report.began().map(times::stamp).orElse("?")
-        + " to " + report.last().map(times::stamp).orElse("?") + ", "
+    var failed = lanes.keySet().stream().filter(this::failed).map(Timeline::name).toList();
+    return RunReport.count(lanes.size(), "lane") + " from " + report.began().map(times::withZone).orElse("?")
+        + " to " + report.last().map(times::withZone).orElse("?") + ", "
         + RunReport.count(evidence.steps().size(), "step")
         + (failed.isEmpty() ? ", none failed" : ", failed at " + Names.of(failed))
         + ". The table below has the same data.";
   }
 
-  private static boolean failed(Lane lane) {
-    return lane.visits.stream().anyMatch(visit -> !visit.succeeded().orElse(true) && !visit.waiting())
-        || lane.steps.stream().anyMatch(
-            step -> !step.succeeded().orElse(true) && !step.waiting());
+  private static String name(Optional<String> node) {
+    return node.orElse("whole run");
   }
 
-  private String title(Evidence.Scope scope) {
-    return scope.text() + ": " + span(scope.time()) + (scope.putBack().isEmpty()
-        ? ", not restored by this process"
-        : scope.putBack().get() ? ", restored" : ", could NOT be restored");
+  /** A wait or a command that fails may be handled. */
+  private boolean failed(Optional<String> node) {
+    return lanes.get(node).stream()
+        .anyMatch(bar -> List.of("visit", "step").contains(bar.kind()) && bar.span().result() == Span.Result.FAILED);
   }
 
-  private String span(Evidence.Time time) {
-    return times.clock(time.start()) + " for " + TimeText.of(evidence.took(time));
-  }
-
-  private static String result(Optional<Boolean> succeeded) {
-    return succeeded.map(made -> made ? " ok" : " bad").orElse(" cut");
-  }
-
-  private static String word(Evidence.Step step) {
-    return step.succeeded().map(made -> made ? ", done" : step.waiting() ? ", waiting" : ", failed")
-        .orElse(", interrupted");
+  /** The CSS class of its result. */
+  static String style(Span span) {
+    return switch (span.result()) {
+      case OK -> "ok";
+      case FAILED -> "bad";
+      case EARLY -> "early";
+      case WAITING, INTERRUPTED -> "cut";
+    };
   }
 
   private static String percent(double at) {
-    return String.format(java.util.Locale.ROOT, "%.2f%%", at);
+    return String.format(Locale.ROOT, "%.2f%%", at);
   }
 }

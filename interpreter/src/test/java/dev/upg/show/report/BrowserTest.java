@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,27 @@ final class BrowserTest {
       }
     }
     assertTrue(colours.size() > 20, colours.size() + " colours: an empty page");
+  }
+
+  /** A copy of the page lists the texts that take two lines, and what is cut off without a title. */
+  @Test
+  void longNamesNeitherWrapNorOverflow() throws Exception {
+    var html = RunReportTest.html(new Tales(folder).told("long names")).replace("Content-Security-Policy", "none");
+    var page = Files.writeString(folder.resolve("page.html"), html + """
+        <script>
+        document.querySelectorAll('details:not(.cmd)').forEach(details => details.open = true);
+        const faults = [];
+        for (const element of document.querySelectorAll('html, h1, h2, dt, dd, th, td, li, p, b, time, .wide')) {
+          const range = document.createRange();
+          range.selectNodeContents(element);
+          const lines = new Set([...range.getClientRects()].map(line => line.top)).size;
+          const isCut = element.clientWidth && element.scrollWidth > element.clientWidth && !element.title;
+          if ((!element.children.length && lines > 1) || isCut) faults.push(element.textContent.slice(0, 80));
+        }
+        document.body.textContent = 'faults: ' + JSON.stringify(faults);
+        </script>""");
+    var dom = chromium("light", 1280, List.of("--dump-dom"), page);
+    assertTrue(dom.contains("faults: []"), dom.substring(dom.indexOf("<body")));
   }
 
   private String chromium(String scheme, int width, List<String> what, Path page) throws Exception {

@@ -39,7 +39,7 @@ final class Tales {
     return switch (name) {
       case "success" -> {
         begin(0, "run");
-        add(0, work("kv-1", 1, true), end(30, Outcome.SUCCEEDED));
+        add(0, work("kv-1", 1, true), end(0, 30, Outcome.SUCCEEDED));
         nodes(Entry.Node.State.DONE, "kv-1");
         yield ended("succeeded", "", 30);
       }
@@ -58,16 +58,16 @@ final class Tales {
         begin(4000, "resume");
         add(4000, List.of(new RunEvent.RunResumed(at(4000), false, List.of(), List.of("kv-1"))),
             work("kv-1", 4001, true),
-            end(4030, Outcome.SUCCEEDED));
+            end(4000, 4030, Outcome.SUCCEEDED));
         nodes(Entry.Node.State.DONE, "kv-1");
         yield ended("succeeded", "", 4030);
       }
       case "aborted" -> {
         begin(0, "run");
-        add(0, work("kv-1", 1, false), end(30, Outcome.FAILED));
+        add(0, work("kv-1", 1, false), end(0, 30, Outcome.FAILED));
         begin(100, "abort");
         add(100, List.of(new RunEvent.RunResumed(at(100), true, List.of(), List.of("kv-1"))),
-            end(102, Outcome.ABORTED));
+            end(100, 102, Outcome.ABORTED));
         nodes(Entry.Node.State.STARTED, "kv-1");
         yield ended("aborted", "The run was stopped", 102);
       }
@@ -81,9 +81,17 @@ final class Tales {
       case "hostile" -> {
         begin(0, "run");
         add(0, work(HOSTILE, 1, false), List.of(new RunEvent.Said(at(29), Optional.of(HOSTILE), HOSTILE)),
-            end(30, Outcome.FAILED));
+            end(0, 30, Outcome.FAILED));
         nodes(Entry.Node.State.STARTED, HOSTILE);
         yield ended("failed", HOSTILE, 30);
+      }
+      case "long names" -> {
+        var node = "replica-of-the-production-cluster.".repeat(6) + "example.com";
+        begin(0, "run");
+        add(0, work(node, 1, true), List.of(new RunEvent.Said(at(29), Optional.of(node), node)),
+            end(0, 30, Outcome.SUCCEEDED));
+        nodes(Entry.Node.State.DONE, node);
+        yield ended("succeeded", "", 30);
       }
       case "without evidence" -> {
         nodes(Entry.Node.State.DONE, "kv-1");
@@ -122,8 +130,8 @@ final class Tales {
         new RunEvent.NodeEnded(at(from + 17), node, succeeds, Duration.ofSeconds(17)));
   }
 
-  static List<RunEvent> end(int at, Outcome outcome) {
-    return List.of(new RunEvent.RunEnded(at(at), outcome, Duration.ofSeconds(at), Optional.empty()));
+  static List<RunEvent> end(int began, int at, Outcome outcome) {
+    return List.of(new RunEvent.RunEnded(at(at), outcome, Duration.ofSeconds(at - began), Optional.empty()));
   }
 
   private void begin(int at, String how) {
