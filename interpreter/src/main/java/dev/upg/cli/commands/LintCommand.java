@@ -8,8 +8,6 @@ import dev.upg.cli.linting.LintResults;
 import dev.upg.cli.linting.Linting;
 import dev.upg.cli.options.GroupOption;
 import dev.upg.cli.options.Inventories;
-import dev.upg.cli.options.LintOptions;
-import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.Environment.Colour;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.cli.terminal.Refusal;
@@ -23,12 +21,12 @@ import dev.upg.lint.Profile;
 import dev.upg.lint.rule.Rules;
 import dev.upg.run.session.ThisProcess;
 import dev.upg.show.findings.CheckstyleFormat;
-import dev.upg.show.findings.Format;
 import dev.upg.show.findings.GithubFormat;
 import dev.upg.show.findings.GitlabFormat;
 import dev.upg.show.findings.JsonFormat;
 import dev.upg.show.findings.JunitFormat;
 import dev.upg.show.findings.Paths;
+import dev.upg.show.findings.Report;
 import dev.upg.show.findings.SarifFormat;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -37,6 +35,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -53,8 +52,38 @@ import picocli.CommandLine.Option;
         "  upg lint --diff playbooks   preview what --fix would change", "",
         "Exit status: 0 no errors, 1 errors, 2 usage error."})
 final class LintCommand extends Subcommand {
-  @Mixin
-  private LintOptions options = new LintOptions();
+  private enum Format { text, concise, json, sarif, junit, github, gitlab, checkstyle }
+
+  @Option(names = "--profile", paramLabel = "PROFILE", description = "Rule set: essential, standard (the default), "
+      + "production (fails on what can cause an outage or lose data) or strict.")
+  private Optional<String> profileName = Optional.empty();
+
+  @Option(names = "--strict", description = "Exit with 1 if there are any warnings.")
+  private boolean strict;
+
+  @Option(names = "--max-warnings", paramLabel = "N", description = "Exit with 1 if there are more than N warnings.")
+  private Optional<Integer> maxWarnings = Optional.empty();
+
+  @Option(names = {"-i",
+      "--inventory"}, paramLabel = "FILE", description = "Also check against this inventory; may be repeated.")
+  private List<Path> inventoryFiles = List.of();
+
+  @Option(names = "--config", paramLabel = "FILE", description = "Use the settings in FILE instead of those in the "
+      + "nearest .upg-lint.yml.")
+  private Optional<Path> configFile = Optional.empty();
+
+  @Option(names = "--with-importers", description = "For commit hooks: also lint the files below this directory "
+      + "that use FILE, or a file whose change is staged in git.")
+  private boolean withImporters;
+
+  @Option(names = "--fix", description = "Fix what is safe to fix; report the rest.")
+  private boolean fix;
+
+  @Option(names = "--diff", description = "Only show what --fix would change; exit with 1 if there are changes.")
+  private boolean diff;
+
+  @Option(names = "--rules", description = "List the rules.")
+  private boolean listsRules;
 
   @Mixin
   private Targets targets = new Targets();
@@ -64,46 +93,44 @@ final class LintCommand extends Subcommand {
 
   @Option(names = "--format", paramLabel = "FORMAT", description = "text (the default), concise (one line per "
       + "problem), json, sarif, junit, github, gitlab or checkstyle.")
-  private LintFormat format = LintFormat.text;
+  private Format format = Format.text;
 
   @Option(names = "--color", paramLabel = "WHEN", description = "auto (the default), always or never.")
   private Colour colour = Colour.auto;
 
   @Override
   int execute() throws IOException, Refusal {
-    if (options.rules) {
+    if (listsRules) {
       printRules(environment.out());
       return Exit.FINE;
     }
-    boolean rewrites = options.fix || options.diff;
-    return lint(options.withImporters
-        ? targets.withImporters(environment, rewrites)
-        : targets.files(environment, rewrites));
+    boolean rewrites = fix || diff;
+    return lint(withImporters ? targets.withImporters(environment, rewrites) : targets.files(environment, rewrites));
   }
 
   private int lint(Set<Path> files) throws IOException, Refusal {
-    if (files.contains(Targets.STDIN) && (options.fix || options.diff)) {
+    if (files.contains(Targets.STDIN) && (fix || diff)) {
       throw new Refusal("stdin can't be fixed in place\n`--fix` and `--diff` require file names.");
     }
-    if (options.inventories.isEmpty() && !groups.groups().isEmpty()) {
+    if (inventoryFiles.isEmpty() && !groups.groups().isEmpty()) {
       throw new Refusal("`--group` needs an inventory: pass `-i FILE`");
     }
     var diagnostics = new Diagnostics();
-    var config = options.config.map(file -> LintConfigFile.read(file, environment.directory(), diagnostics))
+    var config = configFile.map(file -> LintConfigFile.read(file, environment.directory(), diagnostics))
         .orElseGet(() -> LintConfig.nearest(environment, diagnostics));
-    var profile = options.profile.flatMap(Profile::of);
-    if (options.profile.isPresent() && profile.isEmpty()) {
-      return environment.refuse("Unknown profile `" + options.profile.get()
+    var profile = profileName.flatMap(Profile::of);
+    if (profileName.isPresent() && profile.isEmpty()) {
+      return environment.refuse("Unknown profile `" + profileName.get()
           + "`; expected essential, standard, production or strict");
     }
-    Map<Path, Inventory> inventories = options.inventories.isEmpty()
+    Map<Path, Inventory> inventories = inventoryFiles.isEmpty()
         ? Map.of()
-        : Inventories.ofPlaybooks(files, options.inventories, InventoryUse.Purpose.LINT, environment, diagnostics);
+        : Inventories.ofPlaybooks(files, inventoryFiles, InventoryUse.Purpose.LINT, environment, diagnostics);
     if (diagnostics.hasErrors()) {
       environment.tell(diagnostics.sorted(), colour);
       return Exit.REFUSED;
     }
-    var compiler = options.fix ? new Compiler(Library.standard()) : Compiler.forUnchangingFiles(Library.standard());
+    var compiler = fix ? new Compiler(Library.standard()) : Compiler.forUnchangingFiles(Library.standard());
     var linting = new Linting(environment, compiler::compile, config, profile, inventories, groups.groups(),
         LocalDate.now(ZoneId.systemDefault()));
     return lint(List.copyOf(files), linting, config);
@@ -111,17 +138,15 @@ final class LintCommand extends Subcommand {
 
   private int lint(List<Path> files, Linting linting, LintConfig config) throws IOException {
     var fixes = new LintFixes(environment, linting);
-    if (options.diff) {
+    if (diff) {
       return fixes.print(files) ? Exit.PROBLEMS : Exit.FINE;
     }
-    boolean written = !options.fix || fixes.write(files);
+    boolean written = !fix || fixes.write(files);
     var results = new LintResults(environment.directory());
     linting.lint(files).forEach((file, found) -> results.add(file.toString(),
         found.stream().map(Finding::diagnostic).toList()));
-    format.print(results, environment, environment.isColoured(colour, environment.outIsTerminal()));
-    long most = options.strict || config.strict()
-        ? 0
-        : options.maxWarnings.or(config::maxWarnings).map(Integer::longValue).orElse(Long.MAX_VALUE);
+    print(results, environment.out());
+    int most = strict || config.strict() ? 0 : maxWarnings.or(config::maxWarnings).orElse(Integer.MAX_VALUE);
     return !written || results.hasErrors() || results.warnings() > most ? Exit.PROBLEMS : Exit.FINE;
   }
 
@@ -137,38 +162,31 @@ final class LintCommand extends Subcommand {
         "Each rule is enabled in the profile shown and in stricter ones. Run `upg explain RULE` for details.");
   }
 
-  /** The choices of {@code --format}. Only the chosen one is loaded: JSON's library would cost each start its time. */
-  private enum LintFormat {
-    text, concise, json, sarif, junit, github, gitlab, checkstyle;
-
-    void print(LintResults results, Environment environment, boolean colour) throws IOException {
-      switch (this) {
-        case text -> results.printText(environment.out(), colour);
-        case concise -> results.printConcise(environment.out());
-        case json, sarif, junit, github, gitlab, checkstyle ->
-          results.print(format(), paths(environment), environment.out(), environment.err());
+  /** Only the chosen format is loaded: JSON's library would slow down each start. */
+  private void print(LintResults results, PrintWriter out) throws IOException {
+    switch (format) {
+      case text -> results.printText(out, environment.isColoured(colour, environment.outIsTerminal()));
+      case concise -> results.printConcise(out);
+      case json -> JsonFormat.write(report(results), out);
+      case junit -> JunitFormat.write(report(results), out);
+      case github -> GithubFormat.write(report(results), out);
+      case gitlab -> GitlabFormat.write(report(results), out);
+      case checkstyle -> CheckstyleFormat.write(report(results), out);
+      case sarif -> {
+        var report = report(results);
+        var sarif = new SarifFormat(ThisProcess.version(), CodePages::page);
+        sarif.write(report, out);
+        sarif.cut(report).ifPresent(environment.err()::println);
       }
     }
+  }
 
-    private Format format() {
-      return switch (this) {
-        case json -> new JsonFormat();
-        case sarif -> new SarifFormat(ThisProcess.version(), CodePages::page);
-        case junit -> new JunitFormat();
-        case github -> new GithubFormat();
-        case gitlab -> new GitlabFormat();
-        case checkstyle -> new CheckstyleFormat();
-        case text, concise -> throw new IllegalStateException(this + " is for people");
-      };
-    }
-
-    /** In CI paths begin at the top of the repository that was checked out. */
-    private static Paths paths(Environment environment) {
-      var directory = environment.directory().toAbsolutePath().normalize();
-      var top = Stream.of("GITHUB_WORKSPACE", "CI_PROJECT_DIR")
-          .flatMap(name -> environment.variable().apply(name).stream()).map(Path::of).filter(directory::startsWith)
-          .findFirst().orElse(directory);
-      return new Paths(directory, top);
-    }
+  /** In CI paths begin at the top of the repository that was checked out. */
+  private Report report(LintResults results) {
+    var directory = environment.directory().toAbsolutePath().normalize();
+    var top = Stream.of("GITHUB_WORKSPACE", "CI_PROJECT_DIR")
+        .flatMap(name -> environment.variable().apply(name).stream()).map(Path::of).filter(directory::startsWith)
+        .findFirst().orElse(directory);
+    return results.report(new Paths(directory, top));
   }
 }

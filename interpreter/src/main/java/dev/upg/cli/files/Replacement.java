@@ -3,8 +3,6 @@ package dev.upg.cli.files;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.language.source.FileErrors;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,13 +33,7 @@ public final class Replacement {
     }
     var next = Files.createTempFile(real.getParent(), ".upg-", ".part");
     try {
-      try (var channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
-        var bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-        while (bytes.hasRemaining()) {
-          channel.write(bytes);
-        }
-        channel.force(true);
-      }
+      Files.write(next, text.getBytes(StandardCharsets.UTF_8), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
       keepOwner(real, next);
       Files.move(next, real, StandardCopyOption.ATOMIC_MOVE);
     } finally {

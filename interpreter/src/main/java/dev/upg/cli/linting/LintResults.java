@@ -3,11 +3,9 @@ package dev.upg.cli.linting;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Renderer;
 import dev.upg.language.diagnostic.Severity;
-import dev.upg.show.findings.Format;
 import dev.upg.show.findings.Found;
 import dev.upg.show.findings.Paths;
 import dev.upg.show.findings.Report;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,12 +62,10 @@ public final class LintResults {
     out.println(count());
   }
 
-  /** @param err for what the format leaves out */
-  public void print(Format format, Paths paths, PrintWriter out, PrintWriter err) throws IOException {
-    var all = found.entrySet().stream().map(each -> new Found(each.getValue(), each.getKey())).toList();
-    var report = new Report(all, files, paths);
-    format.write(report, out);
-    format.cut(report).ifPresent(err::println);
+  /** For the formats that programs read. */
+  public Report report(Paths paths) {
+    return new Report(found.entrySet().stream().map(each -> new Found(each.getValue(), each.getKey())).toList(), files,
+        paths);
   }
 
   private String count() {

@@ -96,9 +96,8 @@ public final class Linting {
   }
 
   private List<Finding> look(Read one, List<Finding> ofShell) {
-    var findings = new ArrayList<>(one.unreadable.stream().map(Finding::new).toList());
-    one.compilation.ifPresent(compilation -> findings.addAll(look(compilation, one.path, ofShell)));
-    return findings;
+    return one.compilation.map(compilation -> look(compilation, one.path, ofShell))
+        .orElseGet(() -> one.unreadable.stream().map(Finding::new).toList());
   }
 
   /** All findings for a text that is already compiled. */
@@ -107,7 +106,7 @@ public final class Linting {
   }
 
   public WorstCase worstCase(CheckedProgram program, Path file) {
-    return Window.worstCase(program, bound(program, file, new Diagnostics()));
+    return worstCase(program, bound(program, file, new Diagnostics()));
   }
 
   private List<Finding> shellcheck(Compilation compilation, Path file) {
@@ -146,7 +145,9 @@ public final class Linting {
       return List.of();
     }
     var more = new ArrayList<>(found);
-    compilation.program().flatMap(program -> Window.exceeded(program, bound)).ifPresent(more::add);
+    compilation.program().ifPresent(program -> Directive.of(program.unit().span().file()).stream()
+        .filter(directive -> directive.word().equals("window")).findFirst()
+        .flatMap(window -> checkWindow(window, program, bound)).map(Finding::new).ifPresent(more::add));
     var subject = new Subject(compilation.module().get(), compilation.program(), bound.map(Linting::fleet)
         .orElse(Fleet.UNKNOWN), more);
     return linter.lint(subject, settings).stream().filter(finding -> isHere(finding, compilation)).toList();
@@ -178,51 +179,33 @@ public final class Linting {
     all.stream().filter(one -> one.compilation.flatMap(Compilation::module).isPresent())
         .filter(one -> !config.settings(environment.resolve(one.path), profile).chosen()
             .getOrDefault(Code.SHELLCHECK, Optional.of(Severity.WARNING)).isEmpty())
-        .forEach(one -> checker.add(one.path, one.compilation.orElseThrow(), linter.functions()));
+        .forEach(one -> checker.add(one.path, one.compilation.orElseThrow()));
     return checker.findings();
   }
 
   /** {@code # upg: window 4h}: how long a playbook may take, against how long it can take. */
-  private static final class Window {
-    private Window() {}
-
-    /** @param bound with the nodes of an inventory; without one each group counts with as few nodes as it may have */
-    static Optional<Finding> exceeded(CheckedProgram program, Optional<Bound> bound) {
-      for (var directive : Directive.of(program.unit().span().file())) {
-        if (directive.word().equals("window")) {
-          return limit(directive.rest()).map(limit -> exceeded(program, bound, directive, limit))
-              .orElseGet(() -> Optional.of(new Finding(Diagnostic.warning(Code.BAD_ALLOWANCE,
-                  "`" + directive.rest() + "` is not a duration", directive.span(), "expected a duration like 4h")
-                  .help("Write `# upg: window 4h`."))));
-        }
-      }
+  private static Optional<Diagnostic> checkWindow(Directive window, CheckedProgram program, Optional<Bound> bound) {
+    var limit = Quantities.duration(window.rest()).filter(Duration::isPositive);
+    if (limit.isEmpty()) {
+      return Optional.of(Diagnostic.warning(Code.BAD_ALLOWANCE, "`" + window.rest() + "` is not a duration",
+          window.span(), "expected a duration like 4h").help("Write `# upg: window 4h`."));
+    }
+    var counts = new HashMap<String, Long>();
+    program.groups().values().forEach(group -> counts.put(group.name(), group.declaration().min()));
+    var longest = worstCase(program, bound).whole().atLeast(counts);
+    if (longest.compareTo(limit.get()) <= 0) {
       return Optional.empty();
     }
+    return Optional.of(Diagnostic.error(Code.OVER_WINDOW, "This playbook may take longer than its window",
+        window.span(), "its timeouts add up to " + Show.duration(longest))
+        .note("Calculated with " + (bound.isPresent() ? "the nodes in the inventory" : "each group's minimum size")
+            + " and the default parameter values.")
+        .help("Lower the timeouts, split the run with `--limit`, or extend the window."));
+  }
 
-    private static Optional<Finding> exceeded(CheckedProgram program, Optional<Bound> bound, Directive directive,
-        Duration limit) {
-      var counts = new HashMap<String, Long>();
-      program.groups().values().forEach(group -> counts.put(group.name(), group.declaration().min()));
-      var longest = worstCase(program, bound).whole().atLeast(counts);
-      if (longest.compareTo(limit) <= 0) {
-        return Optional.empty();
-      }
-      return Optional.of(new Finding(Diagnostic.error(Code.OVER_WINDOW,
-          "This playbook may take longer than its window", directive.span(),
-          "its timeouts add up to " + Show.duration(longest))
-          .note("Calculated with "
-              + (bound.isPresent() ? "the nodes in the inventory" : "each group's minimum size")
-              + " and the default parameter values.")
-          .help("Lower the timeouts, split the run with `--limit`, or extend the window.")));
-    }
-
-    static WorstCase worstCase(CheckedProgram program, Optional<Bound> bound) {
-      return bound.map(given -> WorstCase.of(given, Natives.all()))
-          .orElseGet(() -> WorstCase.usual(program, Natives.all()));
-    }
-
-    private static Optional<Duration> limit(String written) {
-      return Quantities.duration(written).filter(Duration::isPositive);
-    }
+  /** @param bound with the nodes of an inventory; without one each group counts with as few nodes as it may have */
+  private static WorstCase worstCase(CheckedProgram program, Optional<Bound> bound) {
+    return bound.map(given -> WorstCase.of(given, Natives.all()))
+        .orElseGet(() -> WorstCase.usual(program, Natives.all()));
   }
 }

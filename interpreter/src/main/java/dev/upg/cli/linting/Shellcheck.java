@@ -8,10 +8,10 @@ import dev.upg.language.command.Placeholder;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.source.SourceFile;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.lint.Finding;
-import dev.upg.lint.Functions;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,6 +51,8 @@ public final class Shellcheck {
   private final Map<String, List<Remark>> remarks;
   /** By what shellcheck is shown: what is said again and again it reads once. */
   private final Map<String, List<Text>> texts = new LinkedHashMap<>();
+  /** How many texts weren't checked in time. */
+  private final AtomicInteger late = new AtomicInteger();
 
   private record Text(Path playbook, CommandText command) {}
 
@@ -71,10 +74,10 @@ public final class Shellcheck {
   }
 
   /** @param compilation with a module */
-  void add(Path playbook, Compilation compilation, Functions functions) {
+  void add(Path playbook, Compilation compilation) {
     Children.walk(compilation.module().orElseThrow().unit(), node -> {
       if (node instanceof Expression.RemoteCommand command && compilation.isHere(command.span())) {
-        var text = functions.text(command);
+        var text = new CommandText(command);
         texts.computeIfAbsent(shown(text.filled()), any -> new ArrayList<>()).add(new Text(playbook, text));
       }
     });
@@ -96,13 +99,11 @@ public final class Shellcheck {
     var batches = IntStream.range(0, (all.size() + AT_ONCE - 1) / AT_ONCE)
         .mapToObj(i -> all.subList(i * AT_ONCE, Math.min(all.size(), (i + 1) * AT_ONCE))).toList();
     long end = System.nanoTime() + PATIENCE.toNanos();
-    var answers = batches.parallelStream().map(batch -> answer(batch, end)).toList();
-    answers.stream().flatMap(answer -> answer.problem.stream()).findFirst()
+    var problems = batches.parallelStream().map(batch -> check(batch, end)).toList();
+    problems.stream().flatMap(Optional::stream).findFirst()
         .ifPresent(problem -> environment.err().println("upg: can't run shellcheck: " + problem));
-    long unseen = IntStream.range(0, answers.size()).filter(i -> answers.get(i).isLate).map(i -> batches.get(i).size())
-        .sum();
-    if (unseen > 0) {
-      environment.err().println("upg: shellcheck timed out after " + PATIENCE.toSeconds() + "s; " + unseen + " of "
+    if (late.get() > 0) {
+      environment.err().println("upg: shellcheck timed out after " + PATIENCE.toSeconds() + "s; " + late + " of "
           + all.size() + " distinct commands were not checked");
     }
     var found = new LinkedHashMap<Path, List<Finding>>();
@@ -115,12 +116,11 @@ public final class Shellcheck {
     return found;
   }
 
-  /** @param isLate whether time was over before it had said anything */
-  private record Answer(Optional<String> problem, boolean isLate) {}
-
-  private Answer answer(List<String> batch, long end) {
+  /** Returns why shellcheck couldn't run, if so. */
+  private Optional<String> check(List<String> batch, long end) {
     if (System.nanoTime() - end > 0) {
-      return new Answer(Optional.empty(), true);
+      late.addAndGet(batch.size());
+      return Optional.empty();
     }
     var byName = new LinkedHashMap<String, String>();
     try {
@@ -134,11 +134,12 @@ public final class Shellcheck {
         var process = process(folder, byName.keySet());
         if (!process.waitFor(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
           process.destroyForcibly().waitFor();
-          return new Answer(Optional.empty(), true);
+          late.addAndGet(batch.size());
+          return Optional.empty();
         }
         var found = read(process.exitValue(), Files.readString(folder.resolve("out")), byName);
         batch.forEach(text -> remarks.put(text, found.getOrDefault(text, List.of())));
-        return new Answer(Optional.empty(), false);
+        return Optional.empty();
       } finally {
         for (var name : byName.keySet()) {
           Files.deleteIfExists(folder.resolve(name));
@@ -147,10 +148,10 @@ public final class Shellcheck {
         Files.delete(folder);
       }
     } catch (IOException e) {
-      return new Answer(Optional.of(e.getMessage()), false);
+      return Optional.of(e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Answer(Optional.of("interrupted"), false);
+      return Optional.of("interrupted");
     }
   }
 
@@ -200,14 +201,7 @@ public final class Shellcheck {
 
   /** Of a line and column, both from 1; the end of the text for what is beyond it. */
   private static int offset(String text, int line, int column) {
-    int start = 0;
-    for (int i = 1; i < line; i++) {
-      int end = text.indexOf('\n', start);
-      if (end < 0) {
-        break;
-      }
-      start = end + 1;
-    }
-    return Math.min(text.length(), start + column - 1);
+    var file = new SourceFile("", text);
+    return Math.min(text.length(), file.lineStart(Math.clamp(line, 1, file.lineCount())) + column - 1);
   }
 }

@@ -3,9 +3,10 @@ package dev.upg.show.findings;
 import java.io.PrintWriter;
 
 /** The XML of Checkstyle, which many CI systems and editors read. */
-public final class CheckstyleFormat implements Format {
-  @Override
-  public void write(Report report, PrintWriter out) {
+public final class CheckstyleFormat {
+  private CheckstyleFormat() {}
+
+  public static void write(Report report, PrintWriter out) {
     var xml = new Xml(out);
     xml.open("checkstyle", "version", "10.0");
     for (var file : report.allFiles()) {

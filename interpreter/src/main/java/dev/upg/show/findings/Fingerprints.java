@@ -1,10 +1,8 @@
 package dev.upg.show.findings;
 
+import dev.upg.run.session.RunIdentity;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Map;
 
 /**
@@ -12,7 +10,7 @@ import java.util.Map;
  * one of several alike it is. Lines above it may come, go and be indented.
  */
 final class Fingerprints {
-  private static final int BYTES = 16;
+  private static final int DIGITS = 32;
 
   private final Map<String, Integer> seen = new HashMap<>();
   private final Paths paths;
@@ -26,15 +24,7 @@ final class Fingerprints {
     var words = String.join("\n", finding.code(), paths.path(finding.file()),
         finding.lineText().strip().replaceAll("\\s+", " "),
         finding.span().isEmpty() ? finding.diagnostic().title() : "");
-    return hash(words + "\n" + seen.merge(words, 1, Integer::sum));
-  }
-
-  private static String hash(String text) {
-    try {
-      var digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest, 0, BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    var text = words + "\n" + seen.merge(words, 1, Integer::sum);
+    return RunIdentity.digest(text.getBytes(StandardCharsets.UTF_8)).substring(0, DIGITS);
   }
 }

@@ -3,9 +3,10 @@ package dev.upg.show.findings;
 import java.io.PrintWriter;
 
 /** Workflow commands of GitHub Actions (GitHub Docs, "Workflow commands"): what a pull request shows beside its lines. */
-public final class GithubFormat implements Format {
-  @Override
-  public void write(Report report, PrintWriter out) {
+public final class GithubFormat {
+  private GithubFormat() {}
+
+  public static void write(Report report, PrintWriter out) {
     for (var finding : report.found()) {
       var line = new StringBuilder(finding.level("::error ", "::warning ", "::notice "));
       line.append("file=").append(property(report.paths().path(finding.file())));

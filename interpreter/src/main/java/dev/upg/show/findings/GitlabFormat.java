@@ -6,9 +6,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 
 /** GitLab's Code Quality report (GitLab Docs, "Code Quality report format"): what a merge request shows beside its lines. */
-public final class GitlabFormat implements Format {
-  @Override
-  public void write(Report report, PrintWriter out) throws IOException {
+public final class GitlabFormat {
+  private GitlabFormat() {}
+
+  public static void write(Report report, PrintWriter out) throws IOException {
     var json = JsonNodeFactory.instance.arrayNode();
     var fingerprints = new Fingerprints(report.paths());
     for (var finding : report.found()) {

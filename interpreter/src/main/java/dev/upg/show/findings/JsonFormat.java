@@ -6,9 +6,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 
 /** upg's own format, one object on a line: {@code lint.schema.json} says what it has. */
-public final class JsonFormat implements Format {
-  @Override
-  public void write(Report report, PrintWriter out) throws IOException {
+public final class JsonFormat {
+  private JsonFormat() {}
+
+  public static void write(Report report, PrintWriter out) throws IOException {
     var json = JsonOutput.document();
     json.putArray("diagnostics");
     for (var finding : report.found()) {

@@ -4,11 +4,10 @@ import dev.upg.language.diagnostic.Renderer;
 import java.io.PrintWriter;
 
 /** JUnit's XML: each file a suite, each finding a test of it, which only an error fails; a file without any has one test. */
-public final class JunitFormat implements Format {
-  private final Renderer renderer = new Renderer(false);
+public final class JunitFormat {
+  private JunitFormat() {}
 
-  @Override
-  public void write(Report report, PrintWriter out) {
+  public static void write(Report report, PrintWriter out) {
     var xml = new Xml(out);
     var files = report.allFiles();
     int tests = files.stream().mapToInt(file -> Math.max(1, report.of(file).size())).sum();
@@ -27,10 +26,10 @@ public final class JunitFormat implements Format {
     xml.close("testsuites");
   }
 
-  private void test(Xml xml, String path, Found finding) {
+  private static void test(Xml xml, String path, Found finding) {
     var name = finding.code() + " " + finding.line() + ":" + finding.column();
     xml.open("testcase", "name", name, "classname", path);
-    var text = renderer.render(finding.diagnostic());
+    var text = new Renderer(false).render(finding.diagnostic());
     if (finding.isError()) {
       xml.text("failure", text, "type", finding.code(), "message", finding.sentence());
     } else {

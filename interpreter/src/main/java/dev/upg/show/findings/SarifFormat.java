@@ -14,33 +14,22 @@ import java.util.function.Function;
 /**
  * SARIF 2.1.0 (OASIS), as GitHub's code scanning wants it besides: rules with help, paths relative to the repository,
  * fingerprints of one's own (GitHub Docs, "SARIF support for code scanning").
+ *
+ * @param version of upg
+ * @param pages what is written on a code, in Markdown: its title behind the colon of the first line, then the rest
+ * @param most results; errors stay before warnings
  */
-public final class SarifFormat implements Format {
+public record SarifFormat(String version, Function<Code, Optional<String>> pages, int most) {
   private static final String SCHEMA = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";
 
   /** GitHub refuses a file that has more (GitHub Docs, "SARIF results exceed one or more limits"). Its other limits aren't reached: one run, no tags. */
   private static final int MOST_RESULTS = 25_000;
 
-  private final String version;
-  private final Function<Code, Optional<String>> pages;
-  private final int most;
-
-  /**
-   * @param version of upg
-   * @param pages what is written on a code, in Markdown: its title behind the colon of the first line, then the rest
-   */
   public SarifFormat(String version, Function<Code, Optional<String>> pages) {
     this(version, pages, MOST_RESULTS);
   }
 
-  /** @param most results; errors stay before warnings */
-  SarifFormat(String version, Function<Code, Optional<String>> pages, int most) {
-    this.version = version;
-    this.pages = pages;
-    this.most = most;
-  }
-
-  @Override
+  /** What a person should know of the findings that are left out; empty if all are written. */
   public Optional<String> cut(Report report) {
     int all = report.found().size();
     return all <= most
@@ -57,7 +46,6 @@ public final class SarifFormat implements Format {
             .toList(), report.files(), report.paths());
   }
 
-  @Override
   public void write(Report all, PrintWriter out) throws IOException {
     var report = withinLimits(all);
     var codes = report.found().stream().map(finding -> finding.diagnostic().code()).distinct().sorted().toList();

@@ -19,7 +19,6 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -31,10 +30,8 @@ import org.xml.sax.InputSource;
 
 /** Each format with the same wicked findings, and by the rules of those who read it. */
 final class ReportTest {
-  private static final Map<String, Format> FORMATS = Map.of("json", new JsonFormat(), "sarif",
-      new SarifFormat("1.2.3", code -> Optional.of("# " + code.id() + ": A `title`\n\nA page.\n")), "junit",
-      new JunitFormat(), "github", new GithubFormat(), "gitlab", new GitlabFormat(), "checkstyle",
-      new CheckstyleFormat());
+  private static final SarifFormat SARIF = new SarifFormat("1.2.3",
+      code -> Optional.of("# " + code.id() + ": A `title`\n\nA page.\n"));
 
   @ParameterizedTest
   @ValueSource(strings = {"json", "sarif", "junit", "github", "gitlab", "checkstyle"})
@@ -110,7 +107,7 @@ final class ReportTest {
         + "Use `--format json` for all of them.";
     assertEquals(said, run.at("/invocations/0/toolExecutionNotifications/0/message/text").asText());
     assertEquals(Optional.of(said), format.cut(all));
-    assertEquals(Optional.empty(), FORMATS.get("sarif").cut(all));
+    assertEquals(Optional.empty(), SARIF.cut(all));
   }
 
   /** SARIF 2.1.0, 3.11.5 and 3.11.6: what a reader would take for a placeholder or a link. */
@@ -158,7 +155,16 @@ final class ReportTest {
 
   private static String written(String format, Report report) throws IOException {
     var text = new StringWriter();
-    FORMATS.get(format).write(report, new PrintWriter(text));
+    var out = new PrintWriter(text);
+    switch (format) {
+      case "json" -> JsonFormat.write(report, out);
+      case "sarif" -> SARIF.write(report, out);
+      case "junit" -> JunitFormat.write(report, out);
+      case "github" -> GithubFormat.write(report, out);
+      case "gitlab" -> GitlabFormat.write(report, out);
+      case "checkstyle" -> CheckstyleFormat.write(report, out);
+      default -> throw new IllegalArgumentException(format);
+    }
     return text.toString();
   }
 
