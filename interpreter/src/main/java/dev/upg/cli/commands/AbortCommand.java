@@ -1,5 +1,9 @@
 package dev.upg.cli.commands;
 
+import dev.upg.run.session.Continuation;
+import dev.upg.run.session.EarlierRuns;
+import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** {@code upg abort}. */
@@ -9,7 +13,9 @@ import picocli.CommandLine.Command;
         "Exit status: 0 all settings restored, 2 not started, 3 some not restored,",
         "4 the run or the cluster is locked by another process."})
 final class AbortCommand extends ContinueCommand {
-  AbortCommand() {
-    super(true);
+  @Override
+  Continuation find(EarlierRuns runs, Optional<String> name, boolean acceptsChanges)
+      throws IOException, EarlierRuns.Unavailable {
+    return runs.continuation(name, true, acceptsChanges, false);
   }
 }

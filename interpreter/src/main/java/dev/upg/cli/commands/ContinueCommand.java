@@ -38,8 +38,6 @@ import picocli.CommandLine.Parameters;
 
 /** What {@code upg resume}, {@code rollback} and {@code abort} have in common: they work on a run that an earlier process began. */
 abstract class ContinueCommand extends Subcommand {
-  private final boolean aborting;
-
   @Parameters(arity = "0..1", paramLabel = "RUN", description = "Run name or a unique prefix (default: the latest "
       + "run).")
   private Optional<String> run = Optional.empty();
@@ -90,15 +88,6 @@ abstract class ContinueCommand extends Subcommand {
   @Mixin
   private StoreOptions stores;
 
-  ContinueCommand(boolean aborting) {
-    this.aborting = aborting;
-  }
-
-  /** Whether commands are repeated that no check has confirmed. */
-  boolean reruns() {
-    return false;
-  }
-
   Map<String, String> window() {
     return Map.of();
   }
@@ -109,19 +98,17 @@ abstract class ContinueCommand extends Subcommand {
 
   @Override
   int execute() throws IOException, InterruptedException {
-    var givenUp = giveUp.reasons(this::wrong);
+    var givenUp = giveUp.reasons();
     if (policy.detaches()) {
       return new Detachment(environment).start(spec);
     }
-    var given = RunArguments.settings(accept.and(settings), this::wrong);
+    var given = RunArguments.settings(accept.and(settings));
     return stores.use(environment, store -> execute(store, given, givenUp));
   }
 
   /** The run to work on. */
-  Continuation find(EarlierRuns runs, Optional<String> name, boolean acceptsChanges)
-      throws IOException, EarlierRuns.Unavailable {
-    return runs.continuation(name, aborting, acceptsChanges, reruns());
-  }
+  abstract Continuation find(EarlierRuns runs, Optional<String> name, boolean acceptsChanges)
+      throws IOException, EarlierRuns.Unavailable;
 
   private int execute(RunStore store, Map<String, String> given, Map<String, String> givenUp)
       throws IOException, EarlierRuns.Unavailable {
@@ -172,13 +159,12 @@ abstract class ContinueCommand extends Subcommand {
   }
 
   private RunOptions options(RunStore store, Continuation continuation, Map<String, String> given) {
-    var like = new RunOptions(Path.of(""), inventories, groups.groups(), Map.of(), settingsFile, List.of(), Map.of(),
-        Optional.empty(),
-        sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(),
-        window(), policy.policy(environment));
+    var like = new RunOptions(Path.of(""), inventories, groups.groups(), given, settingsFile, List.of(), Map.of(),
+        Optional.empty(), sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(), window(),
+        policy.policy(environment));
     var facts = continuation.contents().opened().facts();
     return StoredOptions.options(store.isShared() ? StoredOptions.localFacts(facts, like, environment) : facts,
-        given, like.window(), like);
+        like.window(), like);
   }
 
   private int prepare(RunStore store, Continuation continuation, Map<String, String> given,

@@ -4,6 +4,7 @@ import dev.upg.cli.files.ReadyMade;
 import dev.upg.cli.options.AnsibleOption;
 import dev.upg.cli.options.GroupOption;
 import dev.upg.cli.options.Inventories;
+import dev.upg.cli.options.RunOptions.Format;
 import dev.upg.cli.options.VaultOptions;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.Exit;
@@ -11,13 +12,10 @@ import dev.upg.cli.terminal.PassphrasePrompt;
 import dev.upg.inventory.InventoryNode;
 import dev.upg.inventory.InventoryUse;
 import dev.upg.inventory.NodeProblems;
-import dev.upg.language.check.CheckedProgram;
-import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Severity;
-import dev.upg.language.library.Library;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.SecretVariables;
 import java.io.IOException;
@@ -38,8 +36,6 @@ import picocli.CommandLine.Parameters;
         "Examples:", "  upg inventory -i hosts.yml",
         "  upg inventory -i hosts.yml pegasus/upgrade"})
 final class InventoryCommand extends Subcommand {
-  enum Format { text, json }
-
   /** Parameters are no matter of the inventory. */
   private static final Set<Code> OF_PARAMETERS = EnumSet.of(Code.MISSING_PARAMETER);
 
@@ -83,7 +79,7 @@ final class InventoryCommand extends Subcommand {
           .help("Pass one with `-i FILE`, or set `inventory` in ansible.cfg."));
     }
     AnsibleOption.announce(inventory, environment);
-    var program = playbook.flatMap(file -> compile(file, diagnostics));
+    var program = playbook.flatMap(file -> ReadyMade.compile(file, environment, diagnostics));
     // What a playbook that doesn't check takes for secret isn't known: nothing is shown then.
     if (inventory.isPresent() && program.isPresent() == playbook.isPresent()) {
       var pages = new InventoryPages(inventory.get(), program.map(SecretVariables::of).orElse(Set.of()));
@@ -116,13 +112,5 @@ final class InventoryCommand extends Subcommand {
             "Variables in an encrypted file aren't shown", file.origin(), "encrypted by Ansible Vault").note(
                 file
                     .reason())));
-  }
-
-  private Optional<CheckedProgram> compile(Path file, Diagnostics diagnostics) {
-    return ReadyMade.read(file, environment, diagnostics).flatMap(source -> {
-      var compilation = new Compiler(Library.standard()).compile(source, ReadyMade.locate(file, environment));
-      compilation.diagnostics().forEach(diagnostics::add);
-      return compilation.program();
-    });
   }
 }

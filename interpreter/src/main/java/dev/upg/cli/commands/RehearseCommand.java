@@ -12,12 +12,11 @@ import dev.upg.cli.running.Preparation;
 import dev.upg.cli.running.RehearsalSession;
 import dev.upg.cli.terminal.Environment.Colour;
 import dev.upg.cli.terminal.Exit;
+import dev.upg.cli.terminal.InvalidArguments;
 import dev.upg.cli.terminal.Refusal;
 import dev.upg.inventory.vault.AnsibleSettings;
 import dev.upg.language.check.CheckedProgram;
-import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.language.library.Library;
 import dev.upg.language.tree.Docs;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.RehearsalRequest.Playbook;
@@ -100,14 +99,14 @@ final class RehearseCommand extends Subcommand {
   @Override
   int execute() throws InterruptedException, Refusal {
     playbook = ReadyMade.preferOwn(playbook, environment);
-    var selection = disasters.selection(this::wrong);
-    var cluster = practice.required(playbook, environment, this::wrong);
-    var given = RunArguments.settings(settings, this::wrong);
+    var selection = disasters.selection();
+    var cluster = practice.required(playbook, environment);
+    var given = RunArguments.settings(settings);
     if (jobs.filter(count -> count < 1 || count > MAX_JOBS).isPresent()) {
-      throw wrong("`--jobs` must be between 1 and " + MAX_JOBS);
+      throw new InvalidArguments("`--jobs` must be between 1 and " + MAX_JOBS);
     }
     if (list && format != RehearsalSession.Format.text) {
-      throw wrong("`--list` prints only text; remove `--format`");
+      throw new InvalidArguments("`--list` prints only text; remove `--format`");
     }
     var session = new RehearsalSession(environment, selection, format, colour);
     try {
@@ -152,14 +151,10 @@ final class RehearseCommand extends Subcommand {
 
   private Playbook compile(Path file, Map<String, Object> parameters) throws Refusal {
     var diagnostics = new Diagnostics();
-    var source = ReadyMade.read(file, environment, diagnostics).filter(read -> !diagnostics.hasErrors())
-        .orElseThrow(() -> new Refusal(diagnostics.sorted()));
-    var compilation = new Compiler(Library.standard()).compile(source, ReadyMade.locate(file, environment));
-    compilation.diagnostics().forEach(diagnostics::add);
-    var program = compilation.program().orElseThrow(() -> diagnostics.hasErrors()
+    var program = ReadyMade.compile(file, environment, diagnostics).orElseThrow(() -> diagnostics.hasErrors()
         ? new Refusal(diagnostics.sorted())
         : new Refusal("`" + file + "` is a module; rehearse a playbook that uses it"));
-    return new Playbook(program, file, parameters, RunArguments.limit(limit, environment, this::wrong),
+    return new Playbook(program, file, parameters, RunArguments.limit(limit, environment),
         groups.groups(), Optional.empty());
   }
 

@@ -94,11 +94,7 @@ final class ReportCommand extends Subcommand {
   }
 
   private String fileName() {
-    return switch (format) {
-      case html -> "report.html";
-      case json -> "report.json";
-      case junit -> "report.xml";
-    };
+    return "report." + (format == Form.junit ? "xml" : format.name());
   }
 
   private void write(RunReport report, PrintWriter writer) throws IOException {

@@ -2,6 +2,9 @@ package dev.upg.cli.commands;
 
 import dev.upg.cli.options.WindowOptions;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.session.Continuation;
+import dev.upg.run.session.EarlierRuns;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -29,18 +32,15 @@ final class ResumeCommand extends ContinueCommand {
   @Mixin
   private WindowOptions window = new WindowOptions();
 
-  ResumeCommand() {
-    super(false);
+  @Override
+  Continuation find(EarlierRuns runs, Optional<String> name, boolean acceptsChanges)
+      throws IOException, EarlierRuns.Unavailable {
+    return runs.continuation(name, false, acceptsChanges, rerun);
   }
 
   @Override
   Map<String, String> window() {
-    return window.facts(this::wrong);
-  }
-
-  @Override
-  boolean reruns() {
-    return rerun;
+    return window.facts();
   }
 
   @Override

@@ -26,10 +26,6 @@ final class RollbackCommand extends ContinueCommand {
   @Option(names = "--limit", paramLabel = "NODES[,NODES...]", description = "Return only these of the changed nodes; as for `upg run`.")
   private List<String> limit = List.of();
 
-  RollbackCommand() {
-    super(true);
-  }
-
   @Override
   Continuation find(EarlierRuns runs, Optional<String> name, boolean acceptsChanges)
       throws IOException, EarlierRuns.Unavailable {
@@ -38,7 +34,7 @@ final class RollbackCommand extends ContinueCommand {
 
   @Override
   int execute(RunStore store, Continuation run, Map<String, String> given) throws IOException {
-    var nodes = RunArguments.limit(limit, environment, this::wrong);
+    var nodes = RunArguments.limit(limit, environment);
     var refusal = Rollback.refusal(run.record());
     return refusal.isPresent()
         ? environment.refuse(refusal.get())

@@ -3,6 +3,7 @@ package dev.upg.cli.commands;
 import dev.upg.cli.options.RunOptions.Format;
 import dev.upg.cli.options.StoreOptions;
 import dev.upg.cli.terminal.Exit;
+import dev.upg.cli.terminal.InvalidArguments;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunFiles;
@@ -48,13 +49,13 @@ final class RunsCommand extends Subcommand {
   @Override
   int execute() throws IOException, InterruptedException {
     if (prune.filter(days -> days < 0).isPresent()) {
-      throw wrong("`--prune` expects a number of days, 0 or more");
+      throw new InvalidArguments("`--prune` expects a number of days, 0 or more");
     }
     if (rollout.filter(String::isBlank).isPresent()) {
-      throw wrong("`--rollout` can't be empty; check for an unset shell variable");
+      throw new InvalidArguments("`--rollout` can't be empty; check for an unset shell variable");
     }
     if (prune.isPresent() && format == Format.json) {
-      throw wrong("`--prune` can't be combined with `--format json`");
+      throw new InvalidArguments("`--prune` can't be combined with `--format json`");
     }
     return stores.use(environment, this::execute);
   }

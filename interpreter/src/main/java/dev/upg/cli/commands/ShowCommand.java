@@ -4,6 +4,7 @@ import dev.upg.cli.options.RunOptions.Format;
 import dev.upg.cli.options.StoreOptions;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.Exit;
+import dev.upg.cli.terminal.InvalidArguments;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.source.FileErrors;
 import dev.upg.run.clock.Clock;
@@ -13,7 +14,6 @@ import dev.upg.run.journal.RunFolder;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.show.view.RunJson;
 import dev.upg.show.view.RunPage;
-import dev.upg.show.view.Screen;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -57,10 +57,10 @@ final class ShowCommand extends Subcommand {
   @Override
   int execute() throws IOException, InterruptedException {
     if (follow && format == Format.json) {
-      throw wrong("`--follow` can't be combined with `--format json`");
+      throw new InvalidArguments("`--follow` can't be combined with `--format json`");
     }
     if (logOnly && (follow || format == Format.json)) {
-      throw wrong("`--log` can't be combined with `--follow` or `--format json`");
+      throw new InvalidArguments("`--log` can't be combined with `--follow` or `--format json`");
     }
     return stores.use(environment, store -> show(new EarlierRuns(store).find(run)));
   }
@@ -86,27 +86,13 @@ final class ShowCommand extends Subcommand {
     var log = folder instanceof RunFolder local
         ? environment.directory().relativize(local.log()).toString()
         : folder.describe(RunFiles.LOG);
+    RunPage.lines(found, log, ZoneId.systemDefault(), environment.outScreen(Environment.Colour.auto))
+        .forEach(environment.out()::println);
     if (found.record().isEmpty()) {
-      damaged(folder, found, log);
       return Exit.PROBLEMS;
     }
-    var record = found.record().get();
-    RunPage.lines(record, log, ZoneId.systemDefault(), screen()).forEach(environment.out()::println);
-    return follow && record.state() != RunRecord.State.SUCCEEDED && record.state() != RunRecord.State.ABORTED
-        ? Exit.STOPPED
-        : Exit.FINE;
-  }
-
-  private Screen screen() {
-    return environment.outScreen(Environment.Colour.auto);
-  }
-
-  private void damaged(RunFiles folder, EarlierRuns.Found found, String log) {
-    var damage = found.damage();
-    found.before().ifPresentOrElse(
-        before -> RunPage.before(damage, before, log, ZoneId.systemDefault(), screen())
-            .forEach(environment.out()::println),
-        () -> environment.out().println(folder.name() + ": " + damage));
+    var state = found.record().get().state();
+    return follow && state != RunRecord.State.SUCCEEDED && state != RunRecord.State.ABORTED ? Exit.STOPPED : Exit.FINE;
   }
 
   /** Prints what the run prints; one that has a terminal of its own writes its log only. */

@@ -2,6 +2,7 @@ package dev.upg.cli.commands;
 
 import dev.upg.cli.running.Parts;
 import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.InvalidArguments;
 import dev.upg.cli.terminal.Refusal;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -42,11 +43,8 @@ public abstract class Subcommand implements Callable<Integer> {
       return execute();
     } catch (Refusal refusal) {
       return refusal.tell(environment);
+    } catch (InvalidArguments e) {
+      throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()));
     }
-  }
-
-  /** A mistake in the command line. */
-  final ParameterException wrong(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

@@ -1,10 +1,13 @@
 package dev.upg.cli.files;
 
 import dev.upg.cli.terminal.Environment;
+import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Spelling;
+import dev.upg.language.library.Library;
 import dev.upg.language.parse.Parser;
 import dev.upg.language.parse.SourceReader;
 import dev.upg.language.source.SourceFile;
@@ -89,6 +92,15 @@ public record ReadyMade(String name, Path file) {
     near.ifPresent(advice -> diagnostics
         .add(Diagnostic.error(Code.UNREADABLE_FILE, "Playbook `" + playbook + "` not found").help(advice)));
     return near.isPresent() ? Optional.empty() : SourceFiles.read(playbook, environment.directory(), diagnostics);
+  }
+
+  /** Reads and compiles it. Empty if it has errors, or is a module. */
+  public static Optional<CheckedProgram> compile(Path playbook, Environment environment, Diagnostics diagnostics) {
+    return read(playbook, environment, diagnostics).flatMap(source -> {
+      var compilation = new Compiler(Library.standard()).compile(source, locate(playbook, environment));
+      compilation.diagnostics().forEach(diagnostics::add);
+      return compilation.program();
+    });
   }
 
   /** What to type instead of an unknown name; empty if it resembles no ready-made playbook. */

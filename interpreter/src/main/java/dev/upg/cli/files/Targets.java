@@ -1,6 +1,7 @@
 package dev.upg.cli.files;
 
 import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.InvalidArguments;
 import dev.upg.cli.terminal.Refusal;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.FileErrors;
@@ -18,20 +19,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.PatternSyntaxException;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The files that a command works on, as its command line names them: files, folders, patterns, stdin. */
 public final class Targets {
   /** What stands for stdin; messages call it so, too. */
   public static final Path STDIN = Path.of("-");
   private static final String SIGNS = "*?[{";
-
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec command;
 
   @Parameters(arity = "0..*", paramLabel = "FILE", description = "A .upg file, a directory (searched recursively), "
       + "a quoted glob such as 'playbooks/**/*.upg', or - for stdin.")
@@ -49,7 +44,7 @@ public final class Targets {
    */
   public Set<Path> files(Environment environment, boolean rewrites) throws IOException, Refusal {
     if (paths.isEmpty() && revision == null) {
-      throw new ParameterException(command.commandLine(), "FILE is missing");
+      throw new InvalidArguments("FILE is missing");
     }
     if (paths.contains(STDIN) && (paths.size() > 1 || revision != null)) {
       throw new Refusal("`-` can't be combined with other files or `--changed-since`");

@@ -1,5 +1,6 @@
 package dev.upg.cli.options;
 
+import dev.upg.cli.terminal.InvalidArguments;
 import dev.upg.language.value.Quantities;
 import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.RehearsalRequest.Selection;
@@ -8,10 +9,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The options of {@code upg rehearse} that select disasters. */
 public final class DisasterArguments {
@@ -43,20 +42,23 @@ public final class DisasterArguments {
     }
   }
 
-  public Selection selection(Function<String, ParameterException> wrong) {
+  public Selection selection() {
     var ids = only.stream().flatMap(text -> Stream.of(text.split(",", -1))).map(String::strip).toList();
     if (ids.contains("")) {
-      throw wrong.apply("`--only` has an empty ID; `--list` lists the IDs");
+      throw new InvalidArguments("`--only` has an empty ID; `--list` lists the IDs");
     }
     if (!points.orElse("all").matches("all|[0-9]{1,9}")) {
-      throw wrong.apply("Invalid value for `--points`: expected a count or `all`, found `" + points.get() + "`");
+      throw new InvalidArguments(
+          "Invalid value for `--points`: expected a count or `all`, found `" + points.get() + "`");
     }
     if (skip < 0 || skip > 0 && seed.isEmpty()) {
-      throw wrong.apply("`--skip` needs a count of 0 or more, and the `--seed` of the rehearsal that it continues");
+      throw new InvalidArguments(
+          "`--skip` needs a count of 0 or more, and the `--seed` of the rehearsal that it continues");
     }
     var limit = time.map(text -> Quantities.duration(text)
-        .filter(duration -> duration.isPositive() && duration.compareTo(MAX_TIME) <= 0).orElseThrow(() -> wrong
-            .apply("Invalid value for `--for`: expected a duration such as 90s, 5m or 1h30m, found `" + text + "`")));
+        .filter(duration -> duration.isPositive() && duration.compareTo(MAX_TIME) <= 0)
+        .orElseThrow(() -> new InvalidArguments(
+            "Invalid value for `--for`: expected a duration such as 90s, 5m or 1h30m, found `" + text + "`")));
     return new Selection(seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(100_000)), skip, ids,
         points.stream().filter(text -> !text.equals("all")).mapToInt(Integer::parseInt).findFirst(),
         limit.isEmpty() && points.isEmpty() && ids.isEmpty() ? Optional.of(DEFAULT_TIME) : limit);

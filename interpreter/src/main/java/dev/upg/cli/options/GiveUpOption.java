@@ -1,14 +1,13 @@
 package dev.upg.cli.options;
 
+import dev.upg.cli.terminal.InvalidArguments;
 import dev.upg.language.diagnostic.Names;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code --give-up} and its {@code --reason}. */
 public final class GiveUpOption {
@@ -19,9 +18,9 @@ public final class GiveUpOption {
   private Optional<String> reason = Optional.empty();
 
   /** The reason for each node. */
-  public Map<String, String> reasons(Function<String, ParameterException> wrong) {
+  public Map<String, String> reasons() {
     if (nodes.isEmpty() ? reason.isPresent() : reason.filter(text -> !text.isBlank()).isEmpty()) {
-      throw wrong.apply("`--give-up NODE` and `--reason TEXT` must be used together");
+      throw new InvalidArguments("`--give-up NODE` and `--reason TEXT` must be used together");
     }
     var reasons = new LinkedHashMap<String, String>();
     nodes.forEach(node -> reasons.put(node, reason.orElseThrow().strip()));

@@ -3,19 +3,14 @@ package dev.upg.cli.options;
 import dev.upg.cli.options.RunOptions.Format;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.Environment.Colour;
+import dev.upg.cli.terminal.InvalidArguments;
 import dev.upg.show.notify.Target;
 import java.util.Arrays;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options that {@code upg run}, {@code resume}, {@code rollback} and {@code abort} share. */
 public final class PolicyArguments {
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
-
   @Option(names = {"-y", "--yes"}, description = "Answer yes to all of the playbook's confirmation prompts.")
   private boolean yes;
 
@@ -52,8 +47,7 @@ public final class PolicyArguments {
 
   public RunPolicy policy(Environment environment) {
     if (takeOver.stream().anyMatch(String::isBlank)) {
-      throw new ParameterException(spec.commandLine(),
-          "`--take-over` expects a run name; check for an unset shell variable");
+      throw new InvalidArguments("`--take-over` expects a run name; check for an unset shell variable");
     }
     return new RunPolicy(yes, approved, onFailure, format, verbose.length, colour, takeOver,
         targets(environment));
@@ -83,7 +77,7 @@ public final class PolicyArguments {
     try {
       return Target.of(text);
     } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), (notify.isEmpty() ? "UPG_NOTIFY" : "`--notify`")
+      throw new InvalidArguments((notify.isEmpty() ? "UPG_NOTIFY" : "`--notify`")
           + " expects URL or TYPE=URL: " + e.getMessage());
     }
   }

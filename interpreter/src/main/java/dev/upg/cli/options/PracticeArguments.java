@@ -3,6 +3,7 @@ package dev.upg.cli.options;
 import dev.upg.cli.files.ReadyMade;
 import dev.upg.cli.options.RunOptions.Practice;
 import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.InvalidArguments;
 import dev.upg.practice.PracticeFolders;
 import dev.upg.practice.PracticeShape;
 import java.io.File;
@@ -12,12 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Stack;
-import java.util.function.Function;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** {@code --practice} and the options that go with it. */
 public final class PracticeArguments {
@@ -61,22 +60,21 @@ public final class PracticeArguments {
   }
 
   /** For a command that always uses a practice cluster. */
-  public Practice required(Path playbook, Environment environment, Function<String, ParameterException> wrong) {
+  public Practice required(Path playbook, Environment environment) {
     if (practice.equalsIgnoreCase(OFF)) {
       practice = ON;
     }
-    return practice(playbook, Optional.empty(), environment, wrong).orElseThrow();
+    return practice(playbook, Optional.empty(), environment).orElseThrow();
   }
 
-  Optional<Practice> practice(Path playbook, Optional<Double> speed, Environment environment,
-      Function<String, ParameterException> wrong) {
+  Optional<Practice> practice(Path playbook, Optional<Double> speed, Environment environment) {
     var simulationOption = speed.map(value -> "--speed").or(() -> tools.map(value -> "--practice-tools"))
         .or(() -> nodes.map(value -> "--practice-nodes"));
     if (practice.equalsIgnoreCase(OFF)) {
       var option = simulationOption.or(() -> faults.stream().findFirst().map(value -> "--fault"))
           .or(() -> from.map(value -> "--practice-from")).or(() -> to.map(value -> "--practice-to"));
       if (option.isPresent()) {
-        throw wrong.apply("`" + option.get() + "` requires `--practice`");
+        throw new InvalidArguments("`" + option.get() + "` requires `--practice`");
       }
       return Optional.empty();
     }
@@ -87,11 +85,11 @@ public final class PracticeArguments {
             .map(beside -> ownShape(beside, playbook, environment))
         : Optional.of(Path.of(practice));
     if (folder.isPresent() && simulationOption.isPresent()) {
-      throw wrong.apply(
+      throw new InvalidArguments(
           "`" + simulationOption.get() + "` only applies to simulations; `" + folder.get() + "` runs real servers");
     }
     if (!(speed.orElse(1.0) > 0 && speed.orElse(1.0) <= 1000)) {
-      throw wrong.apply("`--speed` must be greater than 0 and at most 1000");
+      throw new InvalidArguments("`--speed` must be greater than 0 and at most 1000");
     }
     return Optional.of(new Practice(folder, speed, faults, new PracticeShape(from, to, tools, nodes)));
   }

@@ -4,6 +4,7 @@ import dev.upg.cli.files.ReadyMade;
 import dev.upg.cli.files.SourceFiles;
 import dev.upg.cli.options.RunOptions.Practice;
 import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.InvalidArguments;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.run.execute.Schedule;
 import dev.upg.run.session.PlanFile;
@@ -13,20 +14,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** What says which playbook is run, where and with what: the same for {@code upg run} and {@code upg plan}. */
 public final class RunArguments {
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
-
   @Parameters(paramLabel = "PLAYBOOK", description = ReadyMade.HELP)
   private Path playbook;
 
@@ -84,25 +78,23 @@ public final class RunArguments {
     var cluster = practice(environment);
     boolean hasInventory = cluster.isPresent() || playbook.toString().endsWith(PlanFile.SUFFIX);
     return new RunOptions(playbook, hasInventory ? inventories : ansible.inventories(inventories, environment),
-        groups.groups(), settings(accept.and(settings), this::wrong), settingsFile,
-        limit(limit, environment, this::wrong), giveUp.reasons(this::wrong), cluster,
-        sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(), window.facts(this::wrong), policy);
+        groups.groups(), settings(accept.and(settings)), settingsFile, limit(limit, environment), giveUp.reasons(),
+        cluster, sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(), window.facts(), policy);
   }
 
   /** The names between commas; one at the end is no further name, and alone it names nobody. {@code @FILE} is read now, so a resume doesn't need it. */
-  public static List<String> limit(List<String> limit, Environment environment,
-      Function<String, ParameterException> wrong) {
+  public static List<String> limit(List<String> limit, Environment environment) {
     return split(limit.stream()).flatMap(pattern -> {
       if (!pattern.startsWith("@")) {
         return Stream.of(pattern);
       }
       var problems = new Diagnostics();
       var text = SourceFiles.read(Path.of(pattern.substring(1)), environment.directory(), problems)
-          .orElseThrow(() -> wrong.apply("`--limit`: " + problems.sorted().getFirst().title())).text();
+          .orElseThrow(() -> new InvalidArguments("`--limit`: " + problems.sorted().getFirst().title())).text();
       var lines = text.replace("\uFEFF", "").lines().map(String::strip)
           .filter(line -> !line.isEmpty() && !line.startsWith("#")).toList();
       if (lines.isEmpty()) {
-        throw wrong.apply("`--limit " + pattern + "`: the file names no node");
+        throw new InvalidArguments("`--limit " + pattern + "`: the file names no node");
       }
       return split(lines.stream());
     }).toList();
@@ -119,8 +111,8 @@ public final class RunArguments {
     if (!given.inventories().isEmpty() || !given.groups().isEmpty() || !given.limit().isEmpty()
         || !given.givenUp().isEmpty() || given.practice().isPresent()
         || given.sshConfig().isPresent()) {
-      throw wrong("A saved plan already includes its inventory, parameters and limit; pass only secrets, with "
-          + "`--set-file`");
+      throw new InvalidArguments("A saved plan already includes its inventory, parameters and limit; "
+          + "pass only secrets, with `--set-file`");
     }
     var hours = new LinkedHashMap<>(plan.facts());
     hours.keySet().retainAll(Schedule.OPTIONS);
@@ -128,16 +120,16 @@ public final class RunArguments {
       hours.clear();
     }
     hours.putAll(given.window());
-    return StoredOptions.options(plan.facts(), given.settings(), hours, given);
+    return StoredOptions.options(plan.facts(), hours, given);
   }
 
   /** {@code NAME=VALUE} texts by name. */
-  public static Map<String, String> settings(List<String> settings, Function<String, ParameterException> wrong) {
+  public static Map<String, String> settings(List<String> settings) {
     var result = new LinkedHashMap<String, String>();
     for (var setting : settings) {
       int equals = setting.indexOf('=');
       if (equals <= 0) {
-        throw wrong.apply("`--set` expects NAME=VALUE, found `" + setting + "`");
+        throw new InvalidArguments("`--set` expects NAME=VALUE, found `" + setting + "`");
       }
       result.put(setting.substring(0, equals).strip(), setting.substring(equals + 1));
     }
@@ -145,17 +137,13 @@ public final class RunArguments {
   }
 
   private Optional<Practice> practice(Environment environment) {
-    var chosen = practice.practice(playbook, speed, environment, this::wrong);
+    var chosen = practice.practice(playbook, speed, environment);
     if (chosen.isPresent() && !inventories.isEmpty()) {
-      throw wrong("`--practice` has its own inventory; remove `-i`");
+      throw new InvalidArguments("`--practice` has its own inventory; remove `-i`");
     }
     if (chosen.isPresent() && sshConfig.isPresent()) {
-      throw wrong("`--practice` has its own OpenSSH configuration; remove `--ssh-config`");
+      throw new InvalidArguments("`--practice` has its own OpenSSH configuration; remove `--ssh-config`");
     }
     return chosen;
-  }
-
-  private ParameterException wrong(String message) {
-    return new ParameterException(spec.commandLine(), message);
   }
 }

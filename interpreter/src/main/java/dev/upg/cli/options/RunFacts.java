@@ -2,16 +2,25 @@ package dev.upg.cli.options;
 
 import dev.upg.cli.files.ReadyMade;
 import dev.upg.cli.terminal.Environment;
+import dev.upg.language.source.FileErrors;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.bind.SecretVariables;
+import dev.upg.run.session.RunIdentity;
 import dev.upg.run.session.ThisProcess;
+import dev.upg.show.evidence.ProcessFacts;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a log begins with: what was run, from where and by whom. */
+/** What the log and the evidence begin with: what was run, from where and by whom. */
 public final class RunFacts {
   private RunFacts() {}
 
@@ -25,8 +34,47 @@ public final class RunFacts {
     return lines;
   }
 
+  /** Who this process is, and what it works with: for the evidence. */
+  public static ProcessFacts process(String how, RunOptions options, Bound bound, Environment environment) {
+    return new ProcessFacts(how, System.getProperty("user.name"), ThisProcess.machine(),
+        ProcessHandle.current().pid(),
+        environment.directory().toAbsolutePath().normalize().toString(), ThisProcess.upg(),
+        System.getProperty("java.version"), System.getProperty("os.name") + " " + System.getProperty("os.version"),
+        files(options, bound, environment), options(options), parameters(bound));
+  }
+
+  private static Map<String, String> files(RunOptions options, Bound bound, Environment environment) {
+    var digests = new LinkedHashMap<String, String>();
+    var library = new ByteArrayOutputStream();
+    int parts = 0;
+    for (var file : RunIdentity.files(bound).entrySet()) {
+      var text = file.getValue().getBytes(StandardCharsets.UTF_8);
+      if (RunIdentity.isOfLibrary(file.getKey())) {
+        library.writeBytes((file.getKey() + "\n").getBytes(StandardCharsets.UTF_8));
+        library.writeBytes(text);
+        parts++;
+      } else {
+        digests.put("playbook " + file.getKey(), RunIdentity.digest(text));
+      }
+    }
+    if (parts > 0) {
+      digests.put("library, " + parts + " files", RunIdentity.digest(library.toByteArray()));
+    }
+    options.inventories().forEach(file -> digests.put("inventory " + file, digest(environment.resolve(file))));
+    return digests;
+  }
+
+  private static String digest(Path inventory) {
+    try {
+      return RunIdentity.digest(Files.readAllBytes(inventory));
+    } catch (IOException e) {
+      // It was read a moment ago: a folder, a pipe, or a file that is gone now.
+      return "not known: " + FileErrors.reason(e);
+    }
+  }
+
   /** As given on the command line, but for what {@code --set} gave. */
-  public static List<String> options(RunOptions options) {
+  private static List<String> options(RunOptions options) {
     var lines = new ArrayList<String>();
     options.groups().forEach((name, groups) -> lines.add("--group " + name + "=" + String.join(",", groups)));
     options.sshConfig().ifPresent(file -> lines.add("--ssh-config " + file));

@@ -5,6 +5,7 @@ import dev.upg.inventory.Inventory;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.history.RunRecord;
+import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.RunRequest;
 import java.io.File;
 import java.nio.file.Files;
@@ -23,6 +24,8 @@ public final class StoredOptions {
   private static final String GROUP = "map-group ";
   /** The fact `playbook` must stay as it was typed, because it is the name of a stored source. */
   private static final String PLAYBOOK_PATH = "playbook-path";
+  /** The facts whose values are paths. */
+  private static final String FILES = "(inventory|vault-id) \\d+|set-file|ssh-config|" + PLAYBOOK_PATH;
 
   /** What was taken from Ansible's settings. Without it, a run or plan continues without them, as those of earlier releases must. */
   private static final String ANSIBLE_CONFIG = "ansible-config";
@@ -63,20 +66,19 @@ public final class StoredOptions {
     return facts;
   }
 
-  /** The facts of a run that may be resumed from another checkout: inputs in the current directory get relative paths. */
-  public static Map<String, String> portableFacts(RunOptions options, Bound bound, RunTarget target,
+  /** The facts for this store. A run in a shared one may be resumed from another checkout, so inputs in the current directory get relative paths. */
+  public static Map<String, String> facts(RunOptions options, Bound bound, RunTarget target, RunStore store,
       Environment environment) {
-    var here = environment.directory().toAbsolutePath().normalize();
     var facts = facts(options, bound, target);
+    if (!store.isShared()) {
+      return facts;
+    }
+    var here = environment.directory().toAbsolutePath().normalize() + "/";
     facts.put(PLAYBOOK_PATH, options.playbook().toString());
     facts.replaceAll(
-        (name,
-            text) -> name.matches("(inventory|vault-id) \\d+|set-file|ssh-config|" + PLAYBOOK_PATH)
-                && text.startsWith(here + "/")
-                    ? text.substring((here + "/").length())
-                    : text);
+        (name, text) -> name.matches(FILES) && text.startsWith(here) ? text.substring(here.length()) : text);
     RunFacts.parameters(bound).forEach((name, text) -> {
-      if (new File(text.startsWith("/") ? text : here + "/" + text).isFile()) {
+      if (new File(text.startsWith("/") ? text : here + text).isFile()) {
         facts.put(LOCAL_FILE + name, text);
       }
     });
@@ -119,8 +121,7 @@ public final class StoredOptions {
   }
 
   /** The options of the run that is gone on with. */
-  public static RunOptions options(Map<String, String> facts, Map<String, String> settings, Map<String, String> window,
-      RunOptions like) {
+  public static RunOptions options(Map<String, String> facts, Map<String, String> window, RunOptions like) {
     var given = new LinkedHashMap<String, String>();
     var inventories = new ArrayList<Path>();
     var groups = new LinkedHashMap<String, List<String>>();
@@ -136,7 +137,7 @@ public final class StoredOptions {
         vaultIds.add(text);
       }
     });
-    given.putAll(settings);
+    given.putAll(like.settings());
     groups.putAll(like.groups());
     return new RunOptions(Path.of(facts.get("playbook")),
         like.inventories().isEmpty() ? inventories : like.inventories(), groups, given,

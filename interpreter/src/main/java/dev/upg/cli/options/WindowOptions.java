@@ -1,14 +1,13 @@
 package dev.upg.cli.options;
 
+import dev.upg.cli.terminal.InvalidArguments;
 import dev.upg.language.value.Quantities;
 import dev.upg.run.clock.DailyWindow;
 import dev.upg.run.execute.Schedule;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The maintenance window on the command line of {@code upg run}, {@code plan} and {@code resume}. */
 public final class WindowOptions {
@@ -20,15 +19,16 @@ public final class WindowOptions {
   private Optional<String> nodeTime = Optional.empty();
 
   /** The options that were given, as {@link Schedule} reads them. */
-  public Map<String, String> facts(Function<String, ParameterException> wrong) {
+  public Map<String, String> facts() {
     try {
       window.filter(text -> !text.equals("none")).ifPresent(DailyWindow::parse);
     } catch (IllegalArgumentException e) {
-      throw wrong.apply(
+      throw new InvalidArguments(
           "Invalid `--window` `" + window.get() + "`: " + e.getMessage() + ". Example: '22:00-05:00 Europe/Berlin'");
     }
     if (nodeTime.isPresent() && nodeTime.flatMap(Quantities::duration).filter(time -> time.toDays() == 0).isEmpty()) {
-      throw wrong.apply("`--node-time` expects a duration under a day, such as 20m; found `" + nodeTime.get() + "`");
+      throw new InvalidArguments(
+          "`--node-time` expects a duration under a day, such as 20m; found `" + nodeTime.get() + "`");
     }
     var facts = new LinkedHashMap<String, String>();
     window.ifPresent(text -> facts.put(Schedule.WINDOW, text));

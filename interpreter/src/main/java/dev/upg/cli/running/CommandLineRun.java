@@ -13,6 +13,7 @@ import dev.upg.cli.terminal.StopSignals;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.tree.Docs;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.builtin.Natives;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.history.WayBack;
@@ -125,9 +126,7 @@ public final class CommandLineRun {
   }
 
   private Map<String, String> facts(Bound bound, RunTarget target, RunStore store, Optional<String> rollout) {
-    var facts = store.isShared()
-        ? StoredOptions.portableFacts(options, bound, target, environment)
-        : StoredOptions.facts(options, bound, target);
+    var facts = StoredOptions.facts(options, bound, target, store, environment);
     continuation.map(run -> run.contents().opened().facts()).or(() -> planned.map(PlanFile::facts))
         .flatMap(before -> StoredOptions.changedConfig(before, facts)).ifPresent(display::hint);
     ReadyMade.of(options.playbook(), environment).ifPresent(found -> facts.put(StoredPlaybook.READY_MADE, "yes"));
@@ -171,7 +170,7 @@ public final class CommandLineRun {
     var request = new RunRequest(bound, environment.directory(), options.playbook(), options.inventories(),
         facts, target.practice(), environment.variable().apply(LockNode.FOLDER),
         options.policy().takeOver(), continuation, planned, keeper, undone);
-    var session = new RunSession(request, parts.natives(), () -> preparation.connector(target), parts::journal, clock,
+    var session = new RunSession(request, Natives.all(), () -> preparation.connector(target), parts::journal, clock,
         new TerminalFrontEnd(environment, options, display, clock, bound, target, signals, run -> {
           folder = Optional.of(run);
           if (!isForRollback()) {

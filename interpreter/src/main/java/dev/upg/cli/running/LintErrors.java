@@ -4,7 +4,6 @@ import dev.upg.cli.linting.LintConfig;
 import dev.upg.cli.linting.Linting;
 import dev.upg.cli.options.RunOptions;
 import dev.upg.cli.terminal.Environment;
-import dev.upg.cli.terminal.Signals;
 import dev.upg.cli.terminal.Terminal;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.diagnostic.Diagnostic;
@@ -33,13 +32,10 @@ record LintErrors(Environment environment, RunOptions options, RunDisplay displa
       return true;
     }
     var found = "Found " + errors + " lint error" + (errors == 1 ? "" : "s");
-    var asking = Thread.currentThread();
-    try (var signals = new Signals()) {
+    try {
       if (!options.policy().yes() && compilation.program().filter(program -> program.isReadOnly()).isEmpty()
           && Terminal.isForeground()) {
-        // No run is there yet that Ctrl-C could stop.
-        signals.on("INT", asking::interrupt);
-        return display.confirmation().confirm(found + ". Run anyway?");
+        return display.confirmBeforeRun(found + ". Run anyway?");
       }
     } catch (Confirmation.CannotAsk e) {
       // As with `--yes`: it is told, and the run begins.

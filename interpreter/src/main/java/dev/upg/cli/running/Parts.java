@@ -1,32 +1,12 @@
 package dev.upg.cli.running;
 
 import dev.upg.cli.options.RunOptions;
-import dev.upg.cli.options.Transport;
-import dev.upg.cli.terminal.PassphrasePrompt;
-import dev.upg.run.builtin.Natives;
 import dev.upg.run.clock.Clock;
-import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.journal.Journal;
-import dev.upg.transport.host.Connector;
-import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 
 /** What a run needs beside the language. Tests override parts of it. */
 public class Parts {
-  /** The Java behind the library's {@code native} functions. */
-  Map<String, NativeFunction> natives() {
-    return Natives.all();
-  }
-
-  /**
-   * @param sshConfig instead of the user's own OpenSSH configuration
-   * @param person is asked for what opens keys
-   */
-  Connector connector(Transport transport, Optional<Path> sshConfig, PassphrasePrompt person) {
-    return Transports.connector(transport, sshConfig, person);
-  }
-
   /** The run's clock, which a practice cluster shares. */
   public Clock clock(Optional<RunOptions.Practice> practice) {
     return practice.filter(RunOptions.Practice::isSimulated)

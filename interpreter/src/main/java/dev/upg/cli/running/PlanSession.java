@@ -15,6 +15,7 @@ import dev.upg.language.diagnostic.Renderer;
 import dev.upg.language.source.FileErrors;
 import dev.upg.run.bind.Acceptances;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.builtin.Natives;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.eval.Program;
@@ -48,7 +49,6 @@ import java.util.Optional;
 public final class PlanSession {
   private final Environment environment;
   private final RunOptions options;
-  private final Parts parts;
   private final Optional<Path> out;
   private final RunStore store;
   private final Optional<RunFiles> undone;
@@ -65,7 +65,6 @@ public final class PlanSession {
     this.undone = undone;
     this.environment = environment;
     this.options = options;
-    this.parts = parts;
     this.out = out;
     this.store = store;
     this.clock = clock;
@@ -108,7 +107,7 @@ public final class PlanSession {
           ? List.<RunStore>of()
           : List.of(store, new FolderStore(environment.directory()));
       var run = new Planning(
-          new Program(bound, parts.natives()).after(new EarlierNotes(bound, stores, Optional.empty(), undone)),
+          new Program(bound, Natives.all()).after(new EarlierNotes(bound, stores, Optional.empty(), undone)),
           connector, clock, event -> {
             line.on(event);
             if (event instanceof RunEvent.Finding || event instanceof RunEvent.Accepted) {
@@ -155,8 +154,7 @@ public final class PlanSession {
     text.println();
     PlanText.lines(foreseen.plan(), screen, options.policy().verbosity() > 0).forEach(text::println);
     text.println();
-    foreseen.failure().ifPresent(failure -> text.println(new Renderer(environment.isColoured(options.policy().colour(),
-        environment.outIsTerminal())).render(failure)));
+    foreseen.failure().ifPresent(failure -> text.println(new Renderer(screen.colour()).render(failure)));
     estimate.forEach(text::println);
     summary(bound, foreseen).forEach(text::println);
     out.filter(file -> foreseen.failure().isEmpty()).ifPresent(file -> text.println("Saved to " + file
@@ -178,7 +176,7 @@ public final class PlanSession {
         .distinct().toList();
     lines.add("batch size   " + (loops.isEmpty() ? "no loop over nodes" : String.join("; ", loops)));
     if (options.policy().verbosity() > 0) {
-      var longest = WorstCase.of(bound, parts.natives()).whole();
+      var longest = WorstCase.of(bound, Natives.all()).whole();
       lines.add("worst case   " + TimeText.of(longest.fixed()) + " if everything runs to its timeout"
           + (longest.terms().isEmpty() ? "" : ", plus loops whose length is only known at run time"));
     }
@@ -192,9 +190,7 @@ public final class PlanSession {
   /** A plan doesn't depend on the store, so its failure is only reported. */
   private EstimateText estimate(Bound bound, RunTarget target, Plan plan) {
     var keeper = bound.program().isReadOnly() ? new FolderStore(environment.directory()) : store;
-    var facts = keeper.isShared()
-        ? StoredOptions.portableFacts(options, bound, target, environment)
-        : StoredOptions.facts(options, bound, target);
+    var facts = StoredOptions.facts(options, bound, target, keeper, environment);
     try {
       return EstimateText.of(Estimate.of(plan, bound, facts, keeper), keeper);
     } catch (IOException e) {
@@ -206,7 +202,7 @@ public final class PlanSession {
       throws IOException {
     var json = JsonOutput.document().put("title", bound.program().title())
         .put("changes", foreseen.plan().all().filter(PlanItem.Change.class::isInstance).count())
-        .put("atMost", WorstCase.of(bound, parts.natives()).whole().toString());
+        .put("atMost", WorstCase.of(bound, Natives.all()).whole().toString());
     estimate.ifPresent(found -> json.set("estimate", found));
     PlanJson.add(json.putArray("items"), foreseen.plan().items());
     json.setAll(findings);

@@ -165,7 +165,7 @@ public record Preparation(Environment environment, RunOptions options, Parts par
   }
 
   Connector connector(RunTarget target) {
-    var connector = parts.connector(options.transport().orElse(Transport.auto), target.sshConfig(),
+    var connector = Transports.connector(options.transport().orElse(Transport.auto), target.sshConfig(),
         display.passphrases());
     return options.practice().filter(RunOptions.Practice::isSimulated)
         .<Connector>map(practice -> new FastConnector(connector,

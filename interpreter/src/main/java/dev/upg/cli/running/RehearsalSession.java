@@ -58,7 +58,7 @@ public final class RehearsalSession {
   public int execute(RehearsalRequest request, String command, boolean listOnly) throws IOException {
     var start = Instant.now();
     rehearser = new Rehearser(request, listOnly ? new Lister() : progress);
-    var ticker = Ticker.start(progress::tick, environment.size()::resized);
+    var ticker = new Ticker(progress::tick, environment.size()::resized);
     RehearsalResult result;
     try (progress; var signals = StopSignals.listen(environment)) {
       if (!signals.attach(new Interruption())) {

@@ -5,7 +5,6 @@ import dev.upg.cli.options.RunPolicy;
 import dev.upg.cli.options.RunTarget;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.Exit;
-import dev.upg.cli.terminal.Signals;
 import dev.upg.cli.terminal.StopSignals;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.diagnostic.Diagnostics;
@@ -223,11 +222,8 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
   }
 
   private boolean isConfirmed(String question, RunDisplay display, Continuation run) throws InterruptedException {
-    var asking = Thread.currentThread();
-    try (var interrupts = new Signals()) {
-      // No run is there yet that Ctrl-C could stop.
-      interrupts.on("INT", asking::interrupt);
-      if (display.confirmation().confirm(question)) {
+    try {
+      if (display.confirmBeforeRun(question)) {
         return true;
       }
       display.hint("Nothing was rolled back. `" + show(run.record()) + "` has the state, and what to type.");

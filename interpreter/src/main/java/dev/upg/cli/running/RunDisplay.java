@@ -9,6 +9,7 @@ import dev.upg.cli.terminal.NodeShell;
 import dev.upg.cli.terminal.PassphrasePrompt;
 import dev.upg.cli.terminal.Question;
 import dev.upg.cli.terminal.RunKeys;
+import dev.upg.cli.terminal.Signals;
 import dev.upg.cli.terminal.StopSignals;
 import dev.upg.cli.terminal.Terminal;
 import dev.upg.cli.terminal.Ticker;
@@ -21,6 +22,7 @@ import dev.upg.run.bind.Bound;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.JsonEvents;
+import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.FailurePolicy;
 import dev.upg.run.execute.Run;
@@ -77,6 +79,14 @@ abstract sealed class RunDisplay {
     return new Question(options.policy().yes(), typed());
   }
 
+  /** Asks while there is no run yet that Ctrl-C could stop, so it interrupts the question. */
+  final boolean confirmBeforeRun(String question) throws Confirmation.CannotAsk, InterruptedException {
+    try (var signals = new Signals()) {
+      signals.on("INT", Thread.currentThread()::interrupt);
+      return confirmation().confirm(question);
+    }
+  }
+
   /** For questions that aren't the playbook's, and that `--yes` doesn't answer. */
   Confirmation person() {
     return new Question(false, Optional.empty());
@@ -92,14 +102,9 @@ abstract sealed class RunDisplay {
     return new PassphrasePrompt(Environment.hiddenLines(), this::ask, this::answered);
   }
 
-  /** Keeps the live lines going until it is stopped. */
-  Ticker ticker() {
-    return Ticker.none();
-  }
-
-  /** Lets the person at the terminal steer the run until it is stopped; empty when nobody can. */
-  Optional<Keyboard> keyboard(Run run, StopSignals signals) {
-    return Optional.empty();
+  /** Executes the run. A terminal has live lines and keys meanwhile. */
+  RunEvent.Outcome execute(Run run, StopSignals signals) {
+    return run.execute();
   }
 
   /** After the last event. */
@@ -186,24 +191,25 @@ abstract sealed class RunDisplay {
     }
 
     @Override
-    Ticker ticker() {
-      return environment.outIsTerminal()
-          ? Ticker.start(() -> view.tick(clock.now()), environment.size()::resized)
-          : Ticker.none();
-    }
-
-    @Override
-    Optional<Keyboard> keyboard(Run run, StopSignals signals) {
+    RunEvent.Outcome execute(Run run, StopSignals signals) {
+      if (!environment.outIsTerminal()) {
+        return run.execute();
+      }
+      var ticker = new Ticker(() -> view.tick(clock.now()), environment.size()::resized);
       // Without `stty`, or a terminal that it can set, no key would come.
       if (environment.outScreen(options.policy().colour()).live() && Terminal.settings().isPresent()) {
-        environment.person().ifPresent(person -> {
+        keyboard = environment.person().map(person -> {
           var keys = new RunKeys(view, options.policy().verbosity() > 1, run, signals, clock, Clock.system());
           view.hasKeys();
-          keyboard = Optional
-              .of(Keyboard.start(person, keys::pressed, view::stayAway, () -> view.comeBack(clock.now())));
+          return Keyboard.start(person, keys::pressed, view::stayAway, () -> view.comeBack(clock.now()));
         });
       }
-      return keyboard;
+      try {
+        return run.execute();
+      } finally {
+        keyboard.ifPresent(Keyboard::stop);
+        ticker.stop();
+      }
     }
 
     @Override

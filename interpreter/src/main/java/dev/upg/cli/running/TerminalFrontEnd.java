@@ -4,7 +4,6 @@ import dev.upg.cli.options.RunFacts;
 import dev.upg.cli.options.RunOptions;
 import dev.upg.cli.options.RunTarget;
 import dev.upg.cli.terminal.Environment;
-import dev.upg.cli.terminal.Keyboard;
 import dev.upg.cli.terminal.StopSignals;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.FileErrors;
@@ -18,21 +17,13 @@ import dev.upg.run.execute.Run;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.session.FrontEnd;
-import dev.upg.run.session.RunIdentity;
 import dev.upg.run.session.ThisProcess;
 import dev.upg.show.evidence.EvidenceFile;
-import dev.upg.show.evidence.ProcessFacts;
 import dev.upg.show.notify.Notices;
 import dev.upg.show.view.RunLog;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.ZoneId;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -119,7 +110,7 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
 
     @Override
     public void started(String how) throws IOException {
-      evidence.began(clock.now(), ProcessOfRun.facts(how, options, bound, environment));
+      evidence.began(clock.now(), RunFacts.process(how, options, bound, environment));
       // `upg show --follow` would take the output of an earlier, detached process for this one's.
       if (!(folder instanceof RunFolder)) {
         folder.remove(RunFiles.OUTPUT);
@@ -200,14 +191,7 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
       canRollBack = run::canRollBack;
       credentials().forEach(run::mask);
       mask = run::hideSecrets;
-      var ticker = display.ticker();
-      var keyboard = display.keyboard(run, signals);
-      try {
-        return run.execute();
-      } finally {
-        keyboard.ifPresent(Keyboard::stop);
-        ticker.stop();
-      }
+      return display.execute(run, signals);
     }
 
     @Override
@@ -226,49 +210,6 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
     public void close() throws IOException {
       evidence.close();
       log.close();
-    }
-  }
-
-  /** Who this process is, and what it works with: for the evidence. */
-  private static final class ProcessOfRun {
-    private ProcessOfRun() {}
-
-    static ProcessFacts facts(String how, RunOptions options, Bound bound, Environment environment) {
-      return new ProcessFacts(how, System.getProperty("user.name"), ThisProcess.machine(),
-          ProcessHandle.current().pid(),
-          environment.directory().toAbsolutePath().normalize().toString(), ThisProcess.upg(),
-          System.getProperty("java.version"), System.getProperty("os.name") + " " + System.getProperty("os.version"),
-          files(options, bound, environment), RunFacts.options(options), RunFacts.parameters(bound));
-    }
-
-    private static Map<String, String> files(RunOptions options, Bound bound, Environment environment) {
-      var digests = new LinkedHashMap<String, String>();
-      var library = new ByteArrayOutputStream();
-      int parts = 0;
-      for (var file : RunIdentity.files(bound).entrySet()) {
-        var text = file.getValue().getBytes(StandardCharsets.UTF_8);
-        if (RunIdentity.isOfLibrary(file.getKey())) {
-          library.writeBytes((file.getKey() + "\n").getBytes(StandardCharsets.UTF_8));
-          library.writeBytes(text);
-          parts++;
-        } else {
-          digests.put("playbook " + file.getKey(), RunIdentity.digest(text));
-        }
-      }
-      if (parts > 0) {
-        digests.put("library, " + parts + " files", RunIdentity.digest(library.toByteArray()));
-      }
-      options.inventories().forEach(file -> digests.put("inventory " + file, digest(environment.resolve(file))));
-      return digests;
-    }
-
-    private static String digest(Path inventory) {
-      try {
-        return RunIdentity.digest(Files.readAllBytes(inventory));
-      } catch (IOException e) {
-        // It was read a moment ago: a folder, a pipe, or a file that is gone now.
-        return "not known: " + FileErrors.reason(e);
-      }
     }
   }
 }

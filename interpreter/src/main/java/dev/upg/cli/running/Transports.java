@@ -3,6 +3,7 @@ package dev.upg.cli.running;
 import dev.upg.cli.options.Transport;
 import dev.upg.cli.terminal.PassphrasePrompt;
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.transport.host.Connector;
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.openssh.OpenSshConnector;
@@ -49,15 +50,9 @@ final class Transports {
         });
       }
     });
-    return nodes.entrySet().stream().map(entry -> "Using OpenSSH for " + shown(entry.getValue())
+    return nodes.entrySet().stream().map(entry -> "Using OpenSSH for " + Names.of(entry.getValue(), NODES_SHOWN)
         + ": the built-in client doesn't support " + entry.getKey() + " (" + places.get(entry.getKey()) + ").")
         .map(Cells::visible).toList();
-  }
-
-  private static String shown(List<String> nodes) {
-    return nodes.size() <= NODES_SHOWN
-        ? String.join(", ", nodes)
-        : String.join(", ", nodes.subList(0, NODES_SHOWN)) + " and " + (nodes.size() - NODES_SHOWN) + " more";
   }
 
   private static SshOptions options(Optional<Path> sshConfig) {

@@ -59,7 +59,8 @@ public record Environment(PrintWriter out, PrintWriter err, Path directory, Func
   }
 
   private Screen screen(Colour colour, boolean terminal) {
-    return new Screen(terminal && !isDumb(), isColoured(colour, terminal), unicode, size::width, size::height);
+    return new Screen(terminal && !isDumb(), isColoured(colour, terminal), unicode, () -> size.get().width(),
+        () -> size.get().height());
   }
 
   public boolean isColoured(Colour colour, boolean terminal) {

@@ -1,12 +1,11 @@
 package dev.upg.cli.terminal;
 
 import dev.upg.language.diagnostic.Cells;
-import dev.upg.language.value.Value;
 import dev.upg.run.execute.FailurePolicy;
 import dev.upg.run.history.WayBack;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -22,15 +21,19 @@ import java.util.function.Consumer;
  */
 public record FailurePrompt(TypedLine person, Consumer<String> tell, BooleanSupplier isForeground, NodeShell shell,
     Runnable rollBack) implements FailurePolicy {
+  /** A longer word has a line of its own. */
+  private static final int COLUMN = 7;
+
   @Override
   public Decision decide(Matter matter) throws InterruptedException {
     if (!isForeground.getAsBoolean()) {
       tell.accept("Can't prompt while running in the background.");
       return Decision.STOP;
     }
-    var words = words(matter);
+    var menu = menu(matter);
+    var words = menu.keySet();
     var choices = Suggestion.oneOf(words);
-    explain(matter);
+    explain(matter, menu);
     while (true) {
       var answer = person.ask(choices + "? ").map(text -> text.strip().toLowerCase(Locale.ROOT));
       if (answer.isEmpty()) {
@@ -66,44 +69,36 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, BooleanSupp
     }
   }
 
-  private static List<String> words(Matter matter) {
-    var words = new ArrayList<String>(List.of("retry"));
+  /** The words that can be typed, and what each does. */
+  private static Map<String, String> menu(Matter matter) {
+    var menu = new LinkedHashMap<String, String>();
+    menu.put("retry", "run this statement again; completed commands are not repeated");
     if (matter.canSkip()) {
-      words.add("skip");
+      menu.put("skip", "skip and continue (asks for a reason)");
     }
-    if (matter.node().isPresent()) {
-      words.add("shell");
-    }
-    if (matter.canGiveUp()) {
-      words.add("give-up");
-    }
-    matter.wayBack().filter(way -> way.obstacle().isEmpty()).ifPresent(way -> words.add("rollback"));
-    words.add("stop");
-    return words;
+    matter.node().ifPresent(node -> menu.put("shell", "open a shell on " + node.name() + ", then return here"));
+    matter.node().filter(node -> matter.canGiveUp()).ifPresent(node -> menu.put("give-up",
+        "continue without " + node.name() + ", which is dead for good (asks for a reason)"));
+    matter.wayBack().filter(way -> way.obstacle().isEmpty()).ifPresent(
+        way -> menu.put("rollback", "return " + Cells.oneLine(way.text()) + " (shows the plan and asks first)"));
+    menu.put("stop", "restore settings and stop; continue later with `upg resume" + matter.resumeOptions() + "`");
+    return menu;
   }
 
-  private void explain(Matter matter) {
+  private void explain(Matter matter, Map<String, String> menu) {
     tell.accept("");
     if (!matter.stillSet().isEmpty()) {
       tell.accept("Still set while you decide:");
       matter.stillSet().forEach(setting -> tell.accept("  " + Cells.oneLine(setting)));
       tell.accept("");
     }
-    tell.accept("  retry  run this statement again; completed commands are not repeated");
-    if (matter.canSkip()) {
-      tell.accept("  skip   skip and continue (asks for a reason)");
-    }
-    matter.node().map(Value.NodeRef::name).ifPresent(node -> tell.accept("  shell  open a shell on " + node
-        + ", then return here"));
-    matter.node().filter(node -> matter.canGiveUp()).ifPresent(node -> {
-      tell.accept("  give-up");
-      tell.accept("         continue without " + node.name() + ", which is dead for good (asks for a reason)");
+    menu.forEach((word, effect) -> {
+      boolean fits = word.length() < COLUMN;
+      if (!fits) {
+        tell.accept("  " + word);
+      }
+      tell.accept("  " + Cells.pad(fits ? word : "", COLUMN) + effect);
     });
-    matter.wayBack().filter(way -> way.obstacle().isEmpty()).ifPresent(way -> {
-      tell.accept("  rollback");
-      tell.accept("         return " + Cells.oneLine(way.text()) + " (shows the plan and asks first)");
-    });
-    tell.accept("  stop   restore settings and stop; continue later with `upg resume" + matter.resumeOptions() + "`");
     matter.wayBack().flatMap(WayBack::obstacle)
         .ifPresent(why -> tell.accept("  A rollback is not possible: " + Cells.oneLine(why)));
   }

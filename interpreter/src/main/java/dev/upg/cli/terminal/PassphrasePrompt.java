@@ -18,7 +18,7 @@ public final class PassphrasePrompt implements PassphraseSource, Questions {
   private final Optional<Supplier<char[]>> typed;
   private final Consumer<String> ask;
   private final Runnable answered;
-  private final Map<Path, char[]> given = new HashMap<>();
+  /** By question, what opens a key. */
   private final Map<String, char[]> answers = new HashMap<>();
 
   /**
@@ -34,16 +34,7 @@ public final class PassphrasePrompt implements PassphraseSource, Questions {
 
   @Override
   public synchronized Optional<char[]> passphrase(Path keyFile, int attempt) {
-    if (typed.isEmpty()) {
-      return Optional.empty();
-    }
-    if (attempt == 1 && given.containsKey(keyFile)) {
-      return Optional.of(given.get(keyFile).clone());
-    }
-    var answer = typed(
-        (attempt == 1 ? "" : "Wrong passphrase. ") + "Passphrase for " + keyFile + ": ");
-    answer.ifPresent(passphrase -> given.put(keyFile, passphrase.clone()));
-    return answer;
+    return answer(attempt == 1 ? "" : "Wrong passphrase. ", "Passphrase for " + keyFile + ": ", true);
   }
 
   @Override
@@ -53,14 +44,19 @@ public final class PassphrasePrompt implements PassphraseSource, Questions {
 
   @Override
   public synchronized Optional<char[]> answer(String question, boolean again) {
+    return answer(again ? "Incorrect, try again. " : "", question, OF_A_KEY.matcher(question).matches());
+  }
+
+  /** @param complaint about the last answer; empty at the first attempt */
+  private Optional<char[]> answer(String complaint, String question, boolean opensKey) {
     if (typed.isEmpty()) {
       return Optional.empty();
     }
-    if (!again && answers.containsKey(question)) {
+    if (opensKey && complaint.isEmpty() && answers.containsKey(question)) {
       return Optional.of(answers.get(question).clone());
     }
-    var answer = typed((again ? "Incorrect, try again. " : "") + question);
-    if (OF_A_KEY.matcher(question).matches()) {
+    var answer = password(complaint + question);
+    if (opensKey) {
       answer.ifPresent(secret -> answers.put(question, secret.clone()));
     }
     return answer;
@@ -74,10 +70,6 @@ public final class PassphrasePrompt implements PassphraseSource, Questions {
 
   /** What is typed below the question; whoever asks remembers it. */
   public synchronized Optional<char[]> password(String question) {
-    return typed(question);
-  }
-
-  private Optional<char[]> typed(String question) {
     ask.accept(question);
     try {
       return Optional.ofNullable(typed.orElseThrow().get());

@@ -19,16 +19,11 @@ public record Question(boolean yes, Optional<TypedLine> person) implements Confi
     if (person.isEmpty()) {
       throw new CannotAsk("can't prompt: stdin is not a terminal");
     }
-    return isYes(person.get().ask(question + " [y/N] "));
+    return person.get().ask(question + " [y/N] ").orElse("").strip().toLowerCase(Locale.ROOT).matches("y|yes");
   }
 
   @Override
   public boolean prompts() {
     return !yes && person.isPresent();
-  }
-
-  private static boolean isYes(Optional<String> answer) {
-    var text = answer.orElse("").strip().toLowerCase(Locale.ROOT);
-    return text.equals("y") || text.equals("yes");
   }
 }

@@ -18,19 +18,11 @@ public final class TerminalSize {
     this.ask = ask;
   }
 
-  int width() {
-    return size().width;
-  }
-
-  int height() {
-    return size().height;
-  }
-
   public void resized() {
     known = Optional.empty();
   }
 
-  private Size size() {
+  Size get() {
     var size = known.orElseGet(ask);
     known = Optional.of(size);
     return size;

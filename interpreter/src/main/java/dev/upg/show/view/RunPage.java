@@ -2,6 +2,7 @@ package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Names;
+import dev.upg.language.source.Lines;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Command;
 import dev.upg.run.history.Caveats;
@@ -11,6 +12,7 @@ import dev.upg.run.history.OpenScope;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Reason;
+import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.RolledBack;
 import dev.upg.run.session.TakenOver;
 import dev.upg.show.view.Screen.Style;
@@ -50,13 +52,11 @@ public final class RunPage {
   }
 
   /** @param log where its log is, as seen from here */
-  public static List<String> lines(RunRecord record, String log, ZoneId zone, Screen screen) {
-    return new RunPage(record, Optional.empty(), log, zone, screen).lines();
-  }
-
-  /** What a journal says up to its damage. */
-  public static List<String> before(String damage, RunRecord record, String log, ZoneId zone, Screen screen) {
-    return new RunPage(record, Optional.of(damage), log, zone, screen).lines();
+  public static List<String> lines(EarlierRuns.Found run, String log, ZoneId zone, Screen screen) {
+    // A damaged journal is shown as far as it can be read.
+    var damage = run.record().isEmpty() ? Optional.of(run.damage()) : Optional.<String>empty();
+    return run.record().or(run::before).map(record -> new RunPage(record, damage, log, zone, screen).lines())
+        .orElseGet(() -> List.of(run.folder().name() + ": " + run.damage()));
   }
 
   private List<String> lines() {
@@ -166,7 +166,7 @@ public final class RunPage {
   }
 
   private static String shown(String text) {
-    var line = text.strip().replaceAll("\\s+", " ");
+    var line = Lines.squeezed(text);
     return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…";
   }
 
