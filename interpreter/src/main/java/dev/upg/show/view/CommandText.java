@@ -3,7 +3,6 @@ package dev.upg.show.view;
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.source.Lines;
 import dev.upg.run.event.RunEvent;
-
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -27,12 +26,8 @@ final class CommandText {
         .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.matches("set -\\S+")).toList();
     var text = (lines.isEmpty() ? "" : Cells.oneLine(lines.getFirst()))
         + (lines.size() > 1 ? " " + screen.ellipsis() : "");
-    var typed = input.flatMap(CommandText::typed).map(said -> said + " | ").orElse("");
-    return screen.cut(typed + text, LONGEST);
-  }
-
-  private static Optional<String> typed(String input) {
-    var text = input.lines().filter(line -> !line.isBlank()).map(Cells::oneLine).collect(Collectors.joining("; "));
-    return text.isEmpty() ? Optional.empty() : Optional.of(text);
+    var typed = input.orElse("").lines().filter(line -> !line.isBlank()).map(Cells::oneLine)
+        .collect(Collectors.joining("; "));
+    return screen.cut(typed.isEmpty() ? text : typed + " | " + text, LONGEST);
   }
 }

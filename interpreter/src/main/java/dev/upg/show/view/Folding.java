@@ -4,6 +4,7 @@ import dev.upg.run.event.RunEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
 /** Decides what the default output omits of the library's work, so that each of its steps is one line. */
@@ -13,28 +14,25 @@ final class Folding {
   private static final Duration SILENCE = Duration.ofMinutes(1);
 
   private final boolean isLive;
-  /** The IDs of the library's commands, waits and guards that have begun. */
-  private final Set<Long> commands = new HashSet<>();
-  private final Set<Long> waits = new HashSet<>();
+  /** The IDs of the library's guards that have begun. */
   private final Set<Long> guards = new HashSet<>();
 
   Folding(boolean isLive) {
     this.isLive = isLive;
   }
 
-  /** Call it once for each event. A failure is hidden only if it is handled, or the run reports it anyway. */
-  boolean hides(RunEvent event, Instant lastLine) {
+  /** Call it once for each event, before {@code run} has it. A failure is hidden only if it is handled, or the run reports it anyway. */
+  boolean hides(RunEvent event, LiveRun run, Instant lastLine) {
     return switch (event) {
       // A log shows a step when it begins. On a terminal the live lines do that, so it is shown when it ends.
       case RunEvent.StepStarted e -> e.library() && isLive;
       case RunEvent.StepEnded e -> e.library() && !isLive && e.succeeded();
       // The work that it serves may yet fail.
       case RunEvent.NodeEnded e -> e.helper() && e.succeeded();
-      case RunEvent.CommandStarted e -> begins(commands, e.id(), e.detail());
-      case RunEvent.CommandEnded e -> commands.remove(e.id()) && e.code().filter(code -> code == 0).isPresent()
+      case RunEvent.CommandEnded e -> run.startOf(e).filter(RunEvent.CommandStarted::detail).isPresent()
+          && e.code().equals(Optional.of(0))
           && (isLive || Duration.between(lastLine, e.at()).compareTo(SILENCE) < 0);
-      case RunEvent.WaitStarted e -> begins(waits, e.id(), e.detail());
-      case RunEvent.WaitEnded e -> waits.remove(e.id());
+      case RunEvent.WaitEnded e -> run.startOf(e).filter(RunEvent.WaitStarted::detail).isPresent();
       case RunEvent.GuardEntered e -> e.detail() && guards.add(e.id());
       case RunEvent.GuardLeft e -> guards.remove(e.id());
       case RunEvent.Sleeping e -> e.detail() && e.duration().compareTo(LONG_PAUSE) < 0;
@@ -46,12 +44,5 @@ final class Folding {
 
   boolean hidesSource(RunEvent.GuardBroken broken) {
     return guards.remove(broken.id());
-  }
-
-  private static boolean begins(Set<Long> ids, long id, boolean isDetail) {
-    if (isDetail) {
-      ids.add(id);
-    }
-    return false;
   }
 }

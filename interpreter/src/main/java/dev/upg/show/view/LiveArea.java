@@ -1,8 +1,6 @@
 package dev.upg.show.view;
 
-import dev.upg.language.diagnostic.Cells;
 import dev.upg.show.view.LivePanel.Line;
-
 import java.io.PrintWriter;
 import java.util.List;
 
@@ -44,8 +42,7 @@ final class LiveArea {
     if (drawn.isEmpty()) {
       return "";
     }
-    int width = Math.max(1, screen.width().getAsInt());
-    int rows = drawn.stream().mapToInt(line -> Math.max(1, (Cells.width(line.text()) + width - 1) / width)).sum();
+    int rows = Wrap.height(drawn.stream().map(Line::text).toList(), Math.max(1, screen.width().getAsInt()));
     return "\r" + (rows > 1 ? "\u001b[" + (rows - 1) + "A" : "");
   }
 }

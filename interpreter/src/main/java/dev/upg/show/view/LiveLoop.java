@@ -75,12 +75,8 @@ final class LiveLoop {
 
   /** Such as {@code 2 of 4 done}. */
   String progress() {
-    return (finishedBefore + count(State.DONE)) + " of " + (finishedBefore + nodes.size()) + " " + doneWord();
-  }
-
-  /** What to call a node whose turn is over. */
-  String doneWord() {
-    return isAuxiliary ? "visited" : "done";
+    return (finishedBefore + count(State.DONE)) + " of " + (finishedBefore + nodes.size())
+        + (isAuxiliary ? " visited" : " done");
   }
 
   List<Node> nodes() {
@@ -108,7 +104,7 @@ final class LiveLoop {
   }
 
   int count(State state) {
-    return (int) nodes.values().stream().filter(node -> node.state == state).count();
+    return in(state).size();
   }
 
   /**
@@ -123,11 +119,9 @@ final class LiveLoop {
     var usual = whole.stream().flatMap(node -> node.took.stream()).reduce(Duration.ZERO, Duration::plus)
         .dividedBy(whole.size());
     var longest = Duration.ZERO;
-    for (var node : nodes.values()) {
-      if (node.state == State.AT_WORK) {
-        var left = usual.minus(Duration.between(node.started.orElseThrow(), now));
-        longest = left.compareTo(longest) > 0 ? left : longest;
-      }
+    for (var node : in(State.AT_WORK)) {
+      var left = usual.minus(Duration.between(node.started.orElseThrow(), now));
+      longest = left.compareTo(longest) > 0 ? left : longest;
     }
     long rounds = waves.isEmpty()
         ? (count(State.TO_DO) + widest - 1) / widest

@@ -90,7 +90,7 @@ record LivePanel(Screen screen) {
     var text = rule.repeat(2) + (parts.isEmpty() ? "" : " " + String.join(", ", parts) + " ");
     var end = " " + TimeText.whole(run.elapsed(now)) + " " + rule.repeat(2);
     int room = width - Cells.width(text) - Cells.width(end);
-    return Fit.line("", text + rule.repeat(Math.max(0, room)), end, screen, width);
+    return screen.cutMiddle("", text + rule.repeat(Math.max(0, room)), end, width);
   }
 
   /** An estimate to the second would promise too much. */
@@ -123,8 +123,8 @@ record LivePanel(Screen screen) {
   private Line node(LiveRun run, LiveLoop.Node node, String label, Instant now, int column, int width) {
     var name = Cells.pad(screen.cut(label, column), column) + "  ";
     return switch (node.state()) {
-      case TO_DO -> new Line(Style.DIM, Fit.line("  " + name, Cells.pad("", TIME_COLUMN) + "  pending", "", screen,
-          width));
+      case TO_DO ->
+        new Line(Style.DIM, screen.cutMiddle("  " + name, Cells.pad("", TIME_COLUMN) + "  pending", "", width));
       case AT_WORK -> {
         var elapsed = Cells.pad(TimeText.whole(Duration.between(node.started().orElseThrow(), now)), TIME_COLUMN);
         var lead = screen.mark(Mark.BEGINS) + " " + name + elapsed + "  ";
@@ -144,8 +144,8 @@ record LivePanel(Screen screen) {
         .flatMap(before -> node.after().map(after -> "  " + Cells.oneLine(before) + " " + screen.arrow() + " "
             + Cells.oneLine(after)))
         .orElse("");
-    return new Line(style, Fit.line(screen.mark(mark) + " " + name + took + "  ", node.word() + versions, "",
-        screen, width));
+    return new Line(style,
+        screen.cutMiddle(screen.mark(mark) + " " + name + took + "  ", node.word() + versions, "", width));
   }
 
   private String work(LiveRun run, Instant now, int width) {

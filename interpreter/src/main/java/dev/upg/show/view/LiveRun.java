@@ -47,9 +47,11 @@ final class LiveRun {
       case RunEvent.StepStarted e -> steps.add(new Work.Stepping(e));
       case RunEvent.StepEnded e ->
         steps.removeIf(s -> s.started().node().equals(e.node()) && s.started().title().equals(e.title()));
-      case RunEvent.CommandStarted e -> commands.put(e.id(), new Work.Commanding(e, Optional.empty()));
+      case RunEvent.CommandStarted e ->
+        commands.put(e.id(), new Work.Commanding(e, Optional.empty(), new ArrayDeque<>()));
+      case RunEvent.CommandOutput e -> Optional.ofNullable(commands.get(e.id())).ifPresent(its -> its.printed(e));
       case RunEvent.Uploaded e -> commands.computeIfPresent(e.id(),
-          (id, command) -> new Work.Commanding(command.started(), Optional.of(e).filter(any -> !e.complete())));
+          (id, its) -> new Work.Commanding(its.started(), Optional.of(e).filter(any -> !e.complete()), its.tail()));
       case RunEvent.CommandEnded e -> commands.remove(e.id());
       case RunEvent.WaitStarted e -> waits.put(e.id(), Work.Waiting.of(e));
       case RunEvent.WaitPolled e -> waits.computeIfPresent(e.id(), (id, wait) -> wait.polled(e));
@@ -77,6 +79,19 @@ final class LiveRun {
         loops.pop();
       }
     });
+  }
+
+  Collection<Work.Commanding> commands() {
+    return commands.values();
+  }
+
+  /** Empty if its start wasn't seen. */
+  Optional<RunEvent.CommandStarted> startOf(RunEvent.CommandEnded end) {
+    return Optional.ofNullable(commands.get(end.id())).map(Work.Commanding::started);
+  }
+
+  Optional<RunEvent.WaitStarted> startOf(RunEvent.WaitEnded end) {
+    return Optional.ofNullable(waits.get(end.id())).map(Work.Waiting::started);
   }
 
   boolean isRunning() {

@@ -41,6 +41,20 @@ public record Screen(boolean live, boolean colour, boolean unicode, IntSupplier 
     return Cells.cut(text, cells, ellipsis());
   }
 
+  /** Cuts after a word, unless that would drop more than half of what fits. */
+  String cutAfterWord(String text, int cells) {
+    var cut = cut(text, cells);
+    int blank = cut.lastIndexOf(' ');
+    return cut.equals(text) || blank < cut.length() / 2 ? cut : cut.substring(0, blank + 1) + ellipsis();
+  }
+
+  /** The middle gives way first: values and times at the end are what the reader looks for. */
+  String cutMiddle(String lead, String middle, String end, int cells) {
+    int room = cells - Cells.width(lead) - Cells.width(end);
+    var kept = room < Cells.width(ellipsis()) ? "" : cut(middle, room);
+    return cut(lead + kept + end, cells);
+  }
+
   /** What a horizontal line is made of. */
   String rule() {
     return unicode ? "─" : "-";

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +32,6 @@ public final class StatusBlock {
 
   private StatusBlock(Screen screen) {
     this.screen = screen;
-
   }
 
   /** For the log: with every saved value. */
@@ -92,11 +90,8 @@ public final class StatusBlock {
     var groups = new LinkedHashMap<String, List<Node>>();
     nodes.stream().sorted(Comparator.comparing(Node::state))
         .forEach(node -> groups.computeIfAbsent(state(node), state -> new ArrayList<>()).add(node));
-    var title = Optional.of("nodes");
-    for (var group : groups.entrySet()) {
-      row(title.orElse(""), names(group.getValue()) + ": " + group.getKey(), style(group.getValue().getFirst()));
-      title = Optional.empty();
-    }
+    groups.forEach(
+        (state, group) -> row(lines.isEmpty() ? "nodes" : "", names(group) + ": " + state, style(group.getFirst())));
   }
 
   static Style style(Node node) {

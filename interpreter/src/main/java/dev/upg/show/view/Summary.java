@@ -28,17 +28,21 @@ final class Summary {
 
   private final Map<String, Row> rows = new LinkedHashMap<>();
   private final Map<String, Scope> scopes = new LinkedHashMap<>();
-  private final List<RunEvent.Measured> measured = new ArrayList<>();
-  private final List<RunEvent.CheckFailing> failing = new ArrayList<>();
-  private final List<RunEvent.Decided> skipped = new ArrayList<>();
+  private final Table measured = new Table("measured");
+  /** Servers that died after their own check, which the playbook itself needn't notice. */
+  private final Table failing = new Table("failing now");
+  /** What a person left out: nobody is to take the run for one that did everything. */
+  private final Table skipped = new Table("skipped manually");
   private final Caveats caveats = new Caveats();
   private final Roles roles;
+  private final Screen screen;
   private boolean practice;
   private Optional<Cause> cause = Optional.empty();
   private Optional<RunEvent.Observed> observed = Optional.empty();
 
-  Summary(Roles roles) {
+  Summary(Roles roles, Screen screen) {
     this.roles = roles;
+    this.screen = screen;
   }
 
   private static final class Row {
@@ -94,22 +98,23 @@ final class Summary {
         row.after = e.after().or(() -> row.after);
       }
       case RunEvent.ScopeLeft e -> {
-        var scope = scope(e.scope());
+        var scope = scopes.computeIfAbsent(Cells.oneLine(e.scope()), any -> new Scope());
         scope.texts.add(Words.textOr(e.text(), e.scope()));
         scope.restored += e.succeeded() ? 1 : 0;
         scope.notRestored += e.succeeded() ? 0 : 1;
       }
       case RunEvent.StepStarted e -> e.node().ifPresent(node -> row(node).leftSomethingOut());
-      case RunEvent.Decided e -> {
-        if (e.decision() == RunEvent.Decision.SKIP) {
-          skipped.add(e);
-          e.node().ifPresent(node -> row(node).skipped = true);
-        }
+      case RunEvent.Decided e when e.decision() == RunEvent.Decision.SKIP -> {
+        skipped.row(Cell.of(e.node().map(Cells::visible).orElse("")), Cell.of(Cells.oneLine(e.statement())),
+            Cell.of(Cells.oneLine(e.reason()), Style.YELLOW));
+        e.node().ifPresent(node -> row(node).skipped = true);
       }
       case RunEvent.Failed e when e.node().isEmpty() -> cause = Optional.of(Cause.of(e.cause()));
-      case RunEvent.CheckFailing e -> failing.add(e);
+      case RunEvent.CheckFailing e ->
+        failing.row(Cell.of(Cells.visible(e.node()), Style.RED), Cell.of(Cells.oneLine(e.text())));
       case RunEvent.Observed e -> observed = Optional.of(e);
-      case RunEvent.Measured e -> measured.add(e);
+      case RunEvent.Measured e ->
+        measured.row(Cell.of(TimeText.of(e.total())), Cell.of(Cells.oneLine(e.title())), Cell.of(where(e)));
       default -> {
       }
     }
@@ -118,20 +123,17 @@ final class Summary {
   /**
    * Of a run that didn't succeed, the {@link Ending} says all there is to say of nodes and settings.
    *
-   * @param width of the longest line
    * @param here what the run took on this machine, where its own clock is another one
    */
-  List<String> lines(RunEvent.RunEnded end, Screen screen, int width, Optional<Duration> here, ZoneId zone) {
+  List<String> lines(RunEvent.RunEnded end, Optional<Duration> here, ZoneId zone) {
+    var tables = end.status().isEmpty()
+        ? List.of(nodes(end.nodes()), scopes(), skipped, failing, measured)
+        : List.of(skipped, failing, measured);
     var lines = new ArrayList<String>();
-    Stream.of(end.status().isEmpty() ? nodes(end.nodes(), screen, width) : List.<String>of(),
-        end.status().isEmpty() ? scopes(screen, width) : List.<String>of(), skipped(screen, width),
-        failing(screen, width), measurements(screen, width), StatusBlock.lines(caveats, screen),
-        observed.map(found -> StatusBlock.lines(found, screen, zone)).orElse(List.of()))
-        .filter(section -> !section.isEmpty()).forEach(section -> {
-          lines.addAll(section);
-          lines.add("");
-        });
-    var state = new ArrayList<>(List.of(outcome(end, screen, here)));
+    tables.forEach(table -> addSection(table.lines(screen, screen.lineWidth()), lines));
+    addSection(StatusBlock.lines(caveats, screen), lines);
+    observed.ifPresent(found -> addSection(StatusBlock.lines(found, screen, zone), lines));
+    var state = new ArrayList<>(List.of(outcome(end, here)));
     if (practice) {
       state.add("This was a practice run on a temporary cluster.");
     }
@@ -147,10 +149,17 @@ final class Summary {
     return lines;
   }
 
-  private List<String> nodes(List<ClusterStatus.Node> nodes, Screen screen, int width) {
+  private static void addSection(List<String> section, List<String> lines) {
+    if (!section.isEmpty()) {
+      lines.addAll(section);
+      lines.add("");
+    }
+  }
+
+  private Table nodes(List<ClusterStatus.Node> nodes) {
     var states = nodes.stream().collect(Collectors.toMap(ClusterStatus.Node::name, node -> node));
     rows.values().forEach(Row::leftSomethingOut);
-    boolean hasVersions = rows.values().stream().anyMatch(row -> !version(row, screen).isEmpty());
+    boolean hasVersions = rows.values().stream().anyMatch(row -> !version(row).isEmpty());
     var table = new Table("node", "result", hasVersions ? "version" : "", "time", "steps");
     rows.forEach((name, row) -> {
       var node = states.getOrDefault(name,
@@ -161,14 +170,14 @@ final class Summary {
               ? Cell.of(row.isUpToDate ? "up to date" : "skipped", Style.DIM)
               : Cell.of(node.word(), StatusBlock.style(node)),
           Cell.of((row.after.isEmpty() && row.before.isPresent() && node.changedSince() ? "was " : "")
-              + version(row, screen)),
+              + version(row)),
           Cell.of(row.took.isZero() ? "" : TimeText.whole(row.took)),
           Cell.of(isExcluded && !row.isUpToDate ? "excluded by `where`" : String.join(", ", row.steps)));
     });
-    return table.lines(screen, width);
+    return table;
   }
 
-  private List<String> scopes(Screen screen, int width) {
+  private Table scopes() {
     var table = new Table("settings");
     scopes.values().forEach(scope -> {
       var all = scope.notRestored == 0;
@@ -179,30 +188,7 @@ final class Summary {
       table.row(Cell.of((all ? "restored" : "NOT restored") + times, all ? Style.GREEN : Style.RED),
           Cell.of(Names.of(scope.texts, LONGEST)));
     });
-    return table.lines(screen, width);
-  }
-
-  /** Servers that died after their own check, which the playbook itself needn't notice. */
-  private List<String> failing(Screen screen, int width) {
-    var table = new Table("failing now");
-    failing.forEach(event -> table.row(Cell.of(Cells.visible(event.node()), Style.RED), Cell.of(Cells.oneLine(event
-        .text()))));
-    return table.lines(screen, width);
-  }
-
-  /** What a person left out: nobody is to take the run for one that did everything. */
-  private List<String> skipped(Screen screen, int width) {
-    var table = new Table("skipped manually");
-    skipped.forEach(event -> table.row(Cell.of(event.node().map(Cells::visible).orElse("")), Cell.of(Cells.oneLine(event
-        .statement())), Cell.of(Cells.oneLine(event.reason()), Style.YELLOW)));
-    return table.lines(screen, width);
-  }
-
-  private List<String> measurements(Screen screen, int width) {
-    var table = new Table("measured");
-    measured.forEach(event -> table.row(Cell.of(TimeText.of(event.total())), Cell.of(Cells.oneLine(event.title())),
-        Cell.of(where(event))));
-    return table.lines(screen, width);
+    return table;
   }
 
   /** The parts with the longest times first. */
@@ -212,10 +198,10 @@ final class Summary {
             + (event.parts().equals(Map.of(part.getKey(), event.total())) ? "" : " " + TimeText.of(part.getValue())))
         .collect(Collectors.joining(", "));
     var rest = event.parts().size() - LONGEST;
-    return rest > 0 ? longest + " and " + rest + " more" : longest;
+    return rest > 0 ? longest + Names.more(rest) : longest;
   }
 
-  private static String outcome(RunEvent.RunEnded end, Screen screen, Optional<Duration> here) {
+  private String outcome(RunEvent.RunEnded end, Optional<Duration> here) {
     var took = " " + Words.took(end, here.isPresent())
         + here.map(time -> " (" + TimeText.whole(time) + " real time)").orElse("");
     return switch (end.outcome()) {
@@ -243,7 +229,7 @@ final class Summary {
     }
   }
 
-  private static String version(Row row, Screen screen) {
+  private String version(Row row) {
     var before = row.before.map(Cells::oneLine);
     var after = row.after.map(Cells::oneLine);
     if (before.isPresent() && after.isPresent() && !before.equals(after)) {
@@ -254,9 +240,5 @@ final class Summary {
 
   private Row row(String node) {
     return rows.computeIfAbsent(node, n -> new Row());
-  }
-
-  private Scope scope(String text) {
-    return scopes.computeIfAbsent(Cells.oneLine(text), s -> new Scope());
   }
 }

@@ -45,8 +45,7 @@ public final class TextView implements EventListener {
   private final UploadLines uploads = new UploadLines();
   private final Folding folding;
   private final Roles roles = new Roles();
-  private final Summary summary = new Summary(roles);
-  private final Outputs outputs = new Outputs();
+  private final Summary summary;
   private final Transcript lines;
   private boolean away;
   private int stops;
@@ -65,6 +64,7 @@ public final class TextView implements EventListener {
     this.zone = zone;
     this.verbosity = verbosity;
     this.folding = new Folding(screen.live());
+    this.summary = new Summary(roles, screen);
     this.panel = new LivePanel(screen);
     this.area = new LiveArea(out, screen);
     this.lines = new Transcript(out, screen, zone, area, roles);
@@ -84,8 +84,8 @@ public final class TextView implements EventListener {
   public synchronized void on(RunEvent event) {
     roles.begin(event);
     summary.on(event);
-    live.on(event);
     show(event);
+    live.on(event);
     roles.end(event);
     tick(event.at());
   }
@@ -117,13 +117,10 @@ public final class TextView implements EventListener {
   public synchronized void details(boolean shown, Instant now) {
     verbosity = shown ? DETAILS : 0;
     if (shown) {
-      outputs.sofar().forEach(event -> {
-        if (event instanceof RunEvent.CommandStarted started) {
-          showStarted(started);
-        } else if (event instanceof RunEvent.CommandOutput output) {
-          showOutput(output);
-        }
-      });
+      for (var command : live.commands()) {
+        showStarted(command.started());
+        command.tail().forEach(this::showOutput);
+      }
     }
     keys(new Keys(true, shown, keys.pausing(), false), now);
   }
@@ -171,9 +168,8 @@ public final class TextView implements EventListener {
   }
 
   private void show(RunEvent event) {
-    boolean isHidden = folding.hides(event, lines.lastLine()) && verbosity == 0;
+    boolean isHidden = folding.hides(event, live, lines.lastLine()) && verbosity == 0;
     switch (event) {
-      case RunEvent.CommandEnded e when isHidden -> outputs.ended(e);
       case RunEvent.WaitEnded e when isHidden -> waits.ended(e.id());
       case RunEvent e when isHidden -> {
       }
@@ -198,14 +194,8 @@ public final class TextView implements EventListener {
       case RunEvent.StepStarted e -> lines.line(e.at(), e.node(), Mark.BEGINS, Style.PLAIN, Cells.oneLine(e.title()));
       case RunEvent.StepEnded e ->
         lines.line(e.at(), e.node(), e.succeeded(), Cells.oneLine(e.title()), TimeText.of(e.took()));
-      case RunEvent.CommandStarted e -> {
-        outputs.started(e);
-        showStarted(e);
-      }
-      case RunEvent.CommandOutput e -> {
-        outputs.printed(e);
-        showOutput(e);
-      }
+      case RunEvent.CommandStarted e -> showStarted(e);
+      case RunEvent.CommandOutput e -> showOutput(e);
       case RunEvent.Uploaded e -> uploaded(e);
       case RunEvent.CommandEnded e -> ended(e);
       case RunEvent.WaitStarted e -> waits.started(e, e.detail() && verbosity == 0);
@@ -257,9 +247,7 @@ public final class TextView implements EventListener {
       case RunEvent.RunEnded e -> {
         isUnchanged = e.unchanged();
         lines.blank();
-        summary
-            .lines(e, screen, screen.lineWidth(), begun.map(at -> Duration.between(at, wall.orElseThrow().get())), zone)
-            .forEach(lines::print);
+        summary.lines(e, begun.map(at -> Duration.between(at, wall.orElseThrow().get())), zone).forEach(lines::print);
       }
       // The rest is for the summary.
       default -> {
@@ -338,7 +326,7 @@ public final class TextView implements EventListener {
   }
 
   private void ended(RunEvent.CommandEnded e) {
-    var command = outputs.ended(e);
+    var command = live.startOf(e);
     if (command.isEmpty() || !command.get().changes() && verbosity == 0) {
       return;
     }

@@ -56,7 +56,7 @@ final class Transcript {
     var tail = end.isEmpty() ? "" : "  " + end;
     int room = screen.lineWidth() - Cells.width(lead + sign + name + tail);
     print(screen.paint(Style.DIM, lead) + screen.paint(style, sign)
-        + (mark == Mark.BEGINS ? screen.paint(style, name) : name) + Fit.words(text, Math.max(room, 8), screen)
+        + (mark == Mark.BEGINS ? screen.paint(style, name) : name) + screen.cutAfterWord(text, Math.max(room, 8))
         + screen.paint(Style.DIM, tail));
   }
 

@@ -6,6 +6,7 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.show.view.Screen.Mark;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -40,9 +41,9 @@ sealed interface Work {
       var text = last.filter(poll -> !poll.text().isEmpty()).map(ShownValues::text)
           .orElse(Cells.oneLine(started.text()));
       return text.isEmpty()
-          ? Fit.line("", Cells.oneLine(started.condition()),
-              last.map(poll -> ": " + ShownValues.of(poll, first, moved, screen)).orElse("") + time, screen, width)
-          : Fit.line("", text, time, screen, width);
+          ? screen.cutMiddle("", Cells.oneLine(started.condition()),
+              last.map(poll -> ": " + ShownValues.of(poll, first, moved, screen)).orElse("") + time, width)
+          : screen.cutMiddle("", text, time, width);
     }
 
     @Override
@@ -51,14 +52,27 @@ sealed interface Work {
     }
   }
 
-  /** @param upload the last report of an upload that is in progress */
-  record Commanding(RunEvent.CommandStarted started, Optional<RunEvent.Uploaded> upload) implements Work {
+  /**
+   * @param upload the last report of an upload that is in progress
+   * @param tail the last lines that it has printed
+   */
+  record Commanding(RunEvent.CommandStarted started, Optional<RunEvent.Uploaded> upload,
+      Deque<RunEvent.CommandOutput> tail) implements Work {
+    private static final int KEPT = 20;
+
+    void printed(RunEvent.CommandOutput line) {
+      if (tail.size() == KEPT) {
+        tail.removeFirst();
+      }
+      tail.addLast(line);
+    }
+
     @Override
     public String text(Instant now, Screen screen, int width) {
       // The rate counts the time since the last report, so that it falls while the upload is stalled.
       var amount = upload
           .map(last -> "  " + UploadLines.amount(last, last.elapsed().plus(Duration.between(last.at(), now))));
-      return Fit.line("", CommandText.of(started, screen), amount.orElse("") + since(started.at(), now), screen, width);
+      return screen.cutMiddle("", CommandText.of(started, screen), amount.orElse("") + since(started.at(), now), width);
     }
 
     @Override
@@ -70,7 +84,7 @@ sealed interface Work {
   record Stepping(RunEvent.StepStarted started) implements Work {
     @Override
     public String text(Instant now, Screen screen, int width) {
-      return Fit.line("", Cells.oneLine(started.title()), since(started.at(), now), screen, width);
+      return screen.cutMiddle("", Cells.oneLine(started.title()), since(started.at(), now), width);
     }
 
     @Override
