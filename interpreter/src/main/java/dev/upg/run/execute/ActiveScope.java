@@ -39,11 +39,15 @@ import java.util.stream.Stream;
  * @param at where a failure in it is reported
  */
 record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside) {
-  /** Evaluates the arguments of one of a {@code with}'s calls. */
+  /** Evaluates the arguments of one of a {@code with}'s calls, and the values that it saves, unless those are recorded. */
   static ActiveScope called(Expression.Call call, int index, Frame with) {
-    return new ActiveScope(with.module().resolution(call).function().orElseThrow(),
+    var scope = new ActiveScope(with.module().resolution(call).function().orElseThrow(),
         with.context().run().reporter().hideSecrets(Lines.oneLine(call.span().text())), call.span(),
         Calls.insideScope(call, with).then(new Step.Scope(index)));
+    if (!scope.recall()) {
+      scope.inside.run(scope.declaration().before());
+    }
+    return scope;
   }
 
   /** Empty if the record can't be read, or doesn't have what the scope's {@code leave} needs now. */
@@ -86,7 +90,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   }
 
   /** Takes the recorded values, if the scope is in force and the journal has them all. */
-  boolean recall() {
+  private boolean recall() {
     var saved = ledger().history().scope(place())
         .flatMap(entered -> saved(entered, inside)).filter(record -> record.type().equals(name(function)));
     saved.ifPresent(record -> record.values().forEach(inside.environment()::set));
@@ -123,11 +127,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     values.values().removeIf(Value.Function.class::isInstance);
     return new Entry.ScopeEntered(now, place(), inside.node(), shown, before(),
         Optional.of(ledger().results().storedOften(new Value.Fields(name(function), values))), caption(),
-        Caption.text(declaration().leaveText(), inside), isHarmful());
-  }
-
-  boolean isHarmful() {
-    return function.marks().has(Mark.Kind.HARMFUL);
+        Caption.text(declaration().leaveText(), inside), function.marks().has(Mark.Kind.HARMFUL));
   }
 
   /** The saved values, for whoever has to restore them manually. */

@@ -6,14 +6,11 @@ import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.value.Value;
-import dev.upg.run.bind.Bound;
-import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
-import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Frame;
-import dev.upg.run.event.Reporter;
+import dev.upg.run.eval.Program;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Place;
@@ -26,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -44,21 +42,15 @@ final class Decisions {
   private final ReentrantLock deciding = new ReentrantLock();
 
   private final RunServices run;
-  private final Clock clock;
-  private final Reporter reporter;
   private final Ledger ledger;
-  private final Stopping stopping;
-  private final Bound bound;
+  private final Program program;
   private final Questions questions;
   private final Optional<FailurePolicy> policy;
 
-  Decisions(RunServices run, Bound bound, Questions questions, Optional<FailurePolicy> policy) {
+  Decisions(RunServices run, Program program, Questions questions, Optional<FailurePolicy> policy) {
     this.run = run;
-    this.clock = run.clock();
-    this.reporter = run.reporter();
     this.ledger = run.ledger();
-    this.stopping = run.stopping();
-    this.bound = bound;
+    this.program = program;
     this.questions = questions;
     this.policy = policy;
   }
@@ -80,20 +72,14 @@ final class Decisions {
         }
         var repeated = questions.harmful().outermost().orElse(frame.place());
         questions.harmful().leaveFor(true, () -> {
-          switch (decide(statement, frame, failure)) {
-            case RETRY, GIVE_UP -> tryAgain(frame, repeated);
-            case SKIP -> {
-            }
-            case STOP -> throw failure.decided();
+          if (isRetried(statement, frame, failure)) {
+            tryAgain(frame, repeated);
           }
         });
-        switch (decide(statement, frame, failure)) {
-          case RETRY, GIVE_UP -> again = true;
-          case SKIP -> {
-            return Optional.empty();
-          }
-          case STOP -> throw failure.decided();
+        if (!isRetried(statement, frame, failure)) {
+          return Optional.empty();
         }
+        again = true;
       }
     }
   }
@@ -106,38 +92,45 @@ final class Decisions {
         && (!failure.isGuard() || ((statement instanceof Statement.Guard || statement instanceof Statement.With)
             && !frame.place().isIn(Step.Part.BODY)));
     boolean saysItself = statement instanceof Statement.Fail || statement instanceof Statement.Confirm;
-    return isOwn && isOpen && !saysItself && policy.isPresent() && !stopping.isStopAsked()
+    return isOwn && isOpen && !saysItself && policy.isPresent() && !run.stopping().isStopAsked()
         && failure.goneNode().isEmpty()
         && !frame.cancelled().getAsBoolean();
   }
 
-  private FailurePolicy.Choice decide(Statement statement, Frame frame, Failure failure) {
+  /**
+   * Asks what becomes of a failed statement, and records that. Returns false if it is skipped.
+   *
+   * @throws Failure if the run is to stop
+   */
+  private boolean isRetried(Statement statement, Frame frame, Failure failure) {
     var diagnostic = failure.diagnostic();
     // A command may have run elsewhere; its note names the node, then the host.
     var node = diagnostic.notes().stream().filter(note -> note.name().equals("node")).findFirst()
-        .map(note -> note.text()
-            .split(" ")[0])
-        .or(frame::node);
-    var matter = new FailurePolicy.Matter(diagnostic, node.flatMap(this::node),
-        canSkip(statement) && !failure.isGuard(),
-        node.flatMap(this::node).filter(lost -> ledger.jobs().isLost(bound.address(lost))).isPresent(),
-        ledger.resumeOptions(), ledger.state().stillSet(OpenScope::brief), ledger.state().wayBack());
+        .map(note -> note.text().split(" ")[0]).or(frame::node);
+    var known = node.flatMap(this::node);
+    var matter = new FailurePolicy.Matter(diagnostic, known, canSkip(statement) && !failure.isGuard(),
+        known.map(program.bound()::address).filter(ledger.jobs()::isLost).isPresent(), ledger.resumeOptions(),
+        ledger.state().stillSet(OpenScope::brief), ledger.state().wayBack());
     var decision = askPolicy(matter, frame.node());
     var shown = Lines.oneLine(statement.span().text());
-    if (decision.choice() == FailurePolicy.Choice.GIVE_UP) {
-      ledger.giveUp(node.orElseThrow(), questions.operator(), decision.reason(), List.of());
-      reporter.report(now -> new RunEvent.Said(now, node, "given up: " + decision.reason()));
-      return decision.choice();
+    Consumer<RunEvent.Decision> report = choice -> run.reporter()
+        .report(now -> new RunEvent.Decided(now, frame.node(), shown, choice, decision.reason()));
+    switch (decision.choice()) {
+      case RETRY -> report.accept(RunEvent.Decision.RETRY);
+      case GIVE_UP -> {
+        ledger.giveUp(node.orElseThrow(), questions.operator(), decision.reason(), List.of());
+        run.reporter().report(now -> new RunEvent.Said(now, node, "given up: " + decision.reason()));
+      }
+      case SKIP -> {
+        ledger.skip(frame.position(), shown, decision.reason());
+        report.accept(RunEvent.Decision.SKIP);
+      }
+      case STOP -> {
+        report.accept(RunEvent.Decision.STOP);
+        throw failure.decided();
+      }
     }
-    if (decision.choice() == FailurePolicy.Choice.SKIP) {
-      ledger.skip(frame.position(), shown, decision.reason());
-    }
-    reporter.report(now -> new RunEvent.Decided(now, frame.node(), shown, switch (decision.choice()) {
-      case RETRY, GIVE_UP -> RunEvent.Decision.RETRY;
-      case SKIP -> RunEvent.Decision.SKIP;
-      case STOP -> RunEvent.Decision.STOP;
-    }, decision.reason()));
-    return decision.choice();
+    return decision.choice() != FailurePolicy.Choice.SKIP;
   }
 
   /** Only what gives no value that a later statement needs, and isn't a condition of the playbook's own. */
@@ -147,14 +140,14 @@ final class Decisions {
   }
 
   private Optional<Value.NodeRef> node(String name) {
-    return bound.groups().values().stream().flatMap(Collection::stream)
+    return program.bound().groups().values().stream().flatMap(Collection::stream)
         .filter(node -> node.name().equals(name)).findFirst();
   }
 
   /** As if the run were resumed at this statement: what it finished isn't done again, and what was cut is settled. */
   private void tryAgain(Frame frame, Place repeated) {
     try {
-      new InterruptedChanges(run, bound, questions, false).settle(ledger.state().open(repeated));
+      new InterruptedChanges(run, program, questions, false).settle(ledger.state().open(repeated));
       ledger.verdicts().unsettle(frame.position());
       ledger.again(List.of(frame.position()));
     } catch (IOException e) {
@@ -164,10 +157,9 @@ final class Decisions {
 
   /** Without its journal nobody knows what isn't to be done twice. */
   Failure unreadable(IOException e) {
-    return Failure.of(Diagnostic.failed(Code.JOURNAL, "Can't read the journal: " + e.getMessage(),
-        bound.program().unit().title().orElseThrow().span(),
-        "can't retry without it").help(
-            "Check this machine's disk, then run `upg resume`."));
+    return Failure.of(Diagnostic
+        .failed(Code.JOURNAL, "Can't read the journal: " + e.getMessage(), program.title(), "can't retry without it")
+        .help("Check this machine's disk, then run `upg resume`."));
   }
 
   /** Meanwhile no other node of the batch begins a statement. A request to stop is an answer. */
@@ -178,15 +170,15 @@ final class Decisions {
       return FailurePolicy.Decision.STOP;
     }
     try {
-      return stopping.unlessStopped(() -> {
+      return run.stopping().unlessStopped(() -> {
         var decided = policy.orElseThrow().beforehand(matter);
-        reporter.report(now -> new RunEvent.Asked(now, node, matter.failure(), decided.isEmpty()));
+        run.reporter().report(now -> new RunEvent.Asked(now, node, matter.failure(), decided.isEmpty()));
         if (decided.isEmpty()) {
           return questions.waiting("what to do about: " + matter.failure().title(),
               () -> policy.orElseThrow().decide(matter));
         }
         if (decided.get().choice() == FailurePolicy.Choice.RETRY) {
-          clock.sleepAtWork(RETRY_AFTER);
+          run.clock().sleepAtWork(RETRY_AFTER);
         }
         return decided.get();
       });

@@ -10,13 +10,11 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.value.Value;
-import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.LiveEffects;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Site;
 import dev.upg.run.effect.Stopped;
-import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Context;
 import dev.upg.run.eval.Environment;
 import dev.upg.run.eval.Evaluator;
@@ -31,11 +29,9 @@ import dev.upg.run.eval.Watch;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
-import dev.upg.run.state.Recording;
 import dev.upg.run.state.Rerun;
 import java.io.IOException;
 import java.time.Duration;
@@ -50,10 +46,8 @@ final class Executor implements Interpreter {
 
   private final Program program;
   private final RunServices run;
-  private final Clock clock;
   private final Reporter reporter;
   private final Ledger ledger;
-  private final Stopping stopping;
   private final Questions questions;
   private final HealthGates gates;
   private final Decisions decisions;
@@ -61,51 +55,35 @@ final class Executor implements Interpreter {
   private final RepeatPolicy repeatPolicy;
   private final Waits waits;
   private final Loops loops;
-  private final Guards guards;
   private final Scopes scopes;
 
   Executor(Program program, RunServices run, Questions questions, HealthGates gates, Loops loops,
       Optional<FailurePolicy> onFailure) {
     this.program = program;
     this.run = run;
-    this.clock = run.clock();
     this.reporter = run.reporter();
     this.ledger = run.ledger();
-    this.stopping = run.stopping();
     this.questions = questions;
     this.gates = gates;
     this.loops = loops;
-    this.decisions = new Decisions(run, program.bound(), questions, onFailure);
+    this.decisions = new Decisions(run, program, questions, onFailure);
     this.overrides = new CheckOverrides(ledger, questions);
-    this.repeatPolicy = new RepeatPolicy(run, questions, overrides);
-    this.waits = new Waits(run, gates, repeatPolicy);
-    this.guards = new Guards(run, gates);
+    this.repeatPolicy = new RepeatPolicy(ledger, questions, overrides);
+    this.waits = new Waits(ledger, gates, repeatPolicy);
     this.scopes = new Scopes(run, questions.harmful());
   }
 
   /** For conditions that are evaluated beside the run: nothing is changed there, and nobody is asked. */
   static Context readOnly(Program program, RunServices run) {
-    var questions = new Questions(run, Operator.answering(question -> false), new HarmfulScopes());
+    var questions = new Questions(run, Operator.answering(question -> false));
     var pause = new Pause(run, questions.harmful());
     var loops = new Loops(run, new NodeFailures(), pause, new WindowCheck(run, pause, Schedule.none()));
     return new Context(program, run, LiveEffects.readOnly(run),
         new Executor(program, run, questions, new HealthGates(run), loops, Optional.empty()));
   }
 
-  /** @see Undo#run */
-  void undo(Frame top, Recording recording) {
-    new Undo(top, questions, repeatPolicy, recording.selector())
-        .run(recording.aborting() && !recording.instructions().keepsOpen());
-  }
-
-  /** @see Undo#leaveHarmful */
-  void leaveHarmfulScopes(Frame top, Recording recording, InterruptedChanges interrupted) {
-    new Undo(top, questions, repeatPolicy, recording.selector()).leaveHarmful(interrupted);
-  }
-
-  /** @see RepeatPolicy#requireRoom */
-  void requireRoom(List<Place> places) {
-    repeatPolicy.requireRoom(places, program.title());
+  RepeatPolicy repeatPolicy() {
+    return repeatPolicy;
   }
 
   @Override
@@ -143,7 +121,7 @@ final class Executor implements Interpreter {
     var frame = block.sampling();
     for (int i = 0; i < statements.size(); i++) {
       decisions.awaitDecision(frame);
-      stopping.checkpoint(frame);
+      run.stopping().checkpoint(frame);
       var statement = statements.get(i);
       var at = Purposes.frame(statements, i, frame);
       try {
@@ -190,7 +168,7 @@ final class Executor implements Interpreter {
     } catch (IOException e) {
       throw decisions.unreadable(e);
     }
-    requireRoom(rerun.places());
+    repeatPolicy.requireRoom(rerun.places(), program.title());
     return first;
   }
 
@@ -254,7 +232,11 @@ final class Executor implements Interpreter {
       case WaitUntil wait -> waits.run(wait, frame);
       case Statement.Require require -> frame.observing(observed -> require(require, observed));
       case Statement.Ensure ensure -> ensure(ensure, frame);
-      case Statement.Guard guard -> guards.run(guard, frame);
+      case Statement.Guard guard -> {
+        var guarding = new Guarding(guard, frame, run);
+        gates.guards(guard.condition(), frame);
+        yield guarding.runBlock(frame);
+      }
       case Statement.With with -> scopes.run(with, frame);
       case Statement.Step step -> step(step, frame);
       case Statement.Try attempt -> {
@@ -272,7 +254,7 @@ final class Executor implements Interpreter {
         yield Optional.empty();
       }
       // The thread that uses the answers prints it.
-      case Statement.Say say when stopping.isAhead() -> Optional.empty();
+      case Statement.Say say when run.stopping().isAhead() -> Optional.empty();
       case Statement.Say say -> {
         var text = Evaluator.text(say.message(), frame);
         reporter.report(now -> new RunEvent.Said(now, frame.node(), text));
@@ -369,11 +351,11 @@ final class Executor implements Interpreter {
     }
     var limit = ensure.timeout().map(timeout -> Evaluator.duration(timeout, frame))
         .orElse(Duration.ZERO);
-    var end = clock.awake().plus(limit);
+    var end = run.clock().awake().plus(limit);
     frame.discardAnswers();
     var watched = Watch.of(ensure.condition(), frame);
     while (!Evaluator.holds(ensure.condition(), watched.frame().unrecorded())) {
-      var left = Duration.between(clock.awake(), end);
+      var left = Duration.between(run.clock().awake(), end);
       if (!left.isPositive()) {
         gates.asked(ensure.condition(), false, frame);
         throw Failure.of(Failures.located(watched.facts(Diagnostic.failed(Code.NOT_MET,
@@ -389,7 +371,7 @@ final class Executor implements Interpreter {
 
   private Optional<Value> step(Statement.Step step, Frame frame) {
     var title = Evaluator.text(step.title(), frame);
-    var start = clock.now();
+    var start = run.clock().now();
     var inside = frame.inStep(step, title);
     reporter.report(now -> new RunEvent.StepStarted(now, frame.node(), title, inside.isDetail()));
     boolean wasBegun = frame.position().recorded() && ledger.history().isKnown(frame.place());

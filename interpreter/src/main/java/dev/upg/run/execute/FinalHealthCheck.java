@@ -11,7 +11,6 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,16 +92,16 @@ final class FinalHealthCheck {
     reporter.report(now -> new RunEvent.Observed(now, versions, new ClusterStatus.Health(now, passes, answer.text())));
   }
 
-  /** By node, the checks that no longer hold or can't be made; without those for which there was no time. */
-  Map<String, String> failing(List<HealthCheck> ofNodes) {
+  /** Reports the checks of nodes that no longer hold or can't be made; not those for which there was no time. */
+  void reportFailing(List<HealthCheck> ofNodes) {
     var answers = ask(ofNodes, false);
-    var failing = new LinkedHashMap<String, String>();
     for (int i = 0; i < answers.size(); i++) {
-      if (!answers.get(i).is(Entry.Moment.Kind.HEALTHY) && !answers.get(i).text.isEmpty()) {
-        failing.put(ofNodes.get(i).frame().node().orElseThrow(), answers.get(i).text);
+      var answer = answers.get(i);
+      if (!answer.is(Entry.Moment.Kind.HEALTHY) && !answer.text.isEmpty()) {
+        var node = ofNodes.get(i).frame().node().orElseThrow();
+        run.reporter().report(now -> new RunEvent.CheckFailing(now, node, answer.text));
       }
     }
-    return failing;
   }
 
   /** Side by side. A check for which there was no time is unknown, and has a text only if {@code explainsLate}. */

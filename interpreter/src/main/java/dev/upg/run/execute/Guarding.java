@@ -4,15 +4,13 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.source.Lines;
-import dev.upg.language.source.Span;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Show;
-import dev.upg.run.clock.Clock;
+import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Site;
 import dev.upg.run.effect.Stopped;
-import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Failures;
 import dev.upg.run.eval.Frame;
@@ -25,26 +23,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** One guard at work: it is asked, and the first breach is kept. Thread-safe. */
+/** One {@code guard} at work: its condition is checked all through its block, and the first breach is kept. Thread-safe. */
 final class Guarding implements Site.Guard {
   private final Statement.Guard guard;
   private final Frame frame;
+  private final RunServices run;
   private final Reporter reporter;
-  private final Stopping stopping;
-  private final Clock clock;
   private final long id;
   private final String condition;
   private final Duration every;
   private final AtomicBoolean over = new AtomicBoolean();
-  private Optional<Failure> breach = Optional.empty();
-  private Optional<Instant> lastHeld = Optional.empty();
+  private volatile Optional<Failure> breach = Optional.empty();
+  private volatile Optional<Instant> lastHeld = Optional.empty();
 
   Guarding(Statement.Guard guard, Frame frame, RunServices run) {
     this.guard = guard;
     this.frame = frame.unguarded();
+    this.run = run;
     this.reporter = run.reporter();
-    this.stopping = run.stopping();
-    this.clock = run.clock();
     this.id = reporter.nextId();
     this.condition = Lines.oneLine(guard.condition().span().text());
     this.every = every();
@@ -60,18 +56,10 @@ final class Guarding implements Site.Guard {
     return value;
   }
 
-  private Span place() {
-    return guard.condition().span();
-  }
-
-  synchronized Optional<Failure> breach() {
-    return breach;
-  }
-
   /** @throws Failure when it was found broken; it isn't asked now */
   @Override
   public void checkpoint() {
-    var found = breach();
+    var found = breach;
     if (found.isPresent()) {
       throw found.get();
     }
@@ -85,30 +73,36 @@ final class Guarding implements Site.Guard {
     checkpoint();
   }
 
-  /** From now on it is asked in the background, until what comes back is closed. */
-  Looking lookInBackground() {
+  /** Runs the block. The condition is checked before it, in the background meanwhile, and after its last change. */
+  Optional<Value> runBlock(Frame statement) {
+    ask();
     reporter.report(now -> new RunEvent.GuardEntered(now, id, frame.node(), condition, every, frame.isInLibrary()));
-    var alarm = clock.every(every, this::lookOnce);
-    return () -> {
+    var alarm = run.clock().every(every, this::lookOnce);
+    Optional<Value> returned;
+    try {
+      returned = statement.guardedBy(this).run(guard.body());
+    } catch (Failure failure) {
+      throw failure.isOf(this) ? failure.withoutCalls() : withBreach(failure);
+    } finally {
       over.set(true);
       alarm.close();
-    };
-  }
-
-  interface Looking { void close(); }
-
-  /** The block is through: whatever was found meanwhile counts, and what its last change did. */
-  void end() {
+    }
     ask();
     reporter.report(now -> new RunEvent.GuardLeft(now, id, frame.node(), condition));
+    return returned;
+  }
+
+  /** What went wrong first counts; a breach is reported beside it. */
+  private Failure withBreach(Failure first) {
+    return breach.map(also -> first.with(first.bare().with(new Note("also", also.getMessage())))).orElse(first);
   }
 
   private void lookOnce() {
-    if (over.get() || breach().isPresent()) {
+    if (over.get() || breach.isPresent()) {
       return;
     }
     try {
-      stopping.interruptibly(frame, () -> look(frame.cancelledBy(over)));
+      run.stopping().interruptibly(frame, () -> look(frame.cancelledBy(over)));
     } catch (Stopped stopped) {
       // The run stops, or the block is over: nobody waits for this answer.
       over.set(true);
@@ -125,14 +119,14 @@ final class Guarding implements Site.Guard {
   }
 
   private void check(Frame from) {
-    var asked = clock.now();
-    var watch = Watch.of(guard.condition(), from.until(clock.awake().plus(every)));
+    var asked = run.clock().now();
+    var watch = Watch.of(guard.condition(), from.until(run.clock().awake().plus(every)));
     try {
       if (Evaluator.holds(guard.condition(), watch.frame())) {
         held(asked);
       } else {
         var why = why(from);
-        var told = watch.facts(failed(why, lastHeld().isPresent() ? "no longer true" : "condition is false"));
+        var told = watch.facts(failed(why, lastHeld.isPresent() ? "no longer true" : "condition is false"));
         broken(told, told.title(), watch.shown());
       }
     } catch (Failure failure) {
@@ -150,11 +144,7 @@ final class Guarding implements Site.Guard {
   }
 
   private Diagnostic failed(String why, String label) {
-    return Failures.located(Failures.failed(Code.GUARD_BROKEN, why, place(), label), frame);
-  }
-
-  private synchronized Optional<Instant> lastHeld() {
-    return lastHeld;
+    return Failures.located(Failures.failed(Code.GUARD_BROKEN, why, guard.condition().span(), label), frame);
   }
 
   private synchronized void held(Instant asked) {
@@ -168,7 +158,7 @@ final class Guarding implements Site.Guard {
         return;
       }
       breach = Optional.of(Failure.ofGuard(lastHeld
-          .map(at -> told.with(new Note("last held", Show.duration(Duration.between(at, clock.now())) + " earlier")))
+          .map(at -> told.with(new Note("last held", Show.duration(run.clock().since(at)) + " earlier")))
           .orElse(told), this));
     }
     reporter.report(now -> new RunEvent.GuardBroken(now, id, frame.node(), condition, why, values));

@@ -3,13 +3,12 @@ package dev.upg.run.execute;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
-import dev.upg.run.bind.Bound;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.LongLines;
 import dev.upg.run.effect.Reconnection;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
-import dev.upg.run.effect.Stopping;
+import dev.upg.run.eval.Program;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
@@ -36,20 +35,18 @@ final class InterruptedChanges {
   private final RunServices run;
   private final Reporter reporter;
   private final Ledger ledger;
-  private final Stopping stopping;
-  private final Bound bound;
+  private final Program program;
   private final Questions questions;
   private final boolean aborting;
   private final Set<Place> neverStarted = new HashSet<>();
   private final List<Entry.Intent> unreached = new ArrayList<>();
   private boolean keepsCancelledJobs;
 
-  InterruptedChanges(RunServices run, Bound bound, Questions questions, boolean aborting) {
+  InterruptedChanges(RunServices run, Program program, Questions questions, boolean aborting) {
     this.run = run;
     this.reporter = run.reporter();
     this.ledger = run.ledger();
-    this.stopping = run.stopping();
-    this.bound = bound;
+    this.program = program;
     this.questions = questions;
     this.aborting = aborting;
   }
@@ -97,7 +94,7 @@ final class InterruptedChanges {
     try {
       switch (attach(intent)) {
         case JobAnswer.Finished(var result) -> finished(intent, result);
-        case JobAnswer.NeverStarted never when ledger.jobs().hasBegun(intent.job().get()) ->
+        case JobAnswer.NeverStarted never when ledger.state().hasBegun(intent.job().get()) ->
           decide(intent, Reconnection.lost(intent.job().get()));
         case JobAnswer.NeverStarted never -> {
           drop(intent.key(), Reason.NOT_STARTED);
@@ -153,7 +150,7 @@ final class InterruptedChanges {
     reporter.report(now -> new RunEvent.Drifted(now, "Checking " + node + " for the result of: " + intent.title()));
     try (var lines = new LongLines(reporter,
         (stream, line) -> reporter.report(now -> new RunEvent.CommandOutput(now, id, node, stream, line)))) {
-      return new Reconnection(run, node, stopping::sleep).attach(intent, lines);
+      return new Reconnection(run, node, run.stopping()::sleep).attach(intent, lines);
     }
   }
 
@@ -169,6 +166,10 @@ final class InterruptedChanges {
   private void failed(Entry.Intent intent, String why) {
     var said = reporter.hideSecrets(why);
     ledger.settle(now -> new Entry.Failed(now, intent.key(), said));
+  }
+
+  private void skip(Entry.Intent intent, Reason why) {
+    ledger.settle(now -> new Entry.Skipped(now, intent.key(), Optional.empty(), why.word()));
   }
 
   private void drop(Place place, Reason why) {
@@ -188,8 +189,7 @@ final class InterruptedChanges {
     }
     switch (intent.onResume()) {
       case "rerun" -> drop(intent.key(), Reason.PLAYBOOK_RERUNS);
-      case "skip" ->
-        ledger.settle(now -> new Entry.Skipped(now, intent.key(), Optional.empty(), Reason.PLAYBOOK_SKIPS.word()));
+      case "skip" -> skip(intent, Reason.PLAYBOOK_SKIPS);
       default -> ask(intent, known);
     }
   }
@@ -200,35 +200,30 @@ final class InterruptedChanges {
   }
 
   private void ask(Entry.Intent intent, String known) {
-    try {
-      if (questions
-          .askPerson(notKnown(intent) + "\n" + (known.isEmpty() ? "" : known + "\n") + "Run it again?")) {
-        drop(intent.key(), Reason.OPERATOR_RERUNS);
-        return;
-      }
-      if (questions.askPerson("Treat it as completed and continue?")) {
-        ledger.settle(
-            now -> new Entry.Skipped(now, intent.key(), Optional.empty(), Reason.OPERATOR_CONFIRMS.word()));
-        return;
-      }
-    } catch (Confirmation.CannotAsk e) {
-      unsettled(intent, known, "Check the node, then run `upg resume` in a terminal to rerun or skip the command.");
+    var again = questions.askPerson(notKnown(intent) + "\n" + (known.isEmpty() ? "" : known + "\n") + "Run it again?");
+    if (again.orElse(false)) {
+      drop(intent.key(), Reason.OPERATOR_RERUNS);
       return;
-    } catch (InterruptedException e) {
-      throw new Stopped();
     }
-    unsettled(intent, known, "Check the node, then run `upg resume`.");
+    var completed = again.flatMap(no -> questions.askPerson("Treat it as completed and continue?"));
+    if (completed.isEmpty()) {
+      unsettled(intent, known, "Check the node, then run `upg resume` in a terminal to rerun or skip the command.");
+    } else if (completed.get()) {
+      skip(intent, Reason.OPERATOR_CONFIRMS);
+    } else {
+      unsettled(intent, known, "Check the node, then run `upg resume`.");
+    }
   }
 
   private Diagnostic told(Entry.Intent intent, String known) {
-    var told = Diagnostic.failed(Code.UNSETTLED, "Can't tell whether a change was applied",
-        bound.program().unit().title().orElseThrow().span(), "its result was not recorded")
+    var told = Diagnostic.failed(Code.UNSETTLED, "Can't tell whether a change was applied", program.title(),
+        "its result was not recorded")
         .with(new Note("command", intent.title())).with(new Note("written in", intent.where()));
     told = intent.node().isPresent() ? told.with(new Note("node", intent.node().get())) : told;
     return known.isEmpty() ? told : told.with(new Note("known", known));
   }
 
   private Optional<HostAddress> machine(Entry.Intent intent) {
-    return intent.node().map(bound.addresses()::get);
+    return intent.node().map(program.bound().addresses()::get);
   }
 }

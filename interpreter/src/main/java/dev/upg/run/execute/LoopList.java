@@ -76,7 +76,7 @@ final class LoopList {
     if (!items.equals(recorded)
         && (probes || !recorded.isEmpty() || !values.stream().allMatch(Value.NodeRef.class::isInstance))) {
       var map = new LinkedHashMap<Value, Value>();
-      items.forEach(item -> map.put(Value.text(item.place().steps().getLast().toString()), item.value()));
+      items.forEach(item -> map.put(Value.text(item.place().after(frame.place().depth()).toString()), item.value()));
       var nodes = new LinkedHashMap<String, String>();
       map.forEach((step, value) -> Optional.of(value.nodes().stream().distinct().toList())
           .filter(held -> held.size() == 1).ifPresent(held -> nodes.put(step.show(), held.getFirst().name())));

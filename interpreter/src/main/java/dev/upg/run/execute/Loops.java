@@ -15,7 +15,6 @@ import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LoopItems;
 import dev.upg.run.eval.Slots;
-import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.LoopList.Item;
 import dev.upg.run.execute.NodeFailures.NodeFailure;
@@ -42,13 +41,11 @@ final class Loops {
 
   private final RunServices run;
   private final Turns turns;
-  private final Reporter reporter;
   private final Ledger ledger;
   private final NodeFailures nodeFailures;
   Loops(RunServices run, NodeFailures nodeFailures, Pause pause, WindowCheck window) {
     this.run = run;
     this.turns = new Turns(run, nodeFailures, pause, window);
-    this.reporter = run.reporter();
     this.ledger = run.ledger();
     this.nodeFailures = nodeFailures;
   }
@@ -174,12 +171,12 @@ final class Loops {
     var names = shown(items.stream());
     var skipped = shown(asked.stream().filter(Predicate.not(new HashSet<>(items)::contains)));
     Drift.of(run, place, names, skipped).stream().filter(text -> before == 0)
-        .forEach(text -> reporter.report(now -> new RunEvent.Drifted(now, text)));
+        .forEach(text -> run.reporter().report(now -> new RunEvent.Drifted(now, text)));
     boolean isAuxiliary = Purposes.isHelper(work.loop(), work.frame())
         || !Purposes.maySend(work.loop().body(), work.frame().module());
     ledger.write(now -> new Entry.Planned(now, place, names));
     ledger.excluded(skipped);
-    reporter.report(now -> new RunEvent.LoopStarted(now,
+    run.reporter().report(now -> new RunEvent.LoopStarted(now,
         "foreach " + work.loop().variable().text() + " in " + Lines.oneLine(work.loop().items().span().text()), names,
         skipped, isAuxiliary, waves,
         skipped.stream().filter(node -> ledger.verdicts().isUpToDate(place, node)).toList(),
@@ -279,12 +276,11 @@ final class Loops {
    * failures changes no node while another of its nodes may be down, unless it is a rollback.
    */
   private void requireFailuresLeft(Foreach loop, long limit, List<Value> all, Frame frame) {
-    var failures = nodeFailures;
     var before = loop.stopAfter().isPresent()
-        ? failures.usedUp(limit)
+        ? nodeFailures.usedUp(limit)
         : loop.batch().isEmpty() && !loop.hasSlots() && !frame.position().isInHandler()
             && Purposes.changes(loop.body(), frame.module())
-                ? failures.down(names(all))
+                ? nodeFailures.down(names(all))
                 : List.<NodeFailure>of();
     if (!before.isEmpty()) {
       var names = NodeFailures.names(before).toList();
@@ -296,5 +292,4 @@ final class Loops {
       throw Failure.of(before.stream().map(NodeFailures::note).reduce(diagnostic, Diagnostic::with, (a, b) -> b));
     }
   }
-
 }

@@ -93,17 +93,13 @@ final class NodeFailures {
   /** One failure for several nodes: the first in full, of the others what failed. */
   static Diagnostic together(List<NodeFailure> failures) {
     var first = failures.getFirst().failure().diagnostic();
+    var notes = new ArrayList<>(List.of(note(failures.getFirst())));
+    first.notes().stream().filter(note -> !note.name().equals("node")).forEach(notes::add);
+    failures.stream().skip(1).map(NodeFailures::withError).forEach(notes::add);
     var names = names(failures).toList();
-    var told = new Diagnostic(Severity.FAILED, Code.NODES_FAILED,
+    return new Diagnostic(Severity.FAILED, Code.NODES_FAILED,
         names.size() + (names.size() == 1 ? " node" : " nodes") + " failed: " + Names.of(names), first.at(),
-        first.related(), List.of(note(failures.getFirst())));
-    for (var note : first.notes()) {
-      told = note.name().equals("node") ? told : told.with(note);
-    }
-    for (var more : failures.subList(1, failures.size())) {
-      told = told.with(withError(more));
-    }
-    return told;
+        first.related(), notes);
   }
 
   /** @param diagnostic what ends the run, beside what the loops went on after */

@@ -80,12 +80,8 @@ final class Purposes {
     var derived = new HashSet<>(Set.of(name));
     var unused = new HashSet<>(derived);
     for (var statement : later) {
-      var used = new HashSet<String>();
-      Children.walk(statement, node -> {
-        if (node instanceof Expression.NameUse use && derived.contains(use.name())) {
-          used.add(use.name());
-        }
-      });
+      var used = Children.all(statement, Expression.NameUse.class).stream().map(Expression.NameUse::name)
+          .filter(derived::contains).toList();
       unused.removeAll(used);
       if (!used.isEmpty() && !changes(statement, module) && statement instanceof Statement.Let let) {
         derived.add(let.name().text());

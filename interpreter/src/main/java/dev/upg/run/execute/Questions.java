@@ -1,6 +1,5 @@
 package dev.upg.run.execute;
 
-import dev.upg.run.effect.RecentAnswers;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.effect.Stopping;
@@ -9,7 +8,6 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.GivenAnswer;
-import dev.upg.run.state.Ledger;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,23 +15,18 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /** What people are asked; the nodes of a batch wait for each other's answer. Who looks at the run meanwhile is told. Thread-safe. */
 final class Questions {
+  private final RunServices run;
   private final Reporter reporter;
-  private final Ledger ledger;
-  private final Stopping stopping;
-  private final RecentAnswers recent;
   private final Operator operator;
   private final ReentrantLock oneAtATime = new ReentrantLock();
-  private final HarmfulScopes harmful;
+  private final HarmfulScopes harmful = new HarmfulScopes();
   /** The answers that were given outside a harmful scope, until the run is back at their questions. */
   private final Map<String, Boolean> answered = new ConcurrentHashMap<>();
   private final Map<String, Confirmation.CannotAsk> unanswered = new ConcurrentHashMap<>();
 
-  Questions(RunServices run, Operator operator, HarmfulScopes harmful) {
-    this.harmful = harmful;
+  Questions(RunServices run, Operator operator) {
+    this.run = run;
     this.reporter = run.reporter();
-    this.ledger = run.ledger();
-    this.stopping = run.stopping();
-    this.recent = run.recent();
     this.operator = operator;
   }
 
@@ -55,19 +48,25 @@ final class Questions {
   }
 
   private void record(String question, Optional<String> node, boolean yes, boolean beforehand) {
-    ledger.write(now -> new GivenAnswer(now, yes, operator.name(), beforehand, question).moment());
+    run.ledger().write(now -> new GivenAnswer(now, yes, operator.name(), beforehand, question).moment());
     reporter.report(now -> new RunEvent.Answered(now, node, question, yes, operator.name(), beforehand));
   }
 
-  /** Asks what only a person can know. */
-  boolean askPerson(String question) throws Confirmation.CannotAsk, InterruptedException {
-    return ask(question, operator.personConfirms());
+  /** Asks what only a person can know; empty if nobody can be asked. */
+  Optional<Boolean> askPerson(String question) {
+    try {
+      return Optional.of(ask(question, operator.personConfirms()));
+    } catch (Confirmation.CannotAsk e) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      throw new Stopped();
+    }
   }
 
-  /** The same; empty if nobody can be asked, or the run is stopped meanwhile. */
+  /** The same; also empty if the run is stopped meanwhile. */
   Optional<Boolean> answer(String question) {
     try {
-      return Optional.of(askPerson(question));
+      return Optional.of(ask(question, operator.personConfirms()));
     } catch (Confirmation.CannotAsk | InterruptedException e) {
       return Optional.empty();
     }
@@ -83,12 +82,12 @@ final class Questions {
       return answer;
     }
     if (who.prompts() && harmful.isHeld()) {
-      if (stopping.isUndisturbed()) {
+      if (run.stopping().isUndisturbed()) {
         throw new Confirmation.CannotAsk("upg doesn't wait for an answer while it restores a harmful setting");
       }
       harmful.leaveFor(false, () -> askAhead(question, who));
     }
-    return stopping.unlessStopped(() -> inTurn(question, who));
+    return run.stopping().unlessStopped(() -> inTurn(question, who));
   }
 
   private void askAhead(String question, Confirmation who) {
@@ -111,7 +110,7 @@ final class Questions {
       if (!who.prompts()) {
         return who.confirm(question);
       }
-      ledger.state().stillSet(OpenScope::brief).forEach(
+      run.ledger().state().stillSet(OpenScope::brief).forEach(
           setting -> reporter.report(now -> new RunEvent.Drifted(now, "Still set while upg waits: " + setting)));
       return waiting(question, () -> who.confirm(question));
     } finally {
@@ -122,12 +121,12 @@ final class Questions {
   /** The journal says for what the run waits. */
   <T, X extends Exception> T waiting(String question, Stopping.Waiting<T, X> person) throws X, InterruptedException {
     var shown = reporter.hideSecrets(question);
-    ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.QUESTION, shown));
+    run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.Kind.QUESTION, shown));
     try {
       return person.answer();
     } finally {
-      recent.discard();
-      ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.ANSWER, shown));
+      run.recent().discard();
+      run.ledger().write(now -> new Entry.Moment(now, Entry.Moment.Kind.ANSWER, shown));
     }
   }
 

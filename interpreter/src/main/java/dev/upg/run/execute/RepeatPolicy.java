@@ -15,8 +15,6 @@ import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
-import dev.upg.run.effect.RunServices;
-import dev.upg.run.effect.Stopped;
 import dev.upg.run.eval.Environment;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
@@ -26,7 +24,6 @@ import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.history.Change;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
-import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
 import dev.upg.run.state.Rerun;
@@ -59,9 +56,9 @@ final class RepeatPolicy {
   private final CheckOverrides overrides;
   private volatile Place reach = Place.ROOT;
 
-  RepeatPolicy(RunServices run, Questions questions, CheckOverrides overrides) {
+  RepeatPolicy(Ledger ledger, Questions questions, CheckOverrides overrides) {
     this.overrides = overrides;
-    this.ledger = run.ledger();
+    this.ledger = ledger;
     this.questions = questions;
   }
 
@@ -79,7 +76,9 @@ final class RepeatPolicy {
         throw failure;
       }
 
-      var origins = originsOf(statement, frame);
+      // The statements that gave the values which this one has rejected.
+      var origins = new LinkedHashSet<Place>();
+      used(statement, frame).forEach(used -> origins(used, origins));
       var causes = inReach(withLater(ledger.verdicts().replayed(origins), frame));
       rerun(decide(causes,
           "The run fails on a result: " + failure.getMessage(),
@@ -320,19 +319,14 @@ final class RepeatPolicy {
     if (ledger.instructions().rerun() || isAutomatic) {
       return true;
     }
-    boolean again = false;
-    if (!change.intent().onResume().equals("skip")) {
-      try {
-        again = questions.askPerson(shown(change) + ".\n" + why
-            + "\nRun the command again?");
-      } catch (Confirmation.CannotAsk e) {
-        ledger.verdicts().kept(change);
-      } catch (InterruptedException e) {
-        throw new Stopped();
-      }
+    var answer = change.intent().onResume().equals("skip")
+        ? Optional.of(false)
+        : questions.askPerson(shown(change) + ".\n" + why + "\nRun the command again?");
+    if (answer.isEmpty()) {
+      ledger.verdicts().kept(change);
     }
     ledger.verdicts().settled(change);
-    return again;
+    return answer.orElse(false);
   }
 
   private static boolean isRepeatable(Change change) {
@@ -359,15 +353,6 @@ final class RepeatPolicy {
     return !changes.isEmpty() && changes.stream().allMatch(change -> change.intent().onResume().equals("skip"));
   }
 
-  /** The statements that gave the values which this one has rejected. */
-  private Set<Place> originsOf(Statement statement, Frame frame) {
-    var places = new LinkedHashSet<Place>();
-    for (var used : used(statement, frame)) {
-      origins(used, places);
-    }
-    return places;
-  }
-
   /** A condition that looks at the cluster says nothing of an answer, although it may have been asked with one. */
   private static List<Environment.Origin> used(Statement statement, Frame frame) {
     return switch (statement) {
@@ -375,8 +360,8 @@ final class RepeatPolicy {
       case Statement.Evaluate evaluate -> List.of(origin(frame.position(), evaluate.expression(), frame));
       case Statement.Say say -> List.of(origin(frame.position(), say.message(), frame));
       case Statement.Return back -> back.value().map(value -> origin(frame.position(), value, frame)).stream().toList();
-      case Statement.Require require -> judged(List.of(origin(Position.NOWHERE, require.condition(), frame)));
-      case Statement.If branch -> judged(List.of(origin(Position.NOWHERE, branch.condition(), frame)));
+      case Statement.Require require -> judged(require.condition(), frame);
+      case Statement.If branch -> judged(branch.condition(), frame);
       case Statement.Fail fail ->
         frame.environment().reasons(frame.module()).stream().takeWhile(reason -> !LookingParts.looks(
             reason.value(), reason.module())).toList();
@@ -388,10 +373,10 @@ final class RepeatPolicy {
     return new Environment.Origin(place, value, frame.environment(), frame.module());
   }
 
-  private static List<Environment.Origin> judged(List<Environment.Origin> conditions) {
-    return conditions.stream().anyMatch(condition -> LookingParts.looks(condition.value(), condition.module()))
+  private static List<Environment.Origin> judged(Expression condition, Frame frame) {
+    return LookingParts.looks(condition, frame.module())
         ? List.of()
-        : conditions;
+        : List.of(origin(Position.NOWHERE, condition, frame));
   }
 
   private static void origins(Environment.Origin of, Set<Place> places) {
@@ -416,14 +401,10 @@ final class RepeatPolicy {
 
   /** A {@code fail} on a condition is a {@code require}, written in another way. */
   private static boolean isGate(Statement statement, Frame frame) {
-    return switch (statement) {
-      case WaitUntil wait -> true;
-      case Statement.Require require -> true;
-      case Statement.Ensure ensure -> true;
-      case Statement.Fail fail -> !frame.environment().reasons(frame.module()).isEmpty()
-          || !frame.place().around(Step.Call.class::isInstance).isEmpty() && !frame.position().isInHandler();
-      case Statement other -> false;
-    };
+    return statement instanceof Statement.Fail
+        ? !frame.environment().reasons(frame.module()).isEmpty()
+            || (!frame.place().calls().isEmpty() && !frame.position().isInHandler())
+        : Purposes.condition(statement).isPresent();
   }
 
   private static String condition(Statement statement) {

@@ -217,9 +217,6 @@ final class Retrace implements Interpreter, Effects {
     for (int i = 0; i < with.scopes().size(); i++) {
       try {
         var scope = ActiveScope.called((Expression.Call) with.scopes().get(i), i, frame);
-        if (!scope.recall()) {
-          scope.inside().run(scope.declaration().before());
-        }
         scopes.put(scope.place(), scope.in(live));
         ifReached(Optional.of(scope.declaration().enter()), scope.inside().then(Step.Part.ENTER));
       } catch (NotKnown | Failure unknown) {

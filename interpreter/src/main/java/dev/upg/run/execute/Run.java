@@ -13,7 +13,6 @@ import dev.upg.run.effect.LiveEffects;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stoppable;
 import dev.upg.run.effect.Stopped;
-import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Context;
 import dev.upg.run.eval.Discovery;
 import dev.upg.run.eval.Frame;
@@ -61,11 +60,10 @@ public final class Run implements Stoppable {
   private final Clock clock;
   private final Reporter reporter;
   private final Ledger ledger;
-  private final Stopping stopping;
   private final Questions questions;
   private final Pause pause;
   private final WindowCheck window;
-  private final Executor executor;
+  private final RepeatPolicy repeats;
   private final Context context;
   private final HealthGates gates;
   private final ChangePermit permit;
@@ -73,7 +71,6 @@ public final class Run implements Stoppable {
   private volatile Optional<Diagnostic> failure = Optional.empty();
   private volatile Optional<String> waitingFor = Optional.empty();
   private volatile List<Option> options = List.of();
-  private Optional<InterruptedChanges> interruptedChanges = Optional.empty();
   /** Of a run that has succeeded or was aborted. */
   private Optional<Frame> top = Optional.empty();
   private volatile Optional<FinalHealthCheck> lastCheck = Optional.empty();
@@ -100,17 +97,15 @@ public final class Run implements Stoppable {
         clock, events, recording);
     this.reporter = run.reporter();
     this.ledger = run.ledger();
-    this.stopping = run.stopping();
-    var harmful = new HarmfulScopes();
-    this.questions = new Questions(run, operator, harmful);
-    this.pause = new Pause(run, harmful);
+    this.questions = new Questions(run, operator);
+    this.pause = new Pause(run, questions.harmful());
     this.window = new WindowCheck(run, pause, schedule);
     this.gates = new HealthGates(run);
     this.permit = new ChangePermit(cluster.permission(), gates);
-    this.executor = new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause, window),
+    var executor = new Executor(program, run, questions, gates, new Loops(run, nodeFailures, pause, window),
         operator.onFailure());
-    this.context = new Context(program, run,
-        new LiveEffects(run, permit::mayChange, gates::target), executor);
+    this.repeats = executor.repeatPolicy();
+    this.context = new Context(program, run, new LiveEffects(run, permit::mayChange, gates::target), executor);
   }
 
   /** Makes this run a rollback: at its end, it closes that one. */
@@ -123,7 +118,7 @@ public final class Run implements Stoppable {
     var title = program.bound().program().title();
     var start = clock.now();
     reporter.report(now -> new RunEvent.RunStarted(now, title, program.title().file().name(), cluster.practice()));
-    stopping.entered(Thread.currentThread(), false);
+    run.stopping().entered(Thread.currentThread(), false);
     Outcome outcome;
     try {
       outcome = run();
@@ -135,7 +130,7 @@ public final class Run implements Stoppable {
       end(Outcome.FAILED, start);
       throw bug;
     } finally {
-      stopping.left(Thread.currentThread());
+      run.stopping().left(Thread.currentThread());
       // What interrupted the run mustn't reach its caller, who closes connections and the log.
       Thread.interrupted();
     }
@@ -155,13 +150,19 @@ public final class Run implements Stoppable {
           ? Discovery.Mode.KEEP_ONLY
           : ledger.state().hasSent(Place.ROOT) ? Discovery.Mode.KEEP : Discovery.Mode.PROBE).stream()
           .filter(found -> !found.source().isEmpty()).forEach(found -> say("found on " + found.withRoles()));
-      resume(frame);
+      var interrupted = new InterruptedChanges(run, program, questions, recording.aborting());
+      if (!recording.history().isEmpty()) {
+        resume(frame, interrupted);
+      }
       if (!recording.aborting()) {
         frame.inner().run(program.bound().program().unit().statements());
       }
-      executor.undo(frame, recording);
+      new Undo(frame, questions, repeats, recording.selector())
+          .run(recording.aborting() && !recording.instructions().keepsOpen());
       // The cluster is released after an abort, so nothing of this run may still be running there.
-      interruptedChanges.filter(any -> recording.aborting()).ifPresent(InterruptedChanges::settleUnreached);
+      if (recording.aborting()) {
+        interrupted.settleUnreached();
+      }
       requireComplete();
       if (recording.instructions().keepsOpen()) {
         return Outcome.STOPPED;
@@ -276,12 +277,8 @@ public final class Run implements Stoppable {
   }
 
   /** What earlier processes did is told again, and what they left unsettled is settled. */
-  private void resume(Frame top) {
-    if (recording.history().isEmpty()) {
-      return;
-    }
-    interruptedChanges = Optional.of(new InterruptedChanges(run, program.bound(), questions, recording.aborting()));
-    executor.leaveHarmfulScopes(top, recording, interruptedChanges.get());
+  private void resume(Frame top, InterruptedChanges interrupted) {
+    new Undo(top, questions, repeats, recording.selector()).leaveHarmful(interrupted);
     var history = ledger.history();
     var asked = recording.aborting()
         ? Optional.<Place>empty()
@@ -295,12 +292,12 @@ public final class Run implements Stoppable {
     reporter.report(now -> recording.instructions().keepsOpen()
         ? new RunEvent.Drifted(now, "Before the rollback: checking interrupted commands, and restoring settings")
         : new RunEvent.RunResumed(now, recording.aborting(), done, begun));
+    // An abort reports only the versions that it finds at its end.
     if (!recording.aborting()) {
       recording.edits().forEach(text -> reporter.report(now -> new RunEvent.Drifted(now, text)));
+      history.all(Entry.VersionSeen.class).forEach(
+          seen -> reporter.report(now -> new RunEvent.VersionSeen(now, seen.node(), seen.before(), seen.after())));
     }
-    // An abort reports only the versions that it finds at its end.
-    history.all(Entry.VersionSeen.class).filter(any -> !recording.aborting()).forEach(seen -> reporter.report(
-        now -> new RunEvent.VersionSeen(now, seen.node(), seen.before(), seen.after())));
     history.all(Entry.Skipped.class)
         .forEach(skip -> skip.what().ifPresent(statement -> reporter.report(now -> new RunEvent.Decided(now,
             skip.key().itemName(), statement, RunEvent.Decision.SKIP, skip.why()))));
@@ -308,14 +305,14 @@ public final class Run implements Stoppable {
     if (!recording.aborting()) {
       new ReplacedMachines(run, program, questions).check();
     }
-    interruptedChanges.orElseThrow().settle(cluster.permission().predecessorMayBeAlive());
+    interrupted.settle(cluster.permission().predecessorMayBeAlive());
     if (recording.aborting()) {
       return;
     }
     if (history.isRevised()) {
       new EditReview(top, questions).run();
     }
-    executor.requireRoom(List.of(Place.ROOT));
+    repeats.requireRoom(List.of(Place.ROOT), program.title());
   }
 
   /** Whether all nodes are done but the one that a check is for, or that one's work was cut right after the check. */
@@ -383,7 +380,8 @@ public final class Run implements Stoppable {
     if (observed.isPresent()) {
       lastCheck.orElseThrow().observe(observed.get());
     } else if (outcome == Outcome.SUCCEEDED) {
-      lastCheck.ifPresent(this::reportFailingNodes);
+      // A server that dies after its own check needn't be noticed by those of the nodes behind it.
+      lastCheck.ifPresent(check -> check.reportFailing(gates.heldBefore(clock.now().minus(JUST_NOW))));
     } else if (failure.isPresent() && !gates.isEmpty()) {
       lastCheck.ifPresent(this::checkHealth);
     }
@@ -403,12 +401,6 @@ public final class Run implements Stoppable {
         .flatMap(history -> new Retrace(program.bound().program().unit().statements(), frame, history).status()));
   }
 
-  /** A server that dies after its own check needn't be noticed by those of the nodes behind it. */
-  private void reportFailingNodes(FinalHealthCheck check) {
-    check.failing(gates.heldBefore(clock.now().minus(JUST_NOW)))
-        .forEach((node, text) -> reporter.report(now -> new RunEvent.CheckFailing(now, node, text)));
-  }
-
   private void checkHealth(FinalHealthCheck check) {
     var nodes = program.bound().groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name).distinct()
         .toList();
@@ -423,7 +415,7 @@ public final class Run implements Stoppable {
       return;
     }
     reporter.report(now -> new RunEvent.StopAsked(now, by));
-    stopping.askToStop();
+    run.stopping().askToStop();
     ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.STOPPING, by));
   }
 
@@ -439,7 +431,7 @@ public final class Run implements Stoppable {
       return;
     }
     reporter.report(now -> new RunEvent.StopAsked(now, by));
-    stopping.interrupt();
+    run.stopping().interrupt();
   }
 
   /** Whether an edit has added a change to a finished item around a check. The way back to the check would run it. */

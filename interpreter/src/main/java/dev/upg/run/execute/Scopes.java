@@ -10,7 +10,6 @@ import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
-import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Reason;
@@ -25,15 +24,12 @@ final class Scopes {
   static final String NOT_PUT_BACK = "NOT put back";
 
   private final RunServices run;
-  private final Reporter reporter;
   private final Ledger ledger;
   private final HarmfulScopes harmful;
   Scopes(RunServices run, HarmfulScopes harmful) {
     this.harmful = harmful;
     this.run = run;
-    this.reporter = run.reporter();
     this.ledger = run.ledger();
-
   }
 
   Optional<Value> run(Statement.With with, Frame frame) {
@@ -58,9 +54,6 @@ final class Scopes {
     ActiveScope scope;
     try {
       scope = ActiveScope.called(call, index, frame);
-      if (!scope.recall()) {
-        scope.inside().run(scope.declaration().before());
-      }
     } catch (Failure failure) {
       throw failure.calledAt(call.span());
     }
@@ -123,7 +116,7 @@ final class Scopes {
   private void stay(ActiveScope scope, boolean isRepeated) {
     ledger.unfinished(scope.place(), true);
     if (!isRepeated) {
-      reporter.report(now -> new RunEvent.Said(now, scope.inside().node(),
+      run.reporter().report(now -> new RunEvent.Said(now, scope.inside().node(),
           "left in place because the block failed after a change: " + scope.open().brief()));
     }
   }
@@ -152,7 +145,7 @@ final class Scopes {
         ledger.forget(scope.inside().position().then(Step.Part.LEAVE));
       }
     }
-    reporter.report(
+    run.reporter().report(
         now -> new RunEvent.ScopeEntered(now, scope.inside().node(), scope.shown(), scope.caption(), scope.isDetail()));
   }
 }

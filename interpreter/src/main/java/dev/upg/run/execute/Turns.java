@@ -3,13 +3,10 @@ package dev.upg.run.execute;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.value.Value;
-import dev.upg.run.clock.Clock;
 import dev.upg.run.clock.WorkLatch;
 import dev.upg.run.effect.Failure;
-import dev.upg.run.effect.Hosts;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
-import dev.upg.run.effect.Stopping;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Slots;
 import dev.upg.run.event.Reporter;
@@ -26,7 +23,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
@@ -37,21 +33,17 @@ import java.util.stream.IntStream;
 
 /** Runs a loop's items, a batch or a slot at a time, and turns their failures into one. */
 final class Turns {
-  private final Hosts hosts;
-  private final Clock clock;
+  private final RunServices run;
   private final Reporter reporter;
   private final Ledger ledger;
-  private final Stopping stopping;
   private final NodeFailures nodeFailures;
   private final Pause pause;
   private final WindowCheck window;
 
   Turns(RunServices run, NodeFailures nodeFailures, Pause pause, WindowCheck window) {
-    this.hosts = run.hosts();
-    this.clock = run.clock();
+    this.run = run;
     this.reporter = run.reporter();
     this.ledger = run.ledger();
-    this.stopping = run.stopping();
     this.nodeFailures = nodeFailures;
     this.pause = pause;
     this.window = window;
@@ -109,7 +101,7 @@ final class Turns {
   }
 
   private Optional<Value> turn(Work work, Item item, int index, Frame frame, Runnable onFailure) {
-    stopping.checkpoint(frame);
+    run.stopping().checkpoint(frame);
     if (!work.isWanted.test(item)) {
       work.positions.release(item);
       ledger.excluded(item.value().nodes().stream().map(Value.NodeRef::name).toList());
@@ -144,7 +136,7 @@ final class Turns {
 
   private Optional<Value> onNode(Work work, Value.NodeRef node, int index, Frame frame, Runnable onFailure) {
     pause.await(node.name(), frame);
-    var start = clock.now();
+    var start = run.clock().now();
     reporter.report(
         now -> new RunEvent.NodeStarted(now, node.name(), work.finished + index + 1, work.finished + work.total));
     var recovery = nodeFailures.recovery(node.name(), frame.place());
@@ -160,7 +152,7 @@ final class Turns {
       succeeded = true;
       ledger.unfinished(frame.place(), false);
       recovery.run();
-      ledger.jobs().forgetOn(hosts.address(node));
+      ledger.jobs().forgetOn(run.hosts().address(node));
       return returned;
     } catch (Stopped | Rerun stop) {
       stopped = true;
@@ -209,31 +201,45 @@ final class Turns {
 
   /** When a failure in a batch ends the loop, the other items finish their statement and stop. */
   private Optional<Value> together(Work work, List<Item> batch, int first) {
-    var cancelled = new AtomicBoolean();
-    // By position in the batch, so that the order of the reported failures is stable.
-    var outcomes = new ConcurrentSkipListMap<Integer, RuntimeException>();
-    var results = new ConcurrentHashMap<Integer, Value>();
-    var running = new WorkLatch(clock, batch.size());
+    var threads = new Threads(batch);
+    var cancelled = threads.cancelled;
+    var running = new WorkLatch(run.clock(), batch.size());
     for (int i = 0; i < batch.size(); i++) {
       int at = i;
       spawn(work, batch.get(at),
           () -> one(work, batch.get(at), first + at, work.frame.cancelledBy(cancelled), () -> cancelled.set(true))
-              .ifPresent(value -> results.put(at, value)),
+              .ifPresent(value -> threads.results.put(at, value)),
           outcome -> {
             // When the window closes, each item finds its own place to stop.
             if (!(outcome instanceof Stopped && window.stop().isPresent())) {
               cancelled.set(true);
             }
-            outcomes.put(at, outcome);
+            threads.outcomes.put(at, outcome);
           }, running::countDown);
     }
-    // After an interrupt, the threads of the batch still have to leave their scopes.
-    boolean interrupted = running.awaitUninterruptibly(() -> cancelled.set(true));
-    var returned = settle(outcomes, results, batch.stream().map(Item::value).toList());
-    if (interrupted) {
-      throw new Stopped();
+    return threads.await(running);
+  }
+
+  /** Items that run side by side. Their ends are kept by position, so that the order of the reported failures is stable. */
+  private class Threads {
+    final List<Item> items;
+    final AtomicBoolean cancelled = new AtomicBoolean();
+    final Map<Integer, RuntimeException> outcomes = new ConcurrentSkipListMap<>();
+    final Map<Integer, Value> results = new ConcurrentSkipListMap<>();
+
+    Threads(List<Item> items) {
+      this.items = items;
     }
-    return returned;
+
+    /** Returns the value of the first {@code return}. After an interrupt, the threads still have to leave their scopes. */
+    Optional<Value> await(WorkLatch running) {
+      boolean interrupted = running.awaitUninterruptibly(() -> cancelled.set(true));
+      rethrow(outcomes, items);
+      if (interrupted) {
+        throw new Stopped();
+      }
+      return results.values().stream().findFirst();
+    }
   }
 
   /**
@@ -245,32 +251,24 @@ final class Turns {
   Optional<Value> run(Work work, List<Item> items, Slots slots, Supplier<List<Value>> down, int first) {
     var filling = new Filling(work, items, slots, down, first);
     filling.fill(Optional.empty());
-    boolean interrupted = filling.idle.awaitUninterruptibly(() -> filling.cancelled.set(true));
-    var returned = settle(filling.outcomes, filling.results, items.stream().map(Item::value).toList());
-    if (interrupted) {
-      throw new Stopped();
-    }
+    var returned = filling.await(filling.idle);
     returned.ifPresent(value -> done(work.frame.place(), work.frame));
     return returned;
   }
 
   /** The thread of an item that ends starts the next ones, so one is at work until the last has ended. */
-  private final class Filling {
+  private final class Filling extends Threads {
     private final Work work;
-    private final List<Item> items;
     private final Slots slots;
     private final Supplier<List<Value>> down;
-    private final WorkLatch idle = new WorkLatch(clock, 1);
-    private final AtomicBoolean cancelled = new AtomicBoolean();
+    private final WorkLatch idle = new WorkLatch(run.clock(), 1);
     private final AtomicBoolean closed = new AtomicBoolean();
-    private final Map<Integer, RuntimeException> outcomes = new ConcurrentSkipListMap<>();
-    private final Map<Integer, Value> results = new ConcurrentHashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
     private int count;
 
     Filling(Work work, List<Item> items, Slots slots, Supplier<List<Value>> down, int first) {
+      super(items);
       this.work = work;
-      this.items = items;
       this.slots = slots;
       this.down = down;
       this.count = first;
@@ -283,7 +281,7 @@ final class Turns {
         ended.ifPresent(at -> slots.finished(at, !now.contains(items.get(at).value())));
         if (!closed.get() && !cancelled.get()) {
           slots.start(now).forEach(this::start);
-          slots.next().forEach(item -> item.nodes().forEach(hosts::approach));
+          slots.next().forEach(item -> item.nodes().forEach(run.hosts()::approach));
         }
         if (!slots.isRunning()) {
           idle.countDown();
@@ -319,16 +317,15 @@ final class Turns {
         onFailure.accept(new IllegalStateException(bug));
       } finally {
         onEnd.run();
-        stopping.left(Thread.currentThread());
+        run.stopping().left(Thread.currentThread());
       }
     });
     // Before this thread waits, so that the run always has a registered thread.
-    stopping.entered(thread, work.frame.shielded());
+    run.stopping().entered(thread, work.frame.shielded());
     thread.start();
   }
 
-  private Optional<Value> settle(Map<Integer, RuntimeException> outcomes, Map<Integer, Value> results,
-      List<Value> batch) {
+  private void rethrow(Map<Integer, RuntimeException> outcomes, List<Item> batch) {
     var items = new ArrayList<Value>();
     var failures = new ArrayList<Failure>();
     var again = new LinkedHashSet<Place>();
@@ -338,7 +335,7 @@ final class Turns {
       if (outcome.getValue() instanceof Failure failure && failure.unanswered().isPresent()) {
         question = question.or(() -> Optional.of(failure));
       } else if (outcome.getValue() instanceof Failure failure) {
-        items.add(batch.get(outcome.getKey()));
+        items.add(batch.get(outcome.getKey()).value());
         failures.add(failure);
       } else if (outcome.getValue() instanceof Rerun rerun) {
         again.addAll(rerun.places());
@@ -359,12 +356,6 @@ final class Turns {
     if (other.isPresent()) {
       throw other.get();
     }
-    for (int i = 0; i < batch.size(); i++) {
-      if (results.containsKey(i)) {
-        return Optional.of(results.get(i));
-      }
-    }
-    return Optional.empty();
   }
 
   /** What ends the loop: one failure, or several reported together; a broken guard before all others. */

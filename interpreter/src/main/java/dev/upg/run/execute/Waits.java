@@ -3,7 +3,6 @@ package dev.upg.run.execute;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
-import dev.upg.run.effect.RunServices;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Polling;
 import dev.upg.run.journal.Entry;
@@ -13,20 +12,8 @@ import dev.upg.run.state.Rerun;
 import java.util.Optional;
 
 /** {@code wait until}: a gate for the changes before it, with an {@code else} that may roll them back. */
-final class Waits {
-  private final Ledger ledger;
-  private final HealthGates gates;
-  private final RepeatPolicy repeatPolicy;
-
-  Waits(RunServices run, HealthGates gates, RepeatPolicy repeatPolicy) {
-    this.ledger = run.ledger();
-
-    this.gates = gates;
-    this.repeatPolicy = repeatPolicy;
-  }
-
+record Waits(Ledger ledger, HealthGates gates, RepeatPolicy repeatPolicy) {
   Optional<Value> run(WaitUntil wait, Frame frame) {
-
     finishWayBack(frame);
     leaveInterrupted(frame);
     ledger.forget(frame.position());

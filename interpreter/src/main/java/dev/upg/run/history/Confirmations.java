@@ -83,11 +83,10 @@ final class Confirmations {
 
   /** A check no longer confirms the changes in a block. */
   void withdraw(Place gate, Place block) {
-    tree.under(block).stream().flatMap(state -> state.attempts.stream())
-        .filter(attempt -> gate.equals(attempt.confirmedBy)).forEach(attempt -> {
-          attempt.confirmedBy = null;
-          await(attempt);
-        });
+    tree.attempts(block).filter(attempt -> gate.equals(attempt.confirmedBy)).forEach(attempt -> {
+      attempt.confirmedBy = null;
+      await(attempt);
+    });
   }
 
   private void doubt(Place gate) {

@@ -102,7 +102,7 @@ final class Fold {
           && moment.text().startsWith(Caveats.ACCEPTED) ->
         accepted.add(Caveats.accepted(moment));
       case Entry.Moment moment when moment.what() == Entry.Moment.Kind.ALL_UP -> outages.clear();
-      case Entry.Began process -> scopes.forEach(scope -> setFailure(scope, ""));
+      case Entry.Began process -> scopes.forEach(scope -> scope.failure = "");
       case Entry.Ended end when end.outcome().equals("succeeded") || end.outcome().equals("aborted") ->
         remaining.clear();
       default -> {
@@ -209,7 +209,8 @@ final class Fold {
     var state = tree.at(entered.place());
     // From here on the cluster may hold the scope's own value.
     probes(entered.place()).forEach(probe -> probe.isPinned = true);
-    state.scope = new PlaceState.Scope(entered, state.scope == null ? index : state.scope.index(), "");
+    state.scope = new PlaceState.Scope(entered, state.scope == null ? index : state.scope.index());
+    state.failure = "";
     scopes.add(state);
     reopening.stopLeaving(state);
     reopening.returnTo(entered.place());
@@ -229,7 +230,7 @@ final class Fold {
 
   private void left(Entry.ScopeLeft left) {
     var state = tree.at(left.place());
-    setFailure(state, left.succeeded() ? "" : left.why());
+    state.failure = left.succeeded() ? "" : left.why();
     // An interrupted change of `enter` may take effect after `leave`.
     if (!left.succeeded()
         || (!left.completed() && open(tree.under(left.place().then(Part.ENTER))).findAny().isPresent())) {
@@ -241,18 +242,12 @@ final class Fold {
     state.leaving = Leaving.NO;
     state.scope = null;
     scopes.remove(state);
-    state.all().stream().flatMap(inside -> inside.attempts.stream()).forEach(attempt -> {
+    tree.attempts(left.place()).forEach(attempt -> {
       attempt.isRestored = true;
       attempt.isUnchecked = false;
     });
     if (!left.completed()) {
       reopening.withdraw(left.place());
-    }
-  }
-
-  private static void setFailure(PlaceState state, String failure) {
-    if (state.scope != null) {
-      state.scope = new PlaceState.Scope(state.scope.entered(), state.scope.index(), failure);
     }
   }
 

@@ -171,7 +171,7 @@ public final class History {
 
   /** Whether something under a place may be changed; what a scope there has restored isn't. */
   public synchronized boolean mayHaveChanged(Place place) {
-    return tree.under(place).stream().flatMap(state -> state.attempts.stream()).anyMatch(ChangeAttempt::mayHaveChanged);
+    return tree.attempts(place).anyMatch(ChangeAttempt::mayHaveChanged);
   }
 
   /** The changes with an unknown result, in the order of the run. */
@@ -182,11 +182,6 @@ public final class History {
   /** Changes whose job directories may still be on their nodes. */
   public List<Entry.Intent> jobs() {
     return fold.jobs.values().stream().filter(fold::isReachable).toList();
-  }
-
-  /** Whether the node reported that a job began. */
-  public boolean hasBegun(String job) {
-    return fold.startedJobs.contains(job);
   }
 
   // Checks
@@ -301,8 +296,8 @@ public final class History {
   public synchronized List<Place> started(Place loop) {
     return tree.find(loop).stream().flatMap(state -> state.children().stream())
         .filter(item -> item.place.isItem() && item.sent > 0)
-        .map(item -> Map.entry(item.place, item.all().stream().flatMap(state -> state.attempts.stream())
-            .filter(ChangeAttempt::wasSent).mapToInt(attempt -> attempt.index).min().orElse(PlaceState.NEVER)))
+        .map(item -> Map.entry(item.place, tree.attempts(item.place).filter(ChangeAttempt::wasSent)
+            .mapToInt(attempt -> attempt.index).min().orElse(PlaceState.NEVER)))
         .sorted(Map.Entry.comparingByValue()).map(Map.Entry::getKey).toList();
   }
 
@@ -315,7 +310,7 @@ public final class History {
     var inside = tree.under(place);
     return tree.find(place).flatMap(item -> Optional.ofNullable(item.refusal).flatMap(refusal -> {
       // Restoring the scopes around the failed check is no further work.
-      int lastChange = inside.stream().flatMap(state -> state.attempts.stream())
+      int lastChange = tree.attempts(place)
           .filter(change -> change.wasSent() && !(change.index > refusal.index() && change.key.isIn(Part.LEAVE)))
           .mapToInt(change -> change.index).max().orElse(PlaceState.NEVER);
       return Optional.of(new Refusal(refusal.gate().probes(),

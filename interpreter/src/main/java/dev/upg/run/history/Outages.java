@@ -99,9 +99,8 @@ final class Outages {
     }
   }
 
-  /** Returns whether there was one. */
-  boolean end(Cause cause, String node) {
-    return all(cause).removeIf(outage -> outage.subject.contains(node));
+  void end(Cause cause, String node) {
+    all(cause).removeIf(outage -> outage.subject.contains(node));
   }
 
   void clear() {

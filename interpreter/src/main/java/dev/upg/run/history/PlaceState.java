@@ -49,8 +49,7 @@ final class PlaceState {
     }
   }
 
-  /** @param failure why the latest process couldn't restore it; may be empty */
-  record Scope(Entry.ScopeEntered entered, int index, String failure) {}
+  record Scope(Entry.ScopeEntered entered, int index) {}
 
   final Place place;
   private Map<Step, PlaceState> children = new LinkedHashMap<>();
@@ -88,6 +87,8 @@ final class PlaceState {
   /** Present until it is restored. */
   @Nullable
   Scope scope;
+  /** Why the latest process couldn't restore it; may be empty. */
+  String failure = "";
   Leaving leaving = Leaving.NO;
 
   // A loop

@@ -52,6 +52,11 @@ final class PlaceTree {
     return find(place).map(PlaceState::all).orElse(List.of());
   }
 
+  /** The attempts at a place and inside it. */
+  Stream<ChangeAttempt> attempts(Place place) {
+    return under(place).stream().flatMap(state -> state.attempts.stream());
+  }
+
   List<PlaceState> all() {
     return root.all();
   }

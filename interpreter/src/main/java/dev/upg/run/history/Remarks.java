@@ -13,8 +13,8 @@ public final class Remarks {
   private static final String REMARK = "remark";
   private static final String LONGEST = "longest";
 
-  private final List<RunEvent.Remarked> remarks = new ArrayList<>();
-  private final Map<String, RunEvent.Measured> longest = new LinkedHashMap<>();
+  final List<RunEvent.Remarked> remarks = new ArrayList<>();
+  final Map<String, RunEvent.Measured> longest = new LinkedHashMap<>();
 
   /** The key for {@code report.remark}. Both texts are one line. */
   public static String remarkNote(String title, String text) {
@@ -39,13 +39,5 @@ public final class Remarks {
             (known, next) -> known.total().compareTo(took) < 0 ? next : known);
       }
     }
-  }
-
-  List<RunEvent.Remarked> remarks() {
-    return List.copyOf(remarks);
-  }
-
-  List<RunEvent.Measured> longest() {
-    return List.copyOf(longest.values());
   }
 }

@@ -177,8 +177,7 @@ record Reopening(PlaceTree tree) {
   private void voidAfter(Place place, int index) {
     var all = tree.all();
     // A server that is started again needs its health check again, whatever has followed.
-    var health = tree.under(place).stream().flatMap(state -> state.attempts.stream())
-        .map(attempt -> attempt.confirmedBy)
+    var health = tree.attempts(place).map(attempt -> attempt.confirmedBy)
         .filter(check -> check != null && tree.is(check, state -> state.check != null && state.check.gate().findsUp()))
         .collect(Collectors.toSet());
     Predicate<Place> isClosed = check -> !health.contains(check) && tree.isActedOn(check);

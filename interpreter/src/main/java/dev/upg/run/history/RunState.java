@@ -68,7 +68,7 @@ public final class RunState {
 
   /** The same, unless its scope has been restored. */
   public synchronized boolean mayHaveChanged(Place place) {
-    return attempts(place).anyMatch(ChangeAttempt::mayHaveChanged);
+    return tree.attempts(place).anyMatch(ChangeAttempt::mayHaveChanged);
   }
 
   /** The same for the changes of this process with such a key. */
@@ -85,34 +85,35 @@ public final class RunState {
 
   /** Whether a change was sent under a place, whatever its result, and no check has held since. */
   public synchronized boolean isUnchecked(Place place) {
-    return attempts(place).anyMatch(attempt -> attempt.wasSent() && attempt.isUnchecked);
+    return tree.attempts(place).anyMatch(attempt -> attempt.wasSent() && attempt.isUnchecked);
   }
 
   /** The changes under a place that were sent, whatever their result, and haven't been dropped. */
   public synchronized List<Entry.Intent> begun(Place place) {
-    return attempts(place).filter(attempt -> !attempt.isVoid).map(attempt -> attempt.intent).toList();
+    return tree.attempts(place).filter(attempt -> !attempt.isVoid).map(attempt -> attempt.intent).toList();
   }
 
   /** Whether a change under a place still counts, or was skipped. */
   public synchronized boolean hasUndropped(Place place) {
-    return attempts(place).anyMatch(attempt -> !attempt.isVoid || attempt.outcome == Change.Outcome.SKIPPED);
+    return tree.attempts(place).anyMatch(attempt -> !attempt.isVoid || attempt.outcome == Change.Outcome.SKIPPED);
   }
 
   /** The nodes that changes under a place may have reached. */
   public synchronized Set<String> changedNodes(Place place) {
-    return attempts(place).filter(ChangeAttempt::wasSent).flatMap(attempt -> attempt.intent.node().stream())
+    return tree.attempts(place).filter(ChangeAttempt::wasSent).flatMap(attempt -> attempt.intent.node().stream())
         .collect(Collectors.toSet());
   }
 
   /** The index of the entry with which the last change under a place has ended. */
   synchronized int lastResult(Place place) {
-    return attempts(place)
+    return tree.attempts(place)
         .mapToInt(attempt -> attempt.endIndex == PlaceState.NEVER ? Integer.MAX_VALUE : attempt.endIndex)
         .max().orElse(Integer.MAX_VALUE);
   }
 
-  private Stream<ChangeAttempt> attempts(Place place) {
-    return tree.under(place).stream().flatMap(state -> state.attempts.stream());
+  /** Whether the node reported that a job began. */
+  public synchronized boolean hasBegun(String job) {
+    return fold.startedJobs.contains(job);
   }
 
   public synchronized CompletedChanges completed() {
@@ -125,11 +126,11 @@ public final class RunState {
   }
 
   public synchronized List<RunEvent.Remarked> remarks() {
-    return fold.remarks.remarks();
+    return List.copyOf(fold.remarks.remarks);
   }
 
   public synchronized List<RunEvent.Measured> longest() {
-    return fold.remarks.longest();
+    return List.copyOf(fold.remarks.longest.values());
   }
 
   /** The completed changes that were edited and not repeated. */
@@ -246,14 +247,13 @@ public final class RunState {
 
   /** Those in force, in the order of their entering. */
   public synchronized List<OpenScope> scopes() {
-    return fold.scopes.stream().flatMap(state -> Stream.ofNullable(state.scope))
-        .map(scope -> OpenScope.of(scope.entered(), isUnsure(scope.entered().place()), scope.failure())).toList();
+    return fold.scopes.stream().flatMap(state -> Stream.ofNullable(state.scope)
+        .map(scope -> OpenScope.of(scope.entered(), isUnsure(state.place), state.failure))).toList();
   }
 
   /** Whether this process has failed to restore one under a place. */
   public synchronized boolean isAnyNotRestored(Place place) {
-    return fold.scopes.stream()
-        .anyMatch(state -> state.scope != null && !state.scope.failure().isEmpty() && state.place.isUnder(place));
+    return fold.scopes.stream().anyMatch(state -> !state.failure.isEmpty() && state.place.isUnder(place));
   }
 
   /** Whether a scope was being left after its block had completed. */
@@ -268,7 +268,7 @@ public final class RunState {
 
   /** Whether a scope's {@code enter} has sent changes, and none is known to have succeeded. */
   public synchronized boolean isUnsure(Place scope) {
-    var outcomes = attempts(scope.then(Step.Part.ENTER)).filter(ChangeAttempt::mayHaveChanged)
+    var outcomes = tree.attempts(scope.then(Step.Part.ENTER)).filter(ChangeAttempt::mayHaveChanged)
         .map(attempt -> attempt.outcome).toList();
     return !outcomes.isEmpty() && !outcomes.contains(Change.Outcome.COMPLETED);
   }

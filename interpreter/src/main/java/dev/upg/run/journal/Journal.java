@@ -2,7 +2,6 @@ package dev.upg.run.journal;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Where entries go. Thread-safe. */
 public interface Journal {
@@ -19,29 +18,6 @@ public interface Journal {
    */
   default List<Entry> entries() throws IOException {
     throw new IOException("can't read the journal while it is being written");
-  }
-
-  /** The same; {@code listener} hears of each entry, also of one that can't be written. */
-  default Journal heardBy(Consumer<Entry> listener) {
-    var journal = this;
-    return new Journal() {
-      @Override
-      public void write(Entry entry) throws IOException {
-        entry.parts().forEach(listener);
-        journal.write(entry);
-      }
-
-      @Override
-      public void keep(Entry entry) throws IOException {
-        entry.parts().forEach(listener);
-        journal.keep(entry);
-      }
-
-      @Override
-      public List<Entry> entries() throws IOException {
-        return journal.entries();
-      }
-    };
   }
 
   /** Forgets everything: for a run that nobody will go on with, as in a test. */

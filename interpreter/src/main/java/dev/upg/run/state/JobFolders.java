@@ -1,6 +1,5 @@
 package dev.upg.run.state;
 
-import dev.upg.run.history.History;
 import dev.upg.run.history.Machine;
 import dev.upg.run.journal.Entry;
 import dev.upg.transport.host.Connector;
@@ -18,10 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class JobFolders {
   private final Ledger ledger;
   private final String run;
-  private final History earlier;
   private final Connector connector;
   private final AtomicLong count = new AtomicLong();
-  private final Set<String> begun = ConcurrentHashMap.newKeySet();
   /** Jobs of this process whose results aren't in the journal. */
   private final Map<String, HostAddress> unknown = new ConcurrentHashMap<>();
   /** Jobs that are over, and the machines where their folders are still to be removed. */
@@ -31,10 +28,9 @@ public final class JobFolders {
   /** What couldn't be reached when it was used last. */
   private final Set<HostAddress> lost = ConcurrentHashMap.newKeySet();
 
-  JobFolders(Ledger ledger, Recording recording, Connector connector) {
+  JobFolders(Ledger ledger, String run, Connector connector) {
     this.ledger = ledger;
-    this.run = recording.name();
-    this.earlier = recording.history();
+    this.run = run;
     this.connector = connector;
   }
 
@@ -76,13 +72,7 @@ public final class JobFolders {
 
   /** A later process must know that the node had it. */
   public void begun(String job) {
-    begun.add(job);
     ledger.write(now -> new Entry.Started(now, job));
-  }
-
-  /** Whether the node of a job said so, to this process or to one before. */
-  public boolean hasBegun(String job) {
-    return begun.contains(job) || earlier.hasBegun(job);
   }
 
   /** A job's result is in the journal, unless that couldn't be written: its folder is removed with the others of its machine. */

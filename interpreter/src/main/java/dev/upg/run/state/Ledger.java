@@ -7,7 +7,6 @@ import dev.upg.run.history.History;
 import dev.upg.run.history.RunState;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
-import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
 import dev.upg.run.journal.Step;
@@ -30,7 +29,7 @@ import java.util.stream.Stream;
 
 /** What a run writes into its journal, and what it knows from there. Thread-safe. */
 public final class Ledger {
-  private final Journal journal;
+  private final Recording recording;
   private volatile History history;
   /** Held while the history is revised: the nodes of a batch do so side by side. */
   private final Object revision = new Object();
@@ -38,8 +37,6 @@ public final class Ledger {
   private final Queue<Entry> settled = new ConcurrentLinkedQueue<>();
   private final Reporter reporter;
   private final Clock clock;
-  private final Instructions instructions;
-  private final String resumeOptions;
   private final RunState state;
   private final Notes notes = new Notes();
   private volatile Optional<Ledger> leader = Optional.empty();
@@ -63,15 +60,13 @@ public final class Ledger {
     var earlier = earlier(recording);
     earlier.forEach(notes::inherit);
     this.state = new RunState(earlier);
-    this.journal = recording.journal().heardBy(state::apply);
+    this.recording = recording;
     this.history = recording.history();
-    this.instructions = recording.instructions();
-    this.resumeOptions = recording.resumeOptions();
     this.reporter = reporter;
     this.clock = clock;
     this.verdicts = new Verdicts(this, reporter::hideSecrets);
     this.results = new Results(this, reporter);
-    this.jobs = new JobFolders(this, recording, connector);
+    this.jobs = new JobFolders(this, recording.name(), connector);
     history.scopes().forEach(scope -> unreached.add(scope.place()));
   }
 
@@ -88,7 +83,7 @@ public final class Ledger {
   }
 
   public Instructions instructions() {
-    return instructions;
+    return recording.instructions();
   }
 
   /** What this process and those before it have done so far. */
@@ -141,7 +136,7 @@ public final class Ledger {
   /** The same with what this process has done, to replay it. Reads the whole journal; empty if that isn't possible. */
   public Optional<History> now() {
     try {
-      return Optional.of(History.of(entries(), instructions.rerun()));
+      return Optional.of(History.of(entries(), instructions().rerun()));
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -157,7 +152,7 @@ public final class Ledger {
 
   /** See {@link Recording#resumeOptions}. */
   public String resumeOptions() {
-    return resumeOptions;
+    return recording.resumeOptions();
   }
 
   public Results results() {
@@ -196,11 +191,6 @@ public final class Ledger {
   boolean hasRolledBack(Position branch) {
     return (mayHaveChanged(branch) && state.hasUndropped(branch.place()))
         || (hasChanged(branch) && verdicts.isRollbackCut(branch));
-  }
-
-  /** Whether this process may have changed something on the way to a place, or in a loop below it. */
-  boolean mayHaveChangedBeside(Position at) {
-    return state.hasProcessChanged(at.place()::isSameBranch);
   }
 
   /** Whether this process has repeated something that a pause waits for; entering a scope doesn't count. */
@@ -312,7 +302,7 @@ public final class Ledger {
   }
 
   public List<Entry> entries() throws IOException {
-    return journal.entries();
+    return recording.journal().entries();
   }
 
   public void result(Place key, Answer answer) {
@@ -332,7 +322,7 @@ public final class Ledger {
   /** Writes what a later process can do without. If that fails, the run says so and continues. */
   public void write(Function<Instant, Entry> entry) {
     try {
-      journal.write(entry.apply(clock.now()));
+      recording.journal().write(applied(entry));
     } catch (IOException e) {
       warn(e);
     }
@@ -341,7 +331,7 @@ public final class Ledger {
   /** The same, on the disk when this returns. The next change is refused if that isn't possible. */
   public void keep(Function<Instant, Entry> entry) {
     try {
-      journal.keep(entry.apply(clock.now()));
+      recording.journal().keep(applied(entry));
     } catch (IOException e) {
       warn(e);
     }
@@ -357,6 +347,13 @@ public final class Ledger {
   /** The entries that void these places. The last comes first, because a check stays valid while a change after it does. */
   public List<Entry> drops(List<Place> places, Reason why) {
     return places.reversed().stream().<Entry>map(place -> new Entry.Dropped(clock.now(), place, why)).toList();
+  }
+
+  /** The run's state takes an entry first, so it also has those that can't be written. */
+  private Entry applied(Function<Instant, Entry> made) {
+    var entry = made.apply(clock.now());
+    entry.parts().forEach(state::apply);
+    return entry;
   }
 
   private void warn(IOException e) {
@@ -437,7 +434,7 @@ public final class Ledger {
 
   /** Statements are tried again: what has completed there stays, as if the run were resumed. */
   public void again(List<Position> statements) throws IOException {
-    var now = History.of(journal.entries(), instructions.rerun());
+    var now = History.of(entries(), instructions().rerun());
     for (var statement : statements) {
       synchronized (revision) {
         history().replace(statement.place(), now);

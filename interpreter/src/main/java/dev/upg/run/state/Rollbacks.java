@@ -1,5 +1,6 @@
 package dev.upg.run.state;
 
+import dev.upg.run.history.Change;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
@@ -72,7 +73,8 @@ public final class Rollbacks {
 
   /** What the journal has to record for that. */
   List<Entry> entries(Position check, Position branch) {
-    var changes = ledger.verdicts().rolledBack(check, branch);
+    var changes = ledger.state().completed().rolledBack(check.place(), branch.place()).stream().map(Change::again)
+        .distinct().toList();
     if (!changes.isEmpty()) {
       rolledBack.put(check.place(), changes);
     }

@@ -96,7 +96,7 @@ public final class Verdicts {
   public void met(Position gate, String condition, CheckMeaning meaning) {
     boolean isKnown = ledger.history().verdict(gate.place()).equals(Optional.of(Entry.Gate.Verdict.HELD))
         && ledger.history().isActedOn(gate.place());
-    if (!isKnown && (ledger.history().hasVerdicts() || ledger.mayHaveChangedBeside(gate))) {
+    if (!isKnown && (ledger.history().hasVerdicts() || ledger.state().hasProcessChanged(gate.place()::isSameBranch))) {
       gate(gate, condition, meaning, Entry.Gate.Verdict.HELD);
     }
   }
@@ -151,11 +151,6 @@ public final class Verdicts {
   public boolean takeRepeat(Place key) {
     probes.remove(key.branch());
     return again.remove(key);
-  }
-
-  /** What a rollback after a failed check may have undone, as places to be dropped. */
-  List<Place> rolledBack(Position check, Position branch) {
-    return made().rolledBack(check.place(), branch.place()).stream().map(Change::again).distinct().toList();
   }
 
   /** Whether changes of a rollback count still: a process died before it could say what they undid. */
