@@ -57,6 +57,26 @@ public record Place(List<Step> steps) implements Comparable<Place> {
     };
   }
 
+  /** The form of a step in the journal. */
+  private static String text(Step step) {
+    return switch (step) {
+      case Step.Statement(var index) -> "/" + index;
+      case Step.Item(var name, var number) -> "[" + escaped(name) + (number == 0 ? "" : "#" + number) + "]";
+      case Step.Part part -> "/" + part.name().toLowerCase(Locale.ROOT);
+      case Step.Scope(var index) -> "/scope" + index;
+      case Step.Call(var function, var count) -> "/" + function + "~" + count;
+      case Step.Effect(var count) -> "#" + count;
+      case Step.Removed(var revision) -> "/gone-" + revision;
+      case Step.Global(var name) -> name;
+    };
+  }
+
+  private static String escaped(String name) {
+    var text = new StringBuilder();
+    name.chars().forEach(c -> text.append("/[]#~%".indexOf(c) >= 0 || c < ' ' ? "%%%02x".formatted(c) : (char) c));
+    return text.toString();
+  }
+
   public Place then(Step step) {
     return then(new Place(List.of(step)));
   }
@@ -195,7 +215,7 @@ public record Place(List<Step> steps) implements Comparable<Place> {
 
   @Override
   public String toString() {
-    var text = steps.stream().map(Step::toString).collect(Collectors.joining());
+    var text = steps.stream().map(Place::text).collect(Collectors.joining());
     return text.startsWith("/") ? text.substring(1) : text;
   }
 }

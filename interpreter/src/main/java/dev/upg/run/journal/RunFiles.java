@@ -9,6 +9,7 @@ import java.util.Optional;
 public interface RunFiles {
   String JOURNAL = "journal";
   String LOG = "run.log";
+  /** What its processes did, each command and wait; missing in runs of a upg that didn't keep it. */
   String EVIDENCE = "evidence.jsonl";
   /** What a detached run prints. */
   String OUTPUT = "output";

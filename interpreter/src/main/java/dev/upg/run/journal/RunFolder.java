@@ -62,10 +62,9 @@ public record RunFolder(Path path) implements RunFiles {
     var name = NAME.format(after(all(directory), LocalDateTime.ofInstant(now, zone)))
         + "-%04x".formatted(ThreadLocalRandom.current().nextInt(0x10000)) + suffix;
     var folder = new RunFolder(Files.createDirectory(runs.resolve(name), ownerOnly("rwx------")));
-    Files.createFile(folder.log(), ownerOnly("rw-------"));
-    Files.createFile(folder.journal(), ownerOnly("rw-------"));
-    Files.createFile(folder.sources(), ownerOnly("rw-------"));
-    Files.createFile(folder.evidence(), ownerOnly("rw-------"));
+    for (var file : List.of(LOG, JOURNAL, Sources.file(0), EVIDENCE)) {
+      Files.createFile(folder.path.resolve(file), ownerOnly("rw-------"));
+    }
     sync(folder.path);
     sync(runs);
     return folder;
@@ -118,11 +117,6 @@ public record RunFolder(Path path) implements RunFiles {
     return path.resolve(JOURNAL);
   }
 
-  /** What its processes did, each command and wait; missing in runs of a upg that didn't keep it. */
-  public Path evidence() {
-    return path.resolve(EVIDENCE);
-  }
-
   /**
    * A new file for a report, which only its owner can read; what was there before is gone.
    *
@@ -136,11 +130,6 @@ public record RunFolder(Path path) implements RunFiles {
   public static Path newPrivateFile(Path file) throws IOException {
     Files.deleteIfExists(file);
     return Files.createFile(file, ownerOnly("rw-------"));
-  }
-
-  /** The files it began with; see {@link Sources}. */
-  public Path sources() {
-    return path.resolve(Sources.file(0));
   }
 
   @Override

@@ -113,10 +113,15 @@ public final class RunKey {
   }
 
   private byte[] derive() {
-    var password = new PBEKeySpec(secrets.toCharArray(), salt.getBytes(StandardCharsets.UTF_8), rounds,
+    return slowHash("PBKDF2WithHmacSHA512", secrets, salt.getBytes(StandardCharsets.UTF_8), rounds,
         2 * KEY_BYTES * Byte.SIZE);
+  }
+
+  /** PBKDF2, with a result of so many bits. */
+  public static byte[] slowHash(String algorithm, String secrets, byte[] salt, int rounds, int bits) {
     try {
-      return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512").generateSecret(password).getEncoded();
+      return SecretKeyFactory.getInstance(algorithm)
+          .generateSecret(new PBEKeySpec(secrets.toCharArray(), salt, rounds, bits)).getEncoded();
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,20 +38,13 @@ public record Sources(Map<String, String> texts) {
   }
 
   /** The first line of a file that differs: {@code line 12 was `a`, is `b`}; empty when that isn't known. */
-  public Optional<String> difference(String name, String now) {
-    return Optional.ofNullable(texts.get(name)).map(before -> difference(before.lines().toList(), now.lines()
-        .toList())).filter(said -> !said.isEmpty());
-  }
-
-  private static String difference(List<String> before, List<String> now) {
-    int line = 0;
-    while (line < before.size() && line < now.size() && before.get(line).equals(now.get(line))) {
-      line++;
-    }
-    if (line == before.size() && line == now.size()) {
-      return "";
-    }
-    return "line " + (line + 1) + " was " + shown(before, line) + ", is now " + shown(now, line);
+  public Optional<String> difference(String name, String text) {
+    var before = texts.getOrDefault(name, text).lines().toList();
+    var now = text.lines().toList();
+    int line = Arrays.mismatch(before.toArray(), now.toArray());
+    return line < 0
+        ? Optional.empty()
+        : Optional.of("line " + (line + 1) + " was " + shown(before, line) + ", is now " + shown(now, line));
   }
 
   private static String shown(List<String> lines, int line) {

@@ -1,16 +1,9 @@
 package dev.upg.run.journal;
 
-import java.util.Locale;
-
-/** One step of a {@link Place}. {@code toString} is its form in the journal. */
+/** One step of a {@link Place}. */
 public sealed interface Step {
   /** A statement, by its index in its block. */
-  record Statement(int index) implements Step {
-    @Override
-    public String toString() {
-      return "/" + index;
-    }
-  }
+  record Statement(int index) implements Step {}
 
   /**
    * An item of a loop.
@@ -21,62 +14,25 @@ public sealed interface Step {
   record Item(String name, int number) implements Step {
     /** Stands for every item in a {@link Place#pattern}. */
     public static final Item ANY = new Item("", 0);
-
-    @Override
-    public String toString() {
-      var text = new StringBuilder("[");
-      name.chars().forEach(c -> text.append("/[]#~%".indexOf(c) >= 0 || c < ' ' ? "%%%02x".formatted(c) : (char) c));
-      return text + (number == 0 ? "]" : "#" + number + "]");
-    }
   }
 
   /** A block that isn't its statement's first. */
   enum Part implements Step {
-    BODY, ELSE, RESCUE, ALWAYS, ENTER, LEAVE;
-
-    @Override
-    public String toString() {
-      return "/" + name().toLowerCase(Locale.ROOT);
-    }
+    BODY, ELSE, RESCUE, ALWAYS, ENTER, LEAVE
   }
 
   /** A scope, by its index in its {@code with}. */
-  record Scope(int index) implements Step {
-    @Override
-    public String toString() {
-      return "/scope" + index;
-    }
-  }
+  record Scope(int index) implements Step {}
 
   /** A call, by how often its statement has called the function before. */
-  record Call(String function, int count) implements Step {
-    @Override
-    public String toString() {
-      return "/" + function + "~" + count;
-    }
-  }
+  record Call(String function, int count) implements Step {}
 
   /** A probe or a change, by its order in its statement. */
-  record Effect(int count) implements Step {
-    @Override
-    public String toString() {
-      return "#" + count;
-    }
-  }
+  record Effect(int count) implements Step {}
 
   /** An edit removed what was here. The whole old place follows. */
-  record Removed(int revision) implements Step {
-    @Override
-    public String toString() {
-      return "/gone-" + revision;
-    }
-  }
+  record Removed(int revision) implements Step {}
 
   /** A fact that belongs to no statement and is never dropped, such as the home directory {@code ~store@kv-1}. */
-  record Global(String name) implements Step {
-    @Override
-    public String toString() {
-      return name;
-    }
-  }
+  record Global(String name) implements Step {}
 }

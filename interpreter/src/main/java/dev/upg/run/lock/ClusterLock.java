@@ -331,17 +331,14 @@ public final class ClusterLock implements AutoCloseable {
    */
   public Set<String> close(Collection<LockNode> more) {
     var left = new ConcurrentSkipListSet<String>();
-    end(file -> {
+    Last<LockFile> release = file -> {
       left.add(file.node());
       file.releaseEarlier(me.get());
       left.remove(file.node());
-    });
-    everywhere(more.stream().filter(node -> !changed.containsKey(node) && !left.contains(node.name())).toList(),
-        node -> {
-          left.add(node.name());
-          new LockFile(node).releaseEarlier(me.get());
-          left.remove(node.name());
-        });
+    };
+    end(release);
+    everywhere(more.stream().filter(node -> !changed.containsKey(node) && !left.contains(node.name()))
+        .map(LockFile::new).toList(), release);
     if (left.isEmpty() || isLost()) {
       return Set.of();
     }

@@ -2,10 +2,12 @@ package dev.upg.run.lock;
 
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Who works on a cluster.
@@ -68,22 +70,12 @@ public record Holder(String run, String user, String host, long pid, String sinc
 
   /** One {@code name=value} a line. */
   public String text() {
-    var fields = new LinkedHashMap<String, String>();
-    fields.put("run", owner());
-    fields.put("user", user);
-    fields.put("host", host);
-    fields.put("pid", Long.toString(pid));
-    fields.put("since", since);
-    fields.put("doing", doing);
-    fields.put("folder", folder);
-    fields.put("stopped", Boolean.toString(stopped));
-    fields.put("now", now);
+    var lines = new ArrayList<>(List.of("run=" + owner(), "user=" + user, "host=" + host, "pid=" + pid,
+        "since=" + since, "doing=" + doing, "folder=" + folder, "stopped=" + stopped, "now=" + now));
     if (isInStore()) {
-      fields.put("entries", Long.toString(entries));
+      lines.add("entries=" + entries);
     }
-    var text = new StringBuilder();
-    fields.forEach((name, value) -> text.append(name).append('=').append(value.replaceAll("\\R", " ")).append('\n'));
-    return text.toString();
+    return lines.stream().map(line -> line.replaceAll("\\R", " ") + "\n").collect(Collectors.joining());
   }
 
   /** The fields in these lines, as {@link #text} writes them. */

@@ -2,23 +2,12 @@ package dev.upg.run.revision;
 
 import java.util.List;
 
-/** A statement has run, and an edit left more or fewer of its kind at its place. Only the operator knows which is its new form, if any. */
-public final class Ambiguity {
-  private final Matching matching;
-  private final Part part;
-  private final boolean isPending;
-
-  Ambiguity(Matching matching, Part part, boolean isPending) {
-    this.isPending = isPending;
-    this.matching = matching;
-    this.part = part;
-  }
-
-  /** Whether the run passes the statement again, and so might repeat it. Finished items don't. */
-  public boolean isPending() {
-    return isPending;
-  }
-
+/**
+ * A statement has run, and an edit left more or fewer of its kind at its place. Only the operator knows which is its new form, if any.
+ *
+ * @param isPending whether the run passes the statement again, and so might repeat it. Finished items don't
+ */
+public record Ambiguity(Matching matching, Part part, boolean isPending) {
   public String before() {
     return ChangeList.shown(part.node());
   }

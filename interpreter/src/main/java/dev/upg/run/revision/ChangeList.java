@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What a person reads of changed sources: the statements that are new, changed and removed. */
@@ -31,9 +30,9 @@ final class ChangeList {
   }
 
   /** A function or scope that a module has before and now; what is new or gone as a whole shows where it is called. */
-  void compare(CheckedModule before, CheckedModule now, Predicate<String> isOwn) {
-    var old = bodies(before, isOwn);
-    bodies(now, isOwn).forEach((name, present) -> {
+  void compare(CheckedModule before, CheckedModule now) {
+    var old = bodies(before);
+    bodies(now).forEach((name, present) -> {
       var was = old.getOrDefault(name, List.of());
       for (int i = 0; i < Math.min(was.size(), present.size()); i++) {
         compare(was.get(i), present.get(i));
@@ -41,17 +40,13 @@ final class ChangeList {
     });
   }
 
-  private static Map<String, List<List<Statement>>> bodies(CheckedModule module, Predicate<String> isOwn) {
+  private static Map<String, List<List<Statement>>> bodies(CheckedModule module) {
     var bodies = new LinkedHashMap<String, List<List<Statement>>>();
     module.functions().forEach((name, function) -> {
-      if (isOwn.test(function.declaration().span().file().name())) {
-        bodies.put(name, switch (function.declaration()) {
-          case Declaration.Function declared -> declared.body().map(body -> List.of(body.statements())).orElse(
-              List.of());
-          case Declaration.Scope scope -> List.of(scope.before(), scope.enter().statements(), scope.leave()
-              .statements());
-          default -> List.of();
-        });
+      if (!Revision.isOfLibrary(function)) {
+        bodies.put(name, function.declaration() instanceof Declaration.Scope scope
+            ? List.of(scope.before(), scope.enter().statements(), scope.leave().statements())
+            : Revision.body(function).stream().toList());
       }
     });
     return bodies;

@@ -3,6 +3,7 @@ package dev.upg.run.revision;
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.library.Library;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
@@ -30,8 +31,6 @@ import java.util.stream.Stream;
 
 /** A program before and after somebody changed its sources. */
 public final class Revision {
-  private static final String LIBRARY = "stdlib/";
-
   private final CheckedProgram before;
   private final CheckedProgram now;
   private final Set<String> replaced;
@@ -66,7 +65,7 @@ public final class Revision {
     changes.compare(before.unit().statements(), now.unit().statements());
     var old = modules(before.module());
     modules(now.module()).forEach((name, module) -> Optional.ofNullable(old.get(name))
-        .ifPresent(was -> changes.compare(was, module, file -> !file.startsWith(LIBRARY))));
+        .ifPresent(was -> changes.compare(was, module)));
     return changes.lines();
   }
 
@@ -79,7 +78,7 @@ public final class Revision {
 
   private static void collect(CheckedModule module, Map<String, CheckedModule> modules) {
     var file = module.unit().span().file().name();
-    if (!file.startsWith(LIBRARY) && modules.putIfAbsent(file, module) == null) {
+    if (!file.startsWith(Library.PREFIX) && modules.putIfAbsent(file, module) == null) {
       module.uses().values().forEach(used -> collect(used, modules));
     }
   }
@@ -263,14 +262,14 @@ public final class Revision {
     return functions;
   }
 
-  private static Optional<List<Statement>> body(CheckedFunction function) {
+  static Optional<List<Statement>> body(CheckedFunction function) {
     return function.declaration() instanceof Declaration.Function declared
         ? declared.body().map(block -> block.statements())
         : Optional.empty();
   }
 
-  private static boolean isOfLibrary(CheckedFunction function) {
-    return file(function).startsWith(LIBRARY);
+  static boolean isOfLibrary(CheckedFunction function) {
+    return file(function).startsWith(Library.PREFIX);
   }
 
   private boolean isReplaced(CheckedFunction function) {

@@ -9,16 +9,15 @@ import dev.upg.run.history.History;
 import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Renumbering;
-import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.Sources;
 import dev.upg.run.revision.Revision;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -46,13 +45,13 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
     var renumbering = new Renumbering(Map.of(), List.of(), List.of());
     if (!files.isEmpty()) {
       var replaced = files.stream().filter(RunIdentity::isOfLibrary).collect(Collectors.toSet());
-      var revision = before(going.sources(), bound, playbook).map(before -> new Revision(before, bound.program(),
-          replaced, number));
+      IntFunction<Optional<Revision>> since = accepted -> before(going.revisions().get(accepted - 1), bound, playbook)
+          .map(before -> new Revision(before, bound.program(), replaced, number));
+      var revision = since.apply(number);
       if (revision.isPresent()) {
         ambiguous.resolve(revision.get(), going);
       }
-      renumbering = revision.map(known -> known.renumbering(going.contents().entries(), earlier -> before(going.sources(
-          earlier - 1), bound, playbook).map(before -> new Revision(before, bound.program(), replaced, number))))
+      renumbering = revision.map(known -> known.renumbering(going.contents().entries(), since))
           .orElseGet(Revision::unknown);
       lines.addAll(revision.map(Revision::changes).orElse(List.of(
           "Can't read the original playbook: a command counts as completed only if its text and position are "
@@ -91,9 +90,5 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
       shown.add("Completed commands are not repeated; finished nodes are left as they are");
     }
     return shown;
-  }
-
-  void write(RunFiles folder) throws IOException {
-    sources.write(folder, number);
   }
 }

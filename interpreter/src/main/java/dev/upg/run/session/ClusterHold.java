@@ -2,49 +2,19 @@ package dev.upg.run.session;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.value.Value;
-import dev.upg.run.clock.Clock;
 import dev.upg.run.execute.Permission;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunStore;
-import dev.upg.run.lock.Claim;
 import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.Holder;
-import dev.upg.run.lock.LockFailure;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** The cluster's lock, from the beginning to the end of a run; a playbook without nodes needs none, nor does a read-only one. */
 record ClusterHold(Optional<ClusterLock> lock, BorrowedLock borrowed, LockNodes nodes, RunStore store,
     Optional<StoreFencing> fencing) implements Permission {
-  static ClusterHold none(BorrowedLock borrowed, LockNodes nodes, RunStore store) {
-    return new ClusterHold(Optional.empty(), borrowed, nodes, store, Optional.empty());
-  }
-
-  /**
-   * Takes the lock.
-   *
-   * @param doing what the run is at, asked again and again
-   * @param lost is told once when somebody took the lock away
-   */
-  static ClusterHold take(BorrowedLock borrowed, LockNodes nodes, Holder me, RunStatus doing, Claim claim,
-      Consumer<String> lost,
-      RunStore store, Optional<StoreFencing> fencing)
-      throws LockFailure, InterruptedException {
-    var keepers = nodes.ofCluster();
-    if (keepers.isEmpty()) {
-      return new ClusterHold(Optional.empty(), borrowed, nodes, store, fencing);
-    }
-    Supplier<Holder> holder = () -> me.at(doing.text());
-    return new ClusterHold(Optional.of(fencing.isPresent()
-        ? fencing.get().lock(holder, claim, lost)
-        : ClusterLock.take(keepers, holder, claim, Clock.system(), lost)), borrowed, nodes, store, fencing);
-  }
-
   static Holder holder(String title, RunJournal journal, Instant now) {
     return new Holder(journal.folder().name(), System.getProperty("user.name"), ThisProcess.machine(), ProcessHandle
         .current().pid(), now.toString(), title, journal.folder().location(), false,
@@ -71,13 +41,7 @@ record ClusterHold(Optional<ClusterLock> lock, BorrowedLock borrowed, LockNodes 
   public Optional<Diagnostic> refusal(Value.NodeRef node) throws InterruptedException {
     return lock.isEmpty()
         ? Optional.empty()
-        : lock.get().take(nodes.of(node))
-            .map(held -> HeldCluster.told(node.name(), held, store, ZoneId.systemDefault()));
-  }
-
-  /** By the name of each node, which run changed it last; without those of which nobody knows. */
-  Map<String, LockFailure.Held> lastChanges() {
-    return nodes.lastChanges();
+        : lock.get().take(nodes.of(node)).map(held -> HeldCluster.told(node.name(), held, store));
   }
 
   /** Ends before anything was changed. Where another run has changed the nodes that keep the lock, this one had lost it before. */

@@ -1,5 +1,6 @@
 package dev.upg.run.session;
 
+import dev.upg.run.clock.Clock;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.history.RunRecord;
@@ -9,12 +10,12 @@ import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Asks for the cluster, and tells whoever doesn't get it. */
 record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes, Holder me, RunStatus doing,
@@ -37,7 +38,7 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
   ClusterHold enterWithoutLock() throws Refused, InterruptedException {
     try {
       ClusterLock.requireOneReachable(nodes.ofCluster());
-      return ClusterHold.none(borrowed, nodes, store);
+      return new ClusterHold(Optional.empty(), borrowed, nodes, store, Optional.empty());
     } catch (LockFailure.Unknown unknown) {
       front.show(HeldCluster.told(unknown));
       throw new Refused(RunResult.REFUSED);
@@ -58,7 +59,7 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
     var idle = new LinkedHashSet<>(borrowed.lenders());
     for (var record : halfDone) {
       if (!named.contains(record.folder().name())) {
-        front.show(List.of(HeldCluster.told(record, now, ZoneId.systemDefault())));
+        front.show(List.of(HeldCluster.told(record, now)));
         if (!agrees(record.folder().name())) {
           throw new Refused(RunResult.HELD);
         }
@@ -66,7 +67,7 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
       }
     }
     var told = new LinkedHashSet<>(rolledBack.stream().toList());
-    var hold = lock(named, idle, told);
+    var hold = new ClusterHold(lock(named, idle, told), borrowed, nodes, store, fencing);
     for (var record : halfDone) {
       if (!borrowed.lenders().contains(record.folder().name())) {
         borrowed.from(LeftoverSettings.holder(record));
@@ -79,51 +80,54 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
   }
 
   /**
+   * Takes the lock; empty if no node keeps one.
+   *
    * @param idle runs that it may be taken from unless they work
    * @param told is filled with the runs of whose remains was told
    */
-  private ClusterHold lock(Set<String> named, Set<String> idle, Set<String> told)
+  private Optional<ClusterLock> lock(Set<String> named, Set<String> idle, Set<String> told)
       throws Refused, InterruptedException {
+    var keepers = nodes.ofCluster();
+    if (keepers.isEmpty()) {
+      return Optional.empty();
+    }
+    Supplier<Holder> holder = () -> me.at(doing.text());
+    var claim = new Claim(named, idle,
+        held -> LockHolderState.isOver(held.holder(), store) || (nodes.isOrphaned(held) && !works(held)), this::works,
+        held -> taken(held, told), living -> front.hint("Waiting 30s for run " + living.run() + " (" + living.user()
+            + "@" + living.host() + ") to notice the takeover…"));
     try {
-      return ClusterHold.take(borrowed, nodes, me, doing,
-          new Claim(named, idle, held -> LockHolderState.isOver(held.holder(), store)
-              || (nodes.isOrphaned(held) && LockHolderState.of(held, store) != LockHolderState.WORKING),
-              held -> LockHolderState.of(held, store) == LockHolderState.WORKING,
-              held -> {
-                if (told.add(held.holder().run())) {
-                  LeftoverSettings.told(held, store).ifPresent(front::hint);
-                }
-                if (!LockHolderState.isOver(held.holder(), store) && !nodes.isOrphaned(held)) {
-                  borrowed.from(held.holder());
-                }
-              }, living -> front.hint("Waiting 30s for run " + living.run() + " (" + living.user() + "@"
-                  + living.host() + ") to notice the takeover…")),
-          why -> front.stop(fencing.isPresent() ? RunEvent.StopAsked.LEASE_LOST + why : why), store, fencing);
+      return Optional.of(fencing.isPresent()
+          ? fencing.get().lock(holder, claim, why -> front.stop(RunEvent.StopAsked.LEASE_LOST + why))
+          : ClusterLock.take(keepers, holder, claim, Clock.system(), front::stop));
     } catch (LockFailure failure) {
-      return switch (failure) {
-        case LockFailure.Held held -> {
-          idle.add(permitted(held));
-          yield lock(named, idle, told);
-        }
-        case LockFailure.Unreadable unreadable -> {
-          front.show(List.of(HeldCluster.told(unreadable)));
-          throw new Refused(RunResult.REFUSED);
-        }
-        case LockFailure.Unknown unknown -> {
-          front.show(HeldCluster.told(unknown));
-          throw new Refused(RunResult.REFUSED);
-        }
-      };
+      front.show(switch (failure) {
+        case LockFailure.Held held -> List.of(HeldCluster.told(held, store));
+        case LockFailure.Unreadable unreadable -> List.of(HeldCluster.told(unreadable));
+        case LockFailure.Unknown unknown -> HeldCluster.told(unknown);
+      });
+      if (!(failure instanceof LockFailure.Held held)) {
+        throw new Refused(RunResult.REFUSED);
+      }
+      if (works(held) || !agrees(held.holder().run())) {
+        throw new Refused(RunResult.HELD);
+      }
+      idle.add(held.holder().run());
+      return lock(named, idle, told);
     }
   }
 
-  /** @return the run that the lock may be taken from now */
-  private String permitted(LockFailure.Held held) throws Refused, InterruptedException {
-    front.show(List.of(HeldCluster.told(held, store, ZoneId.systemDefault())));
-    if (LockHolderState.of(held, store) == LockHolderState.WORKING || !agrees(held.holder().run())) {
-      throw new Refused(RunResult.HELD);
+  private boolean works(LockFailure.Held held) {
+    return LockHolderState.of(held, store) == LockHolderState.WORKING;
+  }
+
+  private void taken(LockFailure.Held held, Set<String> told) {
+    if (told.add(held.holder().run())) {
+      LeftoverSettings.told(held, store).ifPresent(front::hint);
     }
-    return held.holder().run();
+    if (!LockHolderState.isOver(held.holder(), store) && !nodes.isOrphaned(held)) {
+      borrowed.from(held.holder());
+    }
   }
 
   private boolean agrees(String run) throws InterruptedException {

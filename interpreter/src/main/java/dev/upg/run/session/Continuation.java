@@ -129,17 +129,11 @@ public record Continuation(RunFiles folder, JournalFile.Contents contents, Instr
     return revisions.getLast();
   }
 
-  /** @param revision how many changes had been accepted */
-  Sources sources(int revision) {
-    return revisions.get(revision);
-  }
-
   /** One sentence for each thing that isn't as the run has it. */
   List<String> differences(Bound bound) {
     var revisions = contents.revisions();
     var secrets = revisions.isEmpty() ? contents.opened().secrets() : revisions.getLast().secrets();
     var differences = new ArrayList<>(RunIdentity.differences(identity(), sources(), bound));
-    var record = record();
     differences.addAll(new NodeChanges(identity(), RunIdentity.of(bound), record.nodes(), record.scopes()).told());
     secrets.flatMap(SecretMark::parse).flatMap(mark -> mark.difference(bound)).ifPresent(differences::add);
     replacedFiles().keySet()

@@ -3,13 +3,11 @@ package dev.upg.run.session;
 import dev.upg.language.source.FileErrors;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.DamagedJournal;
-import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.HeldJournal;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.journal.StoreException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,10 +18,6 @@ import java.util.function.Consumer;
 public final class EarlierRuns {
   private final RunStore store;
   private final Consumer<RunFiles> reading;
-
-  public EarlierRuns(Path directory) {
-    this(new FolderStore(directory));
-  }
 
   public EarlierRuns(RunStore store) {
     this(store, run -> {});
@@ -72,11 +66,7 @@ public final class EarlierRuns {
 
   /** Empty for a run that never got the cluster. */
   public static Optional<Found> listed(RunFiles run) throws StoreException {
-    return Optional.of(read(run)).filter(EarlierRuns::gotTheCluster);
-  }
-
-  private static boolean gotTheCluster(Found run) {
-    return run.record().filter(record -> record.processes().isEmpty()).isEmpty();
+    return Optional.of(read(run)).filter(found -> found.record().filter(one -> one.processes().isEmpty()).isEmpty());
   }
 
   /** The run of this name, or with a name that begins so; without a name the latest one, and a read-only one only if there is no other. */
@@ -188,25 +178,22 @@ public final class EarlierRuns {
     requireOneCluster(name);
     var found = find(name);
     var run = found.folder().name();
+    var refusal = "Run " + run + " can't be " + (aborting ? "aborted" : "resumed") + ": ";
     if (found.folder().isReadOnly()) {
-      throw new Unavailable("Run " + run + " can't be " + (aborting ? "aborted" : "resumed")
-          + ": its playbook is read-only and left nothing to finish; run it again");
+      throw new Unavailable(refusal + "its playbook is read-only and left nothing to finish; run it again");
     }
-    if (found.record().isEmpty()) {
-      throw new Unavailable("Run " + run + " can't be continued: " + found.damage());
-    }
-    var record = found.record().get();
-    var reason = switch (record.state()) {
-      case SUCCEEDED -> "it already succeeded";
-      case ABORTED -> "it was aborted";
+    var record = found.record()
+        .orElseThrow(() -> new Unavailable("Run " + run + " can't be continued: " + found.damage()));
+    return switch (record.state()) {
+      case SUCCEEDED -> throw new Unavailable(refusal + "it already succeeded");
+      case ABORTED -> throw new Unavailable(refusal + "it was aborted");
       case RUNNING -> throw found.folder().held();
-      case FAILED, STOPPED, DIED -> record.opened().facts().containsKey("practice")
-          ? "its practice cluster no longer exists; start a new run"
-          : "";
+      case FAILED, STOPPED, DIED -> {
+        if (record.opened().facts().containsKey("practice")) {
+          throw new Unavailable(refusal + "its practice cluster no longer exists; start a new run");
+        }
+        yield Continuation.of(found.reading().orElseThrow(), aborting, acceptChanges, rerun);
+      }
     };
-    if (!reason.isEmpty()) {
-      throw new Unavailable("Run " + run + " can't be " + (aborting ? "aborted" : "resumed") + ": " + reason);
-    }
-    return Continuation.of(found.reading().orElseThrow(), aborting, acceptChanges, rerun);
   }
 }

@@ -3,6 +3,7 @@ package dev.upg.run.session;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.language.diagnostic.Severity;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.effect.HostError;
 import dev.upg.run.history.RunRecord;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What the second operator is told: who holds the cluster, from where, since when, doing what. */
 final class HeldCluster {
@@ -30,45 +32,36 @@ final class HeldCluster {
 
   private HeldCluster() {}
 
-  static Diagnostic told(LockFailure.Held held, RunStore store, ZoneId zone) {
+  static Diagnostic told(LockFailure.Held held, RunStore store) {
     return told(held.holder(), LockHolderState.of(held, store), LeftoverSettings.of(held, store),
-        "on `" + held.node() + "`",
-        held.idle(), zone);
+        "on `" + held.node() + "`", held.idle());
   }
 
   /** A node that this run was about to change. */
-  static Diagnostic told(String node, LockFailure.Held held, RunStore store, ZoneId zone) {
-    var cluster = told(held, store, zone);
+  static Diagnostic told(String node, LockFailure.Held held, RunStore store) {
+    var facts = told(held, store).notes().stream().filter(note -> !note.name().equals("help")).toList();
     var holder = held.holder();
-    var told = Diagnostic.error(Code.CLUSTER_HELD, switch (LockHolderState.of(held, store)) {
-      case WORKING -> "Another run is working on `" + node + "`";
-      case STOPPED, DIED, SILENT -> "An unfinished run holds the lock on `" + node + "`";
-    });
-    for (var note : cluster.notes()) {
-      told = note.name().equals("help") ? told : told.with(note);
-    }
-    return told.help((LockHolderState.of(held, store) == LockHolderState.WORKING
+    boolean works = LockHolderState.of(held, store) == LockHolderState.WORKING;
+    var title = (works ? "Another run is working on `" : "An unfinished run holds the lock on `") + node + "`";
+    return new Diagnostic(Severity.ERROR, Code.CLUSTER_HELD, title, Optional.empty(), List.of(), facts).help((works
         ? "Wait for it to finish, or contact " + holder.user() + ". Then retry."
         : "Finish it first: run `upg resume " + LeftoverSettings.selector(holder) + "` or `upg abort "
-            + LeftoverSettings.selector(holder) + "` in\n"
-            + LeftoverSettings.place(holder)
-            + ". Then retry.")
+            + LeftoverSettings.selector(holder) + "` in\n" + LeftoverSettings.place(holder) + ". Then retry.")
         + "\nTo take over the node instead, stop this run and resume it with `--take-over " + holder.run() + "`.");
   }
 
   /** A run of this folder, whose lock may be gone from the nodes. */
-  static Diagnostic told(RunRecord record, Instant now, ZoneId zone) {
+  static Diagnostic told(RunRecord record, Instant now) {
     var holder = LeftoverSettings.holder(record);
     return told(holder,
         record.state() == RunRecord.State.DIED && !record.isEndUnknown()
             ? LockHolderState.DIED
             : LockHolderState.STOPPED,
         holder.now(),
-        holder.isInStore() ? "in the store" : "in this directory's runs", Duration.between(record.last(), now), zone);
+        holder.isInStore() ? "in the store" : "in this directory's runs", Duration.between(record.last(), now));
   }
 
-  private static Diagnostic told(Holder holder, LockHolderState state, String now, String seen, Duration idle,
-      ZoneId zone) {
+  private static Diagnostic told(Holder holder, LockHolderState state, String now, String seen, Duration idle) {
     var told = Diagnostic.error(Code.CLUSTER_HELD, switch (state) {
       case WORKING -> "Another run is working on this cluster";
       case STOPPED -> "An unfinished run holds the cluster lock";
@@ -76,7 +69,7 @@ final class HeldCluster {
       case SILENT -> "A run that stopped responding holds the cluster lock";
     }).with(new Note("run", holder.run() + ", " + holder.doing()))
         .with(new Note("who", holder.user() + "@" + holder.host() + ", process " + holder.pid()))
-        .with(new Note("since", time(holder.since(), zone)));
+        .with(new Note("since", time(holder.since())));
     told = now.isEmpty() ? told : told.with(new Note(state == LockHolderState.WORKING ? "now" : "left", now));
     told = told.with(new Note("seen", seen + ", last update " + TimeText.whole(idle) + " ago"));
     return told.help(switch (state) {
@@ -139,9 +132,9 @@ final class HeldCluster {
         .toList());
   }
 
-  private static String time(String since, ZoneId zone) {
+  private static String time(String since) {
     try {
-      return STAMP.format(Instant.parse(since).atZone(zone));
+      return STAMP.format(Instant.parse(since).atZone(ZoneId.systemDefault()));
     } catch (DateTimeException e) {
       // A file that somebody wrote by hand.
       return since;

@@ -3,7 +3,6 @@ package dev.upg.run.session;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.history.RunRecord;
-import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** What other runs changed since a run was last at work: continuing that one may undo it. */
 final class LaterChanges {
@@ -66,16 +64,12 @@ final class LaterChanges {
   private static String settings(Holder holder, RunStore store) {
     var folder = LockHolderState.here(holder, store);
     try {
-      return folder.isEmpty() ? "" : settings(folder.get());
+      var facts = folder.isEmpty() ? Map.<String, String>of() : RunRecord.of(folder.get()).opened().facts();
+      var settings = facts.entrySet().stream().filter(fact -> fact.getKey().startsWith(SETTING))
+          .map(fact -> fact.getKey().substring(SETTING.length()) + "=" + fact.getValue()).toList();
+      return settings.isEmpty() ? "" : ": " + String.join(", ", settings);
     } catch (IOException e) {
       return "";
     }
-  }
-
-  private static String settings(RunFiles folder) throws IOException {
-    var settings = RunRecord.of(folder).opened().facts().entrySet().stream().filter(fact -> fact.getKey().startsWith(
-        SETTING)).map(fact -> fact.getKey().substring(SETTING.length()) + "=" + fact.getValue()).collect(Collectors
-            .joining(", "));
-    return settings.isEmpty() ? "" : ": " + settings;
   }
 }

@@ -28,7 +28,6 @@ enum LockHolderState {
       }
     } catch (IOException e) {
       // Another user's run, or one that is gone: the lease tells.
-      return held.isStale() ? SILENT : WORKING;
     }
     return held.isStale() ? SILENT : WORKING;
   }

@@ -42,9 +42,8 @@ final class LockNodes {
   private final Set<String> givenUp;
   private final Map<Object, LockNode> known = new ConcurrentHashMap<>();
 
-  /** @param givenUp the names of nodes that the operator has declared dead for good */
-  LockNodes(RunRequest request, Connector connector, Set<String> givenUp) {
-    this.givenUp = givenUp;
+  LockNodes(RunRequest request, Connector connector) {
+    this.givenUp = request.givenUp();
     this.bound = request.bound();
     this.connector = connector;
     this.inventory = localLock(request);

@@ -6,32 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** How the inventory's nodes differ from those that a run began with: which are gone, are new, have another name or another address. */
-public final class NodeChanges {
+/**
+ * How the inventory's nodes differ from those that a run began with: which are gone, are new, have another name or another address.
+ *
+ * @param before the identity of the run, see {@link RunIdentity}
+ * @param nodes what is known of them
+ * @param scopes what is still set
+ */
+public record NodeChanges(Map<String, String> before, Map<String, String> now, List<NodeState> nodes,
+    List<OpenScope> scopes) {
   /** What all nodes that are this machine have. */
   private static final String LOCAL = "localhost";
-
-  private final Map<String, String> before;
-  private final Map<String, String> now;
-  private final Set<String> halfDone;
-  private final List<OpenScope> scopes;
-
-  /**
-   * @param before the identity of the run, see {@link RunIdentity}
-   * @param nodes what is known of them
-   * @param scopes what is still set
-   */
-  public NodeChanges(Map<String, String> before, Map<String, String> now, List<NodeState> nodes,
-      List<OpenScope> scopes) {
-    this.before = before;
-    this.now = now;
-    this.halfDone = new TreeSet<>(nodes.stream().filter(NodeState::isUnfinished).map(NodeState::name).toList());
-    this.scopes = scopes;
-  }
 
   /** One sentence for each. */
   public List<String> told() {
@@ -63,7 +51,8 @@ public final class NodeChanges {
   private String state(String node) {
     var stillSet = scopes.stream().filter(scope -> scope.node().equals(Optional.of(node))).map(OpenScope::brief)
         .toList();
-    return (halfDone.contains(node) ? "; it was unfinished" : "")
+    boolean isUnfinished = nodes.stream().anyMatch(known -> known.name().equals(node) && known.isUnfinished());
+    return (isUnfinished ? "; it was unfinished" : "")
         + (stillSet.isEmpty() ? "" : "; still set: " + String.join(", ", stillSet));
   }
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
@@ -71,11 +72,8 @@ public record PlanFile(Map<String, String> facts, Map<String, String> identity, 
     var found = new ArrayList<>(RunIdentity.differences(identity, new Sources(sources), bound));
     if (found.isEmpty()) {
       var lines = now.outline();
-      int same = 0;
-      while (same < Math.min(outline.size(), lines.size()) && outline.get(same).equals(lines.get(same))) {
-        same++;
-      }
-      if (same < outline.size() || same < lines.size()) {
+      int same = Arrays.mismatch(outline.toArray(), lines.toArray());
+      if (same >= 0) {
         found.add("planned: " + from(outline, same));
         found.add("now:     " + from(lines, same));
       }

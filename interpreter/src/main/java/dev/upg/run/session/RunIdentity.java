@@ -2,7 +2,7 @@ package dev.upg.run.session;
 
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.library.Library;
-import dev.upg.language.source.SourceFile;
+import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Acceptances;
 import dev.upg.run.bind.Bound;
@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** What a run is of: a process that goes on with it has to have the same. No secrets. */
 public final class RunIdentity {
@@ -62,7 +63,13 @@ public final class RunIdentity {
 
   static Map<String, String> files(CheckedModule playbook) {
     var files = new TreeMap<String, String>();
-    collect(playbook, files, new LinkedHashSet<>());
+    Consumer<Span> add = part -> files.put(part.file().name(), part.file().text());
+    for (var module : playbook.reachableModules()) {
+      add.accept(module.unit().span());
+      // A part of a library module may have only imports, types or re-exports.
+      module.unit().uses().forEach(use -> add.accept(use.span()));
+      module.unit().declarations().forEach(declaration -> add.accept(declaration.span()));
+    }
     return files;
   }
 
@@ -70,48 +77,36 @@ public final class RunIdentity {
   static List<String> differences(Map<String, String> before, Sources sources, Bound bound) {
     var now = of(bound);
     var files = files(bound);
-    var names = new LinkedHashSet<>(before.keySet());
-    names.addAll(now.keySet());
+    var names = changed(before, now);
     names.removeIf(
         name -> name.equals(SUDO) && !before.containsKey(SUDO) || name.startsWith("parameter " + Acceptances.PREFIX));
-    return names.stream().filter(name -> !name.startsWith(NODE) && !Objects.equals(before.get(name), now.get(name)))
-        .map(name -> {
-          if (!before.containsKey(name)) {
-            return name + " is new";
-          }
-          if (!now.containsKey(name)) {
-            return name + " was removed";
-          }
-          if (name.startsWith(FILE)) {
-            var file = name.substring(FILE.length());
-            return name + " changed" + sources.difference(file, files.get(file)).map(line -> ": " + line).orElse("");
-          }
-          return name + " was `" + before.get(name) + "`, is now `" + now.get(name) + "`";
-        }).toList();
+    return names.stream().filter(name -> !name.startsWith(NODE)).map(name -> {
+      if (!before.containsKey(name)) {
+        return name + " is new";
+      }
+      if (!now.containsKey(name)) {
+        return name + " was removed";
+      }
+      if (name.startsWith(FILE)) {
+        var file = name.substring(FILE.length());
+        return name + " changed" + sources.difference(file, files.get(file)).map(line -> ": " + line).orElse("");
+      }
+      return name + " was `" + before.get(name) + "`, is now `" + now.get(name) + "`";
+    }).toList();
   }
 
   /** The names of the files that are new, changed or gone. */
   static List<String> changedFiles(Map<String, String> before, Bound bound) {
-    var now = of(bound);
-    var names = new LinkedHashSet<>(before.keySet());
-    names.addAll(now.keySet());
-    return names.stream().filter(name -> name.startsWith(FILE) && !Objects.equals(before.get(name), now.get(name)))
+    return changed(before, of(bound)).stream().filter(name -> name.startsWith(FILE))
         .map(name -> name.substring(FILE.length())).toList();
   }
 
-  private static void collect(CheckedModule module, Map<String, String> files, Set<CheckedModule> seen) {
-    if (!seen.add(module)) {
-      return;
-    }
-    add(module.unit().span().file(), files);
-    // A part of a library module may have only imports, types or re-exports.
-    module.unit().uses().forEach(use -> add(use.span().file(), files));
-    module.unit().declarations().forEach(declaration -> add(declaration.span().file(), files));
-    module.uses().values().forEach(used -> collect(used, files, seen));
-  }
-
-  private static void add(SourceFile file, Map<String, String> files) {
-    files.put(file.name(), file.text());
+  /** The names of what is new, changed or gone. */
+  private static Set<String> changed(Map<String, String> before, Map<String, String> now) {
+    var names = new LinkedHashSet<>(before.keySet());
+    names.addAll(now.keySet());
+    names.removeIf(name -> Objects.equals(before.get(name), now.get(name)));
+    return names;
   }
 
   static String shown(Value.NodeRef node, HostAddress address) {

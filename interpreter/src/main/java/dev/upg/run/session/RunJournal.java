@@ -32,7 +32,6 @@ import java.util.function.Function;
  */
 record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String how,
     Optional<AcceptedChanges> accepted, RunRecord earlier) implements AutoCloseable {
-
   static RunJournal begin(RunRequest request, Function<Journal, Journal> writer, Instant now) throws IOException {
     var bound = request.bound();
     var folder = request.isReadOnly()
@@ -95,7 +94,7 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
   /** This process works on the run from now on. */
   void began(Instant now) throws IOException {
     if (accepted.isPresent()) {
-      accepted.get().write(folder);
+      accepted.get().sources().write(folder, accepted.get().number());
       recording.journal().keep(accepted.get().entry());
     }
     recording.journal()

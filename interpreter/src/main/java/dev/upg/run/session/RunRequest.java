@@ -32,24 +32,6 @@ public record RunRequest(Bound bound, Path directory, Path playbook, List<Path> 
   /** Begins the fact of a node that is dead from the start. Its value is the reason. */
   public static final String GIVEN_UP = "given-up ";
 
-  /** For a run that undoes no other. */
-  public RunRequest(Bound bound, Path directory, Path playbook, List<Path> inventories, Map<String, String> facts,
-      Optional<String> practice, Optional<String> lockFolder, List<String> takeOver,
-      Optional<Continuation> continuation,
-      Optional<PlanFile> plan, RunStore store) {
-    this(bound, directory, playbook, inventories, facts, practice, lockFolder, takeOver, continuation, plan, store,
-        Optional.empty());
-  }
-
-  /** The same, kept in {@code directory}. */
-  public RunRequest(Bound bound, Path directory, Path playbook, List<Path> inventories, Map<String, String> facts,
-      Optional<String> practice, Optional<String> lockFolder, List<String> takeOver,
-      Optional<Continuation> continuation,
-      Optional<PlanFile> plan) {
-    this(bound, directory, playbook, inventories, facts, practice, lockFolder, takeOver, continuation, plan,
-        new FolderStore(directory));
-  }
-
   /** The reason for each node that is dead from the start. */
   public static Map<String, String> givenUp(Map<String, String> facts) {
     var reasons = new LinkedHashMap<String, String>();

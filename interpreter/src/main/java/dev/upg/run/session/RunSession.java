@@ -149,7 +149,7 @@ public final class RunSession {
     continuation.ifPresent(any -> front.progress("Connecting to the nodes…"));
     var status = new RunStatus();
     var me = ClusterHold.holder(bound.program().title(), journal, clock.now());
-    var nodes = new LockNodes(request, connector, request.givenUp());
+    var nodes = new LockNodes(request, connector);
     var fencing = journal.file() instanceof StoreJournal stored
         ? Optional.of(new StoreFencing(stored, journal.folder(), nodes.ofCluster(), front))
         : Optional.<StoreFencing>empty();
@@ -269,7 +269,7 @@ public final class RunSession {
         }, observer.operator(), journal.recording(), schedule(journal.recording().history().all(Entry.class).toList()));
     key.ifPresent(run::unlock);
     request.rollsBack().ifPresent(undone -> run.rollsBack(abort -> undone.close(abort, clock, ambiguous,
-        new LockNodes(request, cluster.connector(), request.givenUp()))));
+        new LockNodes(request, cluster.connector()))));
     if (!front.attach(run)) {
       return RunResult.STOPPED;
     }
@@ -357,7 +357,7 @@ public final class RunSession {
       return true;
     }
     var record = undone.map(earlier -> earlier.run().record()).orElse(own);
-    var later = LaterChanges.of(hold.lastChanges(), record,
+    var later = LaterChanges.of(hold.nodes().lastChanges(), record,
         undone.isPresent() || record.processes().isEmpty() ? record.opened().at() : record.processes().getLast().at(),
         clock.now());
     undone.ifPresent(

@@ -4,15 +4,12 @@ import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.bind.SecretVariables;
 import dev.upg.run.journal.RunKey;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 
 /**
  * Tells other secret parameters from those of a run, without telling those: two bytes of one slow hash of all of them, with a salt of the
@@ -48,7 +45,8 @@ record SecretMark(List<String> names, int rounds, String salt, String digest) {
   private static SecretMark of(List<String> names, int rounds, String salt, Bound bound) {
     var secrets = new StringBuilder();
     names.forEach(name -> add(bound.parameters().get(name), secrets.append(name).append('=')));
-    return new SecretMark(names, rounds, salt, digest(secrets.toString(), rounds, salt));
+    var digest = RunKey.slowHash(HASH, secrets.toString(), HexFormat.of().parseHex(salt), rounds, DIGEST_BITS);
+    return new SecretMark(names, rounds, salt, HexFormat.of().formatHex(digest));
   }
 
   /** What has another value than when this was made; a parameter that is new or gone is told by {@link RunIdentity}. */
@@ -83,15 +81,6 @@ record SecretMark(List<String> names, int rounds, String salt, String digest) {
         });
       }
       default -> text.append('v').append(value.show().length()).append(':').append(value.show());
-    }
-  }
-
-  private static String digest(String secrets, int rounds, String salt) {
-    try {
-      var key = new PBEKeySpec(secrets.toCharArray(), HexFormat.of().parseHex(salt), rounds, DIGEST_BITS);
-      return HexFormat.of().formatHex(SecretKeyFactory.getInstance(HASH).generateSecret(key).getEncoded());
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("no " + HASH, e);
     }
   }
 

@@ -14,7 +14,6 @@ import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.OutputListener;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Tries the sudo passwords before a run changes anything. Any other problem is left to the command that runs into it. */
 public final class SudoCheck {
@@ -43,9 +43,14 @@ public final class SudoCheck {
     this.bound = bound;
     this.connector = connector;
     var playbook = bound.program().module();
-    playbookUsesSudo = Children.any(playbook.unit(),
-        node -> node instanceof Expression.RemoteCommand command && command.user().isPresent());
-    collectUsers(playbook, new HashSet<>());
+    playbookUsesSudo = users(playbook).findAny().isPresent();
+    playbook.reachableModules().stream().flatMap(SudoCheck::users).map(user -> LITERAL.matcher(user.span().text()))
+        .forEach(literal -> users.add(literal.matches() ? literal.group(1) : "root"));
+  }
+
+  private static Stream<Expression> users(CheckedModule module) {
+    return Children.all(module.unit(), Expression.RemoteCommand.class).stream()
+        .flatMap(command -> command.user().stream());
   }
 
   /** The first error, if any. Nodes that were given up are left out. */
@@ -56,18 +61,6 @@ public final class SudoCheck {
         .filter(node -> bound.sudo().isSet(node.name()) && !givenUp.contains(node.name()))
         .forEach(node -> nodes.put(node.name(), node));
     return nodes.isEmpty() ? Optional.empty() : new SudoCheck(bound, connector).checkAll(List.copyOf(nodes.values()));
-  }
-
-  private void collectUsers(CheckedModule module, Set<CheckedModule> seen) {
-    if (seen.add(module)) {
-      Children.walk(module.unit(), node -> {
-        if (node instanceof Expression.RemoteCommand command) {
-          command.user().map(user -> LITERAL.matcher(user.span().text()))
-              .ifPresent(literal -> users.add(literal.matches() ? literal.group(1) : "root"));
-        }
-      });
-      module.uses().values().forEach(used -> collectUsers(used, seen));
-    }
   }
 
   /** The first node goes alone, so that a password that is wrong everywhere is reported for the node that rejected it. */

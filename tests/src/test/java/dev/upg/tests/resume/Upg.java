@@ -135,8 +135,7 @@ final class Upg {
                     line.givenUp().stream().collect(Collectors.toMap(node -> node, node -> "dead"))));
     var request = new RunRequest(bound.get(), directory, PLAYBOOK, List.of(Path.of("hosts.ini")),
         Map.of("title", "Generated", RunKey.ROUNDS, "1"), Optional.empty(), Optional.empty(), List.of(), continuation,
-        Optional.empty(),
-        store);
+        Optional.empty(), store, Optional.empty());
     var hosts = new Hosts(cluster, store.invocation(), clock);
     var result = new RunSession(request, NATIVES, () -> hosts, file -> file, clock, front).execute();
     return result == RunResult.PARTLY_RESTORED ? Status.ABORTED : Status.valueOf(result.name());

@@ -12,6 +12,7 @@ import dev.upg.run.effect.Stoppable;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.Confirmation;
 import dev.upg.run.execute.Operator;
+import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.session.Continuation;
 import dev.upg.run.session.EarlierRuns;
@@ -71,7 +72,8 @@ final class RunSessionTest {
   }
 
   private Optional<Continuation> latest(boolean aborting) throws IOException, EarlierRuns.Unavailable {
-    return Optional.of(new EarlierRuns(folder).continuation(Optional.empty(), aborting, false, false));
+    return Optional
+        .of(new EarlierRuns(new FolderStore(folder)).continuation(Optional.empty(), aborting, false, false));
   }
 
   private RunResult execute(Optional<Continuation> continuation) throws IOException {
@@ -81,7 +83,7 @@ final class RunSessionTest {
         .compile(new SourceFile("restart.upg", Files.readString(playbook)), playbook).program().orElseThrow();
     var request = new RunRequest(LibraryCase.bind(program, inventory, Map.of()), folder, playbook, List.of(inventory),
         Map.of("title", "Restart"), Optional.empty(), Optional.of(folder.toString()), List.of(), continuation,
-        Optional.empty());
+        Optional.empty(), new FolderStore(folder), Optional.empty());
     return new RunSession(request, Natives.all(), () -> new MachineConnector(SshOptions.ofUser()), file -> file,
         Clock.system(), new Unattended()).execute();
   }
