@@ -14,6 +14,7 @@ import dev.upg.language.type.Types;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,9 +37,8 @@ final class CallChecker {
       case Expression.Member member -> member(call, member, scopeWanted, context);
       case Expression other -> {
         ExpressionChecker.type(other, context);
-        context
-            .report(Diagnostic.error(Code.NOT_CALLABLE, "This value can't be called", other.span(), "not a function"));
-        yield arguments(call, context);
+        yield refuse(call, context,
+            Diagnostic.error(Code.NOT_CALLABLE, "This value can't be called", other.span(), "not a function"));
       }
     };
   }
@@ -54,32 +54,23 @@ final class CallChecker {
       return callFunction(call, found.get(), Optional.empty(), scopeWanted, context);
     }
     if (variable.isPresent()) {
-      if (variable.get().type() == Simple.NEVER) {
-        context.report(neverThere(use));
-      }
       if (Types.isOpen(variable.get().type())) {
-        return arguments(call, context);
+        return ofOpenType(call, use, variable.get().type(), context);
       }
-      context.report(Diagnostic.error(Code.NOT_CALLABLE, "`" + use.name() + "` is "
+      return refuse(call, context, Diagnostic.error(Code.NOT_CALLABLE, "`" + use.name() + "` is "
           + TypeErrors.a(variable.get().type()) + ", not a function", use.span(), "can't be called")
           .related(variable.get().declared(), "declared here"));
-      return arguments(call, context);
     }
     if (context.module().aliases().containsKey(use.name())) {
-      context.report(NameErrors.aliasAsValue(use.span()));
-      return arguments(call, context);
+      return refuse(call, context, NameErrors.aliasAsValue(use.span()));
     }
     var known = new TreeSet<>(context.module().functions().keySet());
     known.addAll(context.module().exports().keySet());
     known.addAll(context.modules().builtIn("core").functions().keySet());
-    var elsewhere = context.module().uses().entrySet().stream()
-        .filter(entry -> entry.getValue().function(use.name()).isPresent()).map(java.util.Map.Entry::getKey)
-        .findFirst();
     var error = Diagnostic.error(Code.UNKNOWN_FUNCTION, "Function `" + use.name() + "` is not defined", use.span(),
-        elsewhere.map(module -> "did you mean `" + module + "." + use.name() + "`?")
+        providing(use.name(), context).map(module -> "did you mean `" + module + "." + use.name() + "`?")
             .orElseGet(() -> Spelling.label(use.name(), known, "not defined here")));
-    context.report(NameErrors.otherWord(use.name()).map(error::help).orElse(error));
-    return arguments(call, context);
+    return refuse(call, context, NameErrors.otherWord(use.name()).map(error::help).orElse(error));
   }
 
   private static Type member(Expression.Call call, Expression.Member member, boolean scopeWanted, Context context) {
@@ -91,10 +82,9 @@ final class CallChecker {
       }
       var function = module.get().function(member.name().text());
       if (function.isEmpty()) {
-        context.report(module.get().aliases().containsKey(member.name().text())
+        return refuse(call, context, module.get().aliases().containsKey(member.name().text())
             ? NameErrors.aliasAsValue(member.span())
-            : unknownFunction(member.name(), module.get(), module.get().visibleNames(), context));
-        return arguments(call, context);
+            : unknownFunction(member.name(), module.get(), context));
       }
       return callFunction(call, function.get(), Optional.empty(), scopeWanted, context);
     }
@@ -104,11 +94,8 @@ final class CallChecker {
     }
     var target = ExpressionChecker.type(member.target(), context);
     var receiver = OptionalChaining.receiver(member, target, context);
-    if (receiver == Simple.NEVER) {
-      context.report(neverThere(member.target()));
-    }
     if (Types.isOpen(receiver)) {
-      return arguments(call, context);
+      return ofOpenType(call, member.target(), receiver, context);
     }
     var owner = owner(receiver, context);
     if (receiver instanceof Type.RecordOf record && owner.isPresent() && !scopeWanted
@@ -117,8 +104,7 @@ final class CallChecker {
     }
     var function = method(member, owner);
     if (function.isEmpty()) {
-      context.report(noMethod(member, receiver, owner, context));
-      return arguments(call, context);
+      return refuse(call, context, noMethod(member, receiver, owner, context));
     }
     var result = callFunction(call, function.get(), Optional.of(new Receiver(member.target(), receiver)), scopeWanted,
         context);
@@ -221,18 +207,29 @@ final class CallChecker {
   }
 
   /** Checks the arguments of a call that isn't understood, for the mistakes in themselves. */
-  static Type arguments(Expression.Call call, Context context) {
+  private static Type arguments(Expression.Call call, Context context) {
     call.arguments().stream().map(argument -> argument.value()).filter(value -> !(value instanceof Expression.Lambda))
         .forEach(value -> ExpressionChecker.type(value, context));
     return Simple.UNKNOWN;
   }
 
-  private static Diagnostic neverThere(Expression expression) {
-    return Diagnostic.error(Code.WRONG_TYPE, "This value can never exist", expression.span(),
-        "it comes from an empty list or map").help("Remove this code, or add items to the list or map.");
+  /** Reports why a call isn't understood. */
+  static Type refuse(Expression.Call call, Context context, Diagnostic why) {
+    context.report(why);
+    return arguments(call, context);
   }
 
-  private static Diagnostic unknownFunction(Name name, CheckedModule module, Set<String> known, Context context) {
+  /** A call of a value, or of a method of one, that has an error already or never exists. */
+  private static Type ofOpenType(Expression.Call call, Expression value, Type type, Context context) {
+    if (type == Simple.NEVER) {
+      context.report(Diagnostic.error(Code.WRONG_TYPE, "This value can never exist", value.span(),
+          "it comes from an empty list or map").help("Remove this code, or add items to the list or map."));
+    }
+    return arguments(call, context);
+  }
+
+  private static Diagnostic unknownFunction(Name name, CheckedModule module, Context context) {
+    var known = module.visibleNames();
     var error = Diagnostic.error(Code.UNKNOWN_FUNCTION,
         "Function `" + name.text() + "` is not defined in "
             + (module.name().isEmpty() ? "this playbook" : "`" + module.name() + "`"),
@@ -252,7 +249,7 @@ final class CallChecker {
       return OptionalChaining.mayBeNone(member, receiver);
     }
     if (owner.isPresent() && receiver instanceof Type.RecordOf) {
-      return unknownFunction(name, owner.get(), owner.get().visibleNames(), context);
+      return unknownFunction(name, owner.get(), context);
     }
     var known = owner.map(CheckedModule::visibleNames).orElse(Set.of());
     var plain = asPlainCall(member, context);
@@ -274,9 +271,13 @@ final class CallChecker {
     var call = member.name().text() + "(" + member.target().span().text().lines().findFirst().orElse("") + ")";
     return context.module().function(member.name().text()).isPresent()
         ? Optional.of(call)
-        : context.module().uses().entrySet().stream()
-            .filter(entry -> entry.getValue().function(member.name().text()).isPresent())
-            .map(entry -> entry.getKey() + "." + call).findFirst();
+        : providing(member.name().text(), context).map(module -> module + "." + call);
+  }
+
+  /** The first imported module that has a function of this name. */
+  private static Optional<String> providing(String function, Context context) {
+    return context.module().uses().entrySet().stream().filter(entry -> entry.getValue().function(function).isPresent())
+        .map(Map.Entry::getKey).findFirst();
   }
 
   static String count(int arguments) {

@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Spelling;
+import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Docs;
@@ -12,6 +13,7 @@ import dev.upg.language.tree.Name;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,8 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +43,7 @@ public final class CheckedModule {
   private final boolean isLibrary;
   private final Map<String, CheckedModule> uses = new LinkedHashMap<>();
   private final Map<String, CheckedFunction> functions = new LinkedHashMap<>();
+  private final Map<SourceFile, TreeMap<Integer, CheckedFunction>> byPlace = new HashMap<>();
   private final Map<String, Export> exports = new LinkedHashMap<>();
   private final Map<CheckedFunction, Members.Bound> bound = new HashMap<>();
   private final Map<CheckedFunction, Marks> marks = new ConcurrentHashMap<>();
@@ -52,8 +57,8 @@ public final class CheckedModule {
   private final Map<Expression, Expression> secretParts = new IdentityHashMap<>();
   private final Map<ModuleCache<?, ?>, Map<?, ?>> caches = new ConcurrentHashMap<>();
   private CheckedModule host = this;
-  /** Null when all bodies are checked. */
-  private LaterBodies later;
+  /** Checks the body around a place, unless that is done. Null when all bodies are checked. */
+  private Consumer<Span> later;
   private Object lock;
   /** Null unless an editor asked for the check. */
   private Inspection inspection;
@@ -104,6 +109,22 @@ public final class CheckedModule {
   /** Functions, scopes and records, in the order declared. */
   public Map<String, CheckedFunction> functions() {
     return functions;
+  }
+
+  /** Adds a function, or returns the one that has its name already. */
+  Optional<CheckedFunction> declare(CheckedFunction function) {
+    var first = functions.putIfAbsent(function.signature().name(), function);
+    if (first == null) {
+      var span = function.declaration().span();
+      byPlace.computeIfAbsent(span.file(), file -> new TreeMap<>()).put(span.start(), function);
+    }
+    return Optional.ofNullable(first);
+  }
+
+  /** The function whose declaration contains a place. */
+  Optional<CheckedFunction> functionAt(Span place) {
+    return Optional.ofNullable(byPlace.get(place.file())).map(ofFile -> ofFile.floorEntry(place.start()))
+        .map(Map.Entry::getValue).filter(function -> place.end() <= function.declaration().span().end());
   }
 
   /**
@@ -212,6 +233,13 @@ public final class CheckedModule {
     return resolved(call).flatMap(Resolution::function);
   }
 
+  /** The effect of a call itself. Any other expression, and a call that has an error, has none. */
+  Effect effect(Expression expression) {
+    return expression instanceof Expression.Call call
+        ? resolved(call).map(Resolution::effect).orElse(Effect.PURE)
+        : Effect.PURE;
+  }
+
   void recordInto(Inspection target) {
     inspection = target;
   }
@@ -232,13 +260,13 @@ public final class CheckedModule {
       return answer.get();
     }
     synchronized (lock) {
-      later.check(place);
+      later.accept(place);
       return answer.get();
     }
   }
 
   /** @param lock what all modules share that know of each other: a body of one may ask for a body of another */
-  void later(LaterBodies bodies, Object lock) {
+  void later(Consumer<Span> bodies, Object lock) {
     this.later = bodies;
     this.lock = lock;
   }
@@ -248,12 +276,12 @@ public final class CheckedModule {
         .map(member -> member.of(resolution)).orElse(resolution));
   }
 
-  /** Notes the type of a name that a {@code let} or a loop declares. */
-  void declared(Span name, Type type) {
-    nameTypes.put(name, type);
+  /** The type of each variable, by its name in the declaration. */
+  Map<Span, Type> nameTypes() {
+    return nameTypes;
   }
 
-  /** The type of a name that a {@code let} or a loop of this file declares, by the place of its declaration. */
+  /** The type of a variable of this file, by the place of its declaration. */
   public Optional<Type> typeOf(Span name) {
     return Optional.ofNullable(checked(name, () -> nameTypes.get(name)));
   }

@@ -8,18 +8,17 @@ import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
+
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** A playbook that checks, with what the checker found out about it. Nothing else can be run. */
 public final class CheckedProgram {
-  private final SourceUnit.Playbook unit;
   private final CheckedModule module;
   private final Map<String, Parameter> parameters;
   private final Map<String, Type.RecordOf> sets;
@@ -63,11 +62,10 @@ public final class CheckedProgram {
     }
   }
 
-  CheckedProgram(SourceUnit.Playbook unit, CheckedModule module, Map<String, Parameter> parameters,
+  CheckedProgram(CheckedModule module, Map<String, Parameter> parameters,
       Map<String, Type.RecordOf> sets, Map<String, Group> groups, boolean hasOtherLibrary) {
     this.hasOtherLibrary = hasOtherLibrary;
     this.sets = Map.copyOf(sets);
-    this.unit = unit;
     this.module = module;
     this.parameters = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
     this.groups = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(groups));
@@ -75,11 +73,11 @@ public final class CheckedProgram {
 
   /** Of {@code playbook "…"}. */
   public String title() {
-    return unit.title().flatMap(Expression.Template::constant).orElse("");
+    return unit().title().flatMap(Expression.Template::constant).orElse("");
   }
 
   public SourceUnit.Playbook unit() {
-    return unit;
+    return (SourceUnit.Playbook) module.unit();
   }
 
   /** The file's own functions and what its calls mean. */
@@ -124,7 +122,7 @@ public final class CheckedProgram {
 
   /** Whether it has nodes, but can neither change one nor ask a question. Only an action can do that for its caller. */
   public boolean isReadOnly() {
-    return !groups.isEmpty() && !Children.any(unit,
+    return !groups.isEmpty() && !Children.any(unit(),
         node -> node instanceof Statement.Confirm || node instanceof Statement.With
             || node instanceof Expression.RemoteCommand command && command.changes()
             || node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION);
@@ -137,24 +135,6 @@ public final class CheckedProgram {
 
   /** The library modules it uses, directly or not. */
   public Set<String> libraryModules() {
-    var names = new TreeSet<String>();
-    collect(module, names);
-    return names;
-  }
-
-  private static void collect(CheckedModule from, Set<String> names) {
-    for (var used : from.uses().values()) {
-      if (names.add(used.name())) {
-        collect(used, names);
-      }
-    }
-  }
-
-  /** Name, type and comment of each {@code param}; {@code text} is {@code version: version}. */
-  public List<FunctionSignature> parameters() {
-    return parameters.values().stream()
-        .map(parameter -> new FunctionSignature(parameter.name(), parameter.name() + ": " + parameter.type(),
-            parameter.doc()))
-        .toList();
+    return module.reachableModules().stream().skip(1).map(CheckedModule::name).collect(Collectors.toSet());
   }
 }

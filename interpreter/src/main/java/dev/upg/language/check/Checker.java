@@ -15,8 +15,7 @@ public final class Checker {
 
   /** Checks a module; the result is usable only when {@code diagnostics} has no errors after. */
   public static CheckedModule module(SourceUnit.Module unit, ModuleSource modules, Diagnostics diagnostics) {
-    var declarations = new DeclarationChecker(unit, unit.name().text(), modules, diagnostics);
-    declarations.declare();
+    var declarations = DeclarationChecker.declare(unit, modules, diagnostics);
     declarations.bodies(Variables.none());
     declarations.module().effects().report(diagnostics);
     return declarations.module();
@@ -28,8 +27,7 @@ public final class Checker {
    * @param modules where it is from; one thread at a time looks into the modules of one source
    */
   public static CheckedModule outline(SourceUnit.Module unit, ModuleSource modules, Diagnostics diagnostics) {
-    var declarations = new DeclarationChecker(unit, unit.name().text(), modules, diagnostics);
-    declarations.declare();
+    var declarations = DeclarationChecker.declare(unit, modules, diagnostics);
     declarations.bodiesLater();
     return declarations.module();
   }
@@ -37,53 +35,41 @@ public final class Checker {
   /** @return the program, when there are no errors */
   public static Optional<CheckedProgram> program(SourceUnit.Playbook unit, ModuleSource modules,
       Diagnostics diagnostics) {
-    return program(unit, new DeclarationChecker(unit, "", modules, diagnostics), Variables.none(), modules,
-        diagnostics);
+    return program(unit, DeclarationChecker.declare(unit, modules, diagnostics));
   }
 
   /** Checks a file that may have errors, and keeps what an editor needs to know about it. */
   public static Inspection inspect(SourceUnit unit, ModuleSource modules) {
-    var ignored = new Diagnostics();
-    var name = unit instanceof SourceUnit.Module module ? module.name().text() : "";
-    var declarations = new DeclarationChecker(unit, name, modules, ignored);
+    var declarations = DeclarationChecker.declare(unit, modules, new Diagnostics());
     var inspection = new Inspection(declarations.module(), modules);
     declarations.module().recordInto(inspection);
-    var globals = Variables.reportingTo(inspection::declare);
     if (unit instanceof SourceUnit.Playbook playbook) {
-      program(playbook, declarations, globals, modules, ignored);
+      program(playbook, declarations);
     } else {
-      declarations.declare();
-      declarations.bodies(globals);
+      declarations.bodies(Variables.none());
     }
     return inspection;
   }
 
-  private static Optional<CheckedProgram> program(SourceUnit.Playbook unit, DeclarationChecker declarations,
-      Variables globals, ModuleSource modules, Diagnostics diagnostics) {
-    declarations.declare();
-    var top = new Context(declarations.module(), modules, declarations.types(), diagnostics, globals,
-        Allowed.anything(unit.span()), Optional.empty());
+  private static Optional<CheckedProgram> program(SourceUnit.Playbook unit, DeclarationChecker declarations) {
+    var top = declarations.context(Variables.none(), Allowed.anything(unit.span()));
     var parameters = new ParameterChecker(unit, top);
     var groups = new LinkedHashMap<String, CheckedProgram.Group>();
     unit.groups().forEach(group -> groups.putIfAbsent(group.name().text(), GroupChecker.group(group, top)));
-    parameters.declareIn(globals);
+    parameters.declare();
     groups.values().forEach(group -> GroupChecker.discovery(group, top));
-    groups.values().forEach(group -> globals.declare(group.name(), new Type.ListOf(group.type()), group.span()));
-    declarations.bodies(globals);
-    StatementChecker.statements(unit.statements(), top.with(globals.inner()));
-    Depth.of(unit.statements(), declarations.module(), diagnostics);
-    declarations.module().effects().report(diagnostics);
+    groups.values().forEach(group -> top.declare(group.declaration().name(), new Type.ListOf(group.type())));
+    declarations.bodies(top.variables());
+    StatementChecker.statements(unit.statements(), top.inner());
+    Depth.of(unit.statements(), top.module(), top.diagnostics());
+    top.module().effects().report(top.diagnostics());
     if (unit.statements().isEmpty()) {
-      diagnostics.add(Diagnostic.warning(Code.RESULT_UNUSED, "This playbook does nothing", end(unit.span()),
-          "no statements"));
+      var end = new Span(unit.span().file(), unit.span().end(), unit.span().end());
+      top.report(Diagnostic.warning(Code.RESULT_UNUSED, "This playbook does nothing", end, "no statements"));
     }
-    return diagnostics.hasErrors()
+    return top.diagnostics().hasErrors()
         ? Optional.empty()
-        : Optional.of(new CheckedProgram(unit, declarations.module(), parameters.all(), parameters.sets(), groups,
-            modules.hasOtherLibrary()));
-  }
-
-  private static Span end(Span span) {
-    return new Span(span.file(), span.end(), span.end());
+        : Optional.of(new CheckedProgram(top.module(), parameters.all(), parameters.sets(), groups,
+            top.modules().hasOtherLibrary()));
   }
 }

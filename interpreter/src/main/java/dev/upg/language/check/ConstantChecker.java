@@ -4,17 +4,20 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Name;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
+
+import java.util.Optional;
 
 /** Checks the default of a parameter or variable: it is computed before anything is known. */
 final class ConstantChecker {
   private ConstantChecker() {}
 
-  static void check(Expression value, Type wanted, String purpose, Context context) {
-    var pure = context.with(Variables.none())
-        .with(new Allowed(Effect.PURE, purpose, value.span(), Allowed.Reason.DEFAULT));
-    ExpressionChecker.require(value, wanted, purpose, pure);
+  static void check(Name name, Optional<Expression> defaultValue, Type wanted, Context context) {
+    var purpose = "the default value of `" + name.text() + "`";
+    defaultValue.ifPresent(value -> ExpressionChecker.require(value, wanted, purpose,
+        context.with(Variables.none()).with(new Allowed(Effect.PURE, purpose, value.span(), Allowed.Reason.DEFAULT))));
   }
 
   /** Told of each call: in a default, a function of the playbook itself is refused. */

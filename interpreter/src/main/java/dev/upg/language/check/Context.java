@@ -3,6 +3,7 @@ package dev.upg.language.check;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.Span;
+import dev.upg.language.tree.Name;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
 
@@ -54,6 +55,18 @@ record Context(CheckedModule module, ModuleSource modules, TypeResolver types, D
 
   void report(Diagnostic diagnostic) {
     diagnostics.add(diagnostic);
+  }
+
+  /** Reports an expression that has no type, and returns the one that causes no further errors. */
+  Type refuse(Diagnostic diagnostic) {
+    report(diagnostic);
+    return Type.Simple.UNKNOWN;
+  }
+
+  /** Declares a variable here, and records its type for lint and editors. */
+  void declare(Name name, Type type) {
+    variables.declare(name.text(), type, name.span());
+    module.nameTypes().put(name.span(), type);
   }
 
   /** Notes what looks or changes; where that isn't allowed, it is reported when the whole file has been checked. */

@@ -3,7 +3,6 @@ package dev.upg.language.check;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Name;
 import dev.upg.language.tree.Parameter;
@@ -16,11 +15,11 @@ import dev.upg.language.type.Signature.Kind;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,16 +35,11 @@ final class DeclarationChecker {
   private final CheckedModule module;
   private final ModuleSource modules;
   private final Diagnostics diagnostics;
-  private final Map<String, Type.RecordOf> records = new LinkedHashMap<>();
   private final List<DeclarationChecker> bindings = new ArrayList<>();
   private final List<Members> members = new ArrayList<>();
   private final TypeResolver types;
   /** The module's name in signatures. */
   private final String owner;
-
-  DeclarationChecker(SourceUnit unit, String name, ModuleSource modules, Diagnostics diagnostics) {
-    this(new CheckedModule(name, unit, modules.isLibrary()), name, modules, diagnostics);
-  }
 
   private DeclarationChecker(CheckedModule module, String owner, ModuleSource modules, Diagnostics diagnostics) {
     this.unit = module.unit();
@@ -53,24 +47,32 @@ final class DeclarationChecker {
     this.owner = owner;
     this.modules = modules;
     this.diagnostics = diagnostics;
-    this.types = new TypeResolver(records, module, diagnostics);
+    this.types = new TypeResolver(module, diagnostics);
   }
 
   CheckedModule module() {
     return module;
   }
 
-  TypeResolver types() {
-    return types;
+  Context context(Variables variables, Allowed allowed) {
+    return new Context(module, modules, types, diagnostics, variables, allowed, Optional.empty());
   }
 
   /** Brings in the used modules and declares all records and functions by signature. */
-  void declare() {
+  static DeclarationChecker declare(SourceUnit unit, ModuleSource modules, Diagnostics diagnostics) {
+    var name = unit instanceof SourceUnit.Module file ? file.name().text() : "";
+    var checker = new DeclarationChecker(new CheckedModule(name, unit, modules.isLibrary()), name, modules,
+        diagnostics);
+    checker.declare();
+    return checker;
+  }
+
+  private void declare() {
     use();
     distinctNames();
     unit.members().stream().filter(SourceUnit.Member::isOpaque).map(member -> member.name().text())
         .forEach(name -> module.aliases().put(name, new Type.RecordOf(name)));
-    declareTypes();
+    types.declare();
     unit.uses().stream().filter(use -> use.bindings().isPresent()).forEach(use -> bind(use).ifPresent(members::add));
     declareFunctions();
     Exports.declare(module, diagnostics);
@@ -86,32 +88,18 @@ final class DeclarationChecker {
       return Optional.empty();
     }
     var copy = new CheckedModule(template.name() + " for " + (owner.isEmpty() ? "the playbook" : owner),
-        modules.reread(template), template.isLibrary());
+        Members.reread(template), template.isLibrary());
     copy.uses().putAll(template.uses());
     copy.implementedBy(module);
     var bound = new Members(use, template, copy, module, diagnostics);
-    bound.bindTypes(wanted -> Optional.<Type>ofNullable(records.get(wanted))
-        .or(() -> Optional.ofNullable(module.aliases().get(wanted))));
+    bound.bindTypes(types::declared);
     var binding = new DeclarationChecker(copy, owner.isEmpty() ? template.name() : owner, modules, diagnostics);
-    binding.declareTypes();
+    binding.types.declare();
     binding.declareFunctions();
     Exports.declare(copy, diagnostics);
     bindings.add(binding);
     module.uses().put(name, copy);
     return Optional.of(bound);
-  }
-
-  private void declareTypes() {
-    for (var declaration : unit.declarations()) {
-      if (declaration instanceof Declaration.RecordDeclaration record) {
-        notBuiltIn(record.name());
-        records.put(record.name().text(), new Type.RecordOf(record.name().text()));
-      } else if (declaration instanceof Declaration.Alias alias) {
-        notBuiltIn(alias.name());
-        types.aliases().declare(alias);
-      }
-    }
-    types.aliases().resolveAll();
   }
 
   private void declareFunctions() {
@@ -123,36 +111,25 @@ final class DeclarationChecker {
             .help("Remove `native` and add a body: `{ … }`."));
       }
       signature(declaration).ifPresent(signature -> {
-        var taken = ofLanguage(declaration);
-        if (taken.isPresent()) {
-          diagnostics.add(taken.get());
-          return;
-        }
-        var first = module.functions().putIfAbsent(signature.name(),
-            new CheckedFunction(signature, declaration, module));
-        if (first != null) {
-          diagnostics.add(twice(declaration.name(), first.declaration().name()));
+        if (isAvailable(declaration)) {
+          module.declare(new CheckedFunction(signature, declaration, module))
+              .ifPresent(first -> diagnostics.add(twice(declaration.name(), first.declaration().name())));
         }
       });
     }
   }
 
-  private void notBuiltIn(Name name) {
-    if (TypeResolver.isBuiltIn(name.text())) {
-      diagnostics.add(Diagnostic.error(Code.ALREADY_DECLARED, "`" + name.text() + "` is a built-in type", name.span(),
-          "this name is reserved").help("Choose another name, such as `" + Lines.sentence(name.text()) + "`."));
-    }
-  }
-
   /** A playbook's functions are called by bare name, as those of the language are. */
-  private Optional<Diagnostic> ofLanguage(Declaration declaration) {
+  private boolean isAvailable(Declaration declaration) {
     var name = declaration.name();
-    return unit instanceof SourceUnit.Playbook && !(declaration instanceof Declaration.RecordDeclaration)
-        ? modules.prelude(name.text()).filter(any -> RESERVED.contains(name.text())).map(taken -> Diagnostic
-            .error(Code.ALREADY_DECLARED, "`" + name.text() + "` is a built-in function", name.span(),
-                "this name is reserved")
-            .help("Choose another name, such as `own_" + name.text() + "`."))
-        : Optional.empty();
+    boolean isReserved = unit instanceof SourceUnit.Playbook && !(declaration instanceof Declaration.RecordDeclaration)
+        && RESERVED.contains(name.text()) && modules.prelude(name.text()).isPresent();
+    if (isReserved) {
+      diagnostics
+          .add(Diagnostic.error(Code.ALREADY_DECLARED, "`" + name.text() + "` is a built-in function", name.span(),
+              "this name is reserved").help("Choose another name, such as `own_" + name.text() + "`."));
+    }
+    return !isReserved;
   }
 
   private void use() {
@@ -192,7 +169,7 @@ final class DeclarationChecker {
       case Declaration.Scope scope -> Optional.of(new Signature(owner, scope.name().text(), Kind.SCOPE,
           parameters(scope.parameters(), written -> types.ofParameter(written, List.of())), Simple.NOTHING));
       case Declaration.RecordDeclaration record -> {
-        var type = records.get(record.name().text());
+        var type = (Type.RecordOf) types.declared(record.name().text()).orElseThrow();
         type.fields(parameters(record.fields(), types::resolve));
         yield Optional.of(new Signature(owner, record.name().text(), Kind.RECORD, type.fields(), type));
       }
@@ -233,7 +210,8 @@ final class DeclarationChecker {
   void bodiesLater() {
     bindings.forEach(DeclarationChecker::bodiesLater);
     moduleEnvironments();
-    module.later(new LaterBodies(module.functions().values(), function -> {
+    var begun = new HashSet<CheckedFunction>();
+    module.later(place -> module.functionAt(place).filter(begun::add).ifPresent(function -> {
       whole(function, Variables.none());
       if (diagnostics.hasErrors()) {
         throw new IllegalStateException(function.qualifiedName() + ": " + diagnostics.sorted());
@@ -243,28 +221,23 @@ final class DeclarationChecker {
 
   private void moduleEnvironments() {
     if (unit instanceof SourceUnit.Module file) {
-      file.environments().forEach(env -> CommandChecker.env(env, new Context(module, modules, types, diagnostics,
-          Variables.none(), Allowed.anything(env.span()), Optional.empty())));
+      file.environments()
+          .forEach(env -> CommandChecker.env(env, context(Variables.none(), Allowed.anything(env.span()))));
     }
   }
 
   private void whole(CheckedFunction function, Variables globals) {
-    var variables = globals.inner();
     var span = function.declaration().name().span();
     var described = "the " + function.signature().kind().word() + " `"
         + function.signature().name() + "`";
-    var context = new Context(module, modules, types, diagnostics, variables,
-        new Allowed(function.signature().kind().effect(), described, span, Allowed.Reason.FUNCTION),
-        Optional.empty());
+    var context = context(globals.inner(),
+        new Allowed(function.signature().kind().effect(), described, span, Allowed.Reason.FUNCTION));
     for (var parameter : function.parameters()) {
-      parameter.defaultValue().ifPresent(value -> ConstantChecker.check(value,
-          typeOf(function.signature(), parameter), "the default value of `" + parameter.name().text() + "`", context));
-    }
-    if (function.signature().kind() != Kind.RECORD) {
-      for (var parameter : function.parameters()) {
+      var type = typeOf(function.signature(), parameter);
+      ConstantChecker.check(parameter.name(), parameter.defaultValue(), type, context);
+      if (function.signature().kind() != Kind.RECORD) {
         StatementChecker.notDeclared(parameter.name(), context.with(globals));
-        variables.declare(parameter.name().text(), typeOf(function.signature(), parameter),
-            parameter.name().span());
+        context.declare(parameter.name(), type);
       }
     }
     body(function, context);
@@ -309,7 +282,7 @@ final class DeclarationChecker {
     var after = context.inner();
     // They are optional, because `leave` also runs if `enter` fails.
     EnterNames.of(scope).forEach(name -> entering.variables().find(name).ifPresent(
-        variable -> after.variables().adopt(name, Types.optional(variable.type()), variable.declared())));
+        variable -> after.variables().declare(name, Types.optional(variable.type()), variable.declared())));
     scope.reentry().flatMap(Declaration.Reentry::unless)
         .ifPresent(held -> StatementChecker.condition(held, "the condition of `enter on resume ensure`", context));
     scope.enterText().ifPresent(text -> WaitChecker.text(text, Set.of(), context));

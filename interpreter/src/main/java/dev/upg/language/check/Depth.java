@@ -54,8 +54,8 @@ final class Depth {
       own = Math.max(own, below.own);
       all = Math.max(all, below.all);
     }
-    int callee = node instanceof Expression.Call call && module.resolutions().containsKey(call)
-        ? module.resolutions().get(call).function()
+    int callee = node instanceof Expression.Call call
+        ? module.called(call)
             .map(function -> function.module().depths().getOrDefault(function.signature().name(), 0)).orElse(0)
         : 0;
     var levels = new Levels(own + 1, Math.min(Math.max(all, own + callee) + 1, LIMIT + 1));

@@ -25,41 +25,37 @@ final class EffectErrors {
           : "this " + does(step.effect()));
       caller = step.what();
     }
-    return switch (allowed.reason()) {
-      case CONDITION -> error.help(allowed.where().equals(WAIT)
-          ? "Make the change in a separate statement. To repeat it while waiting, use `repeating { … }`."
-          : "Make the change in a separate statement before this one.");
-      case LAMBDA -> error.help("Make the change in a `foreach`, or in the function itself.");
-      case SCOPE -> error.help("Move the change into `enter { … }`.");
-      case ENV -> error.help(ENV_HELP);
-      case DEFAULT -> error.help("Remove the default and pass the value explicitly.");
-      case FUNCTION, ANYTHING -> error.help(allowed.effect() == Effect.PROBE
-          ? "Declare it as an `action`, or move the change to the caller."
-          : changes(use) ? "Declare it as an `action`." : "Declare it as a `probe`.");
-    };
+    return error;
   }
 
   private static Diagnostic error(EffectUses.Use use, Allowed allowed) {
     var span = use.span();
     var label = use.what() + (changes(use) ? " may change the cluster" : " probes the cluster");
+    var inPure = changes(use) ? Code.CHANGE_IN_PURE : Code.LOOK_IN_PURE;
+    var error = Diagnostic.error(allowed.effect() == Effect.PROBE ? Code.CHANGE_IN_PROBE : inPure, title(use, allowed),
+        span, label);
     return switch (allowed.reason()) {
-      case CONDITION ->
-        Diagnostic.error(Code.CHANGE_IN_CONDITION, allowed.where().startsWith("the condition")
-            ? "A condition can't change the cluster"
-            : "This expression must be read-only", span, label)
-            .related(allowed.because(), allowed.where());
+      case CONDITION -> Diagnostic.error(Code.CHANGE_IN_CONDITION,
+          allowed.where().startsWith("the condition")
+              ? "A condition can't change the cluster"
+              : "This expression must be read-only",
+          span, label).related(allowed.because(), allowed.where())
+          .help(allowed.where().equals(WAIT)
+              ? "Make the change in a separate statement. To repeat it while waiting, use `repeating { … }`."
+              : "Make the change in a separate statement before this one.");
       case LAMBDA -> Diagnostic.error(Code.CHANGE_IN_CONDITION,
           "A lambda passed to `" + allowed.where() + "` can't change the cluster", span, label)
-          .related(allowed.because(), "this lambda may be called in a condition");
-      case SCOPE -> Diagnostic.error(Code.CHANGE_IN_PROBE, title(use, allowed), span, label)
-          .related(allowed.because(), "a scope is read-only before `enter`");
-      case DEFAULT, ENV -> Diagnostic.error(changes(use) ? Code.CHANGE_IN_PURE : Code.LOOK_IN_PURE, title(use, allowed),
-          span, label);
+          .related(allowed.because(), "this lambda may be called in a condition")
+          .help("Make the change in a `foreach`, or in the function itself.");
+      case SCOPE -> error.related(allowed.because(), "a scope is read-only before `enter`")
+          .help("Move the change into `enter { … }`.");
+      case ENV -> error.help(ENV_HELP);
+      case DEFAULT -> error.help("Remove the default and pass the value explicitly.");
       case FUNCTION, ANYTHING -> allowed.effect() == Effect.PROBE
-          ? Diagnostic.error(Code.CHANGE_IN_PROBE, title(use, allowed), span, label)
-              .related(allowed.because(), "a `probe` is read-only")
-          : Diagnostic.error(changes(use) ? Code.CHANGE_IN_PURE : Code.LOOK_IN_PURE, title(use, allowed), span, label)
-              .related(allowed.because(), "a `fun` can't access the cluster");
+          ? error.related(allowed.because(), "a `probe` is read-only")
+              .help("Declare it as an `action`, or move the change to the caller.")
+          : error.related(allowed.because(), "a `fun` can't access the cluster")
+              .help(changes(use) ? "Declare it as an `action`." : "Declare it as a `probe`.");
     };
   }
 

@@ -12,6 +12,7 @@ import dev.upg.language.type.Types;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Gives each expression its type. */
@@ -41,9 +42,7 @@ final class ExpressionChecker {
 
   /** Whether what gives nothing back is a call that isn't allowed here: then only that is told. */
   private static boolean isRefused(Expression expression, Type actual, Context context) {
-    return actual == Simple.NOTHING && expression instanceof Expression.Call call
-        && context.module().resolutions().containsKey(call)
-        && context.module().resolution(call).effect().exceeds(context.allowed().effect());
+    return actual == Simple.NOTHING && context.module().effect(expression).exceeds(context.allowed().effect());
   }
 
   /** @param wanted what the place asks for, a hint for literals and lambdas; unknown when nothing is asked */
@@ -168,11 +167,11 @@ final class ExpressionChecker {
     var left = value(binary.left(), binary.operator() == Expression.BinaryOperator.OR_ELSE
         ? Types.optional(wanted)
         : Simple.UNKNOWN, context);
-    var facts = binary.operator() == Expression.BinaryOperator.AND
-        ? Narrowing.of(binary.left(), context).whenTrue()
-        : binary.operator() == Expression.BinaryOperator.OR
-            ? Narrowing.of(binary.left(), context).whenFalse()
-            : Map.<String, Type>of();
+    Map<String, Type> facts = switch (binary.operator()) {
+      case AND -> Narrowing.of(binary.left(), context).whenTrue();
+      case OR -> Narrowing.of(binary.left(), context).whenFalse();
+      default -> Map.of();
+    };
     var right = value(binary.right(), hint(binary.operator(), left, wanted), context.knowing(facts));
     ExitCodes.check(binary, context);
     if (isComparison(binary.operator())) {
@@ -221,22 +220,24 @@ final class ExpressionChecker {
     var otherwise = type(conditional.otherwise(), wanted, context.knowing(facts.whenFalse()));
     boolean half = then == Simple.NOTHING ^ otherwise == Simple.NOTHING;
     return Types.common(then, otherwise).filter(common -> !half).orElseGet(() -> {
-      context.report(Diagnostic.error(Code.NO_COMMON_TYPE, "The branches of this `if` have different types",
+      return context.refuse(Diagnostic.error(Code.NO_COMMON_TYPE, "The branches of this `if` have different types",
           conditional.otherwise().span(), "this is " + TypeErrors.a(otherwise))
           .related(conditional.then().span(), "this is " + TypeErrors.a(then)));
-      return Simple.UNKNOWN;
     });
   }
 
   private static Type list(Expression.ListLiteral list, Type wanted, Context context) {
+    if (list.items().isEmpty()) {
+      return new Type.ListOf(Simple.NEVER);
+    }
     var hint = wanted instanceof Type.ListOf(var item) ? item : Simple.UNKNOWN;
-    Type common = list.items().isEmpty() ? Simple.NEVER : null;
-    var first = list.items().isEmpty() ? null : list.items().getFirst();
+    var first = list.items().getFirst();
+    Type common = Simple.UNKNOWN;
     for (var item : list.items()) {
       var type = value(item, hint, context);
       // What has a mistake of its own says nothing about the others.
       first = common == Simple.UNKNOWN ? item : first;
-      var joined = common == null ? java.util.Optional.of(type) : Types.common(common, type);
+      var joined = Types.common(common, type);
       if (joined.isEmpty()) {
         context.report(Diagnostic.error(Code.NO_COMMON_TYPE, "All items in a list must have the same type", item.span(),
             "this is " + TypeErrors.a(type)).related(first.span(), "this is " + TypeErrors.a(common)));
@@ -265,27 +266,22 @@ final class ExpressionChecker {
   private static Type map(Expression.MapLiteral map, Type wanted, Context context) {
     var keyHint = wanted instanceof Type.MapOf(var key, var value) ? key : Simple.UNKNOWN;
     var valueHint = wanted instanceof Type.MapOf(var key, var value) ? value : Simple.UNKNOWN;
-    Type key = map.entries().isEmpty() ? Simple.NEVER : null;
-    Type value = map.entries().isEmpty() ? Simple.NEVER : null;
+    Type key = map.entries().isEmpty() ? Simple.NEVER : Simple.UNKNOWN;
+    var value = key;
     distinctKeys(map, context);
     for (var entry : map.entries()) {
       var k = value(entry.key(), keyHint, context);
       var v = value(entry.value(), valueHint, context);
-      var keys = key == null ? java.util.Optional.of(k) : Types.common(key, k);
+      var keys = Types.common(key, k);
       // A map of the environment holds strings and secrets side by side.
-      var values = value == null
-          ? java.util.Optional.of(v)
-          : Types.common(value, v)
-              .or(() -> valueHint != Simple.UNKNOWN && Types.accepts(valueHint, v)
-                  ? java.util.Optional.of(valueHint)
-                  : java.util.Optional.empty());
+      var values = Types.common(value, v)
+          .or(() -> Optional.of(valueHint).filter(hint -> hint != Simple.UNKNOWN && Types.accepts(hint, v)));
       if (keys.isEmpty() || values.isEmpty()) {
         var error = Diagnostic.error(Code.NO_COMMON_TYPE, "All entries in a map must have the same type", entry.span(),
             "this maps `" + k + "` to `" + v + "`").related(map.entries().getFirst().span(),
                 "this maps `" + key + "` to `" + value + "`");
-        context.report(
+        return context.refuse(
             keys.isEmpty() ? error : error.help("To mix types, use a `record`, or wrap each value in `json.of(…)`."));
-        return Simple.UNKNOWN;
       }
       key = keys.get();
       value = values.get();
@@ -294,18 +290,17 @@ final class ExpressionChecker {
   }
 
   private static Type lambda(Expression.Lambda lambda, Context context) {
-    context.report(Diagnostic.error(Code.NOT_A_VALUE, "A lambda can only be used as an argument", lambda.span(),
+    return context.refuse(Diagnostic.error(Code.NOT_A_VALUE, "A lambda can only be used as an argument", lambda.span(),
         "not passed to a function").help("Declare a function: `fun name(…) -> … { return … }`."));
-    return Simple.UNKNOWN;
   }
 
   /** The type of a lambda that is an argument; its body may do what the call's place may do. */
   static Type.FunctionOf lambda(Expression.Lambda lambda, List<Type> parameters, Type result, Context context) {
-    var variables = context.variables().inner();
+    var inner = context.inner();
     for (int i = 0; i < lambda.parameters().size(); i++) {
       var name = lambda.parameters().get(i);
       StatementChecker.notDeclared(name, context);
-      variables.declare(name.text(), i < parameters.size() ? parameters.get(i) : Simple.UNKNOWN, name.span());
+      inner.declare(name, i < parameters.size() ? parameters.get(i) : Simple.UNKNOWN);
     }
     if (lambda.parameters().size() != parameters.size()) {
       context.report(Diagnostic.error(Code.WRONG_ARGUMENT_COUNT,
@@ -313,7 +308,7 @@ final class ExpressionChecker {
               + ", but takes " + lambda.parameters().size(),
           lambda.span(), "called with " + parameters.stream().map(TypeErrors::a).collect(Collectors.joining(" and "))));
     }
-    var body = value(lambda.body(), result, context.with(variables));
+    var body = value(lambda.body(), result, inner);
     if (!Types.accepts(result, body)) {
       context.report(
           TypeErrors.wrongType(context.module().secretPart(lambda.body()), result, body, "the result of the lambda"));

@@ -26,8 +26,7 @@ final class GroupChecker {
     for (var variable : group.variables()) {
       var name = variable.name().text();
       var type = context.types().resolve(variable.type());
-      variable.defaultValue()
-          .ifPresent(value -> ConstantChecker.check(value, type, "the default value of `" + name + "`", context));
+      ConstantChecker.check(variable.name(), variable.defaultValue(), type, context);
       var first = own.putIfAbsent(name, variable.name());
       if (name.equals("name") || name.equals("host")) {
         context.report(Diagnostic.error(Code.ALREADY_DECLARED, "`" + name + "` is already declared",

@@ -7,7 +7,6 @@ import dev.upg.language.type.Type;
 import dev.upg.language.type.Types;
 
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ public final class Inspection {
   private final ModuleSource modules;
   private final Map<Expression, Typed> expressions = new IdentityHashMap<>();
   private final Map<Expression, Span> declarations = new IdentityHashMap<>();
-  private final Map<Span, Type> variables = new HashMap<>();
 
   private record Typed(Type type, Type expected, Context context) {}
 
@@ -33,10 +31,6 @@ public final class Inspection {
     if (expression instanceof Expression.NameUse use) {
       context.variables().find(use.name()).ifPresent(variable -> declarations.put(use, variable.declared()));
     }
-  }
-
-  void declare(Span name, Type type) {
-    variables.put(name, type);
   }
 
   public CheckedModule module() {
@@ -64,7 +58,7 @@ public final class Inspection {
 
   /** The type of every variable, by its name in the declaration. */
   public Map<Span, Type> variables() {
-    return Collections.unmodifiableMap(variables);
+    return Collections.unmodifiableMap(module.nameTypes());
   }
 
   /** The declarations of the variables in the blocks around an expression. */

@@ -17,22 +17,10 @@ final class LoopChecker {
   private LoopChecker() {}
 
   static void check(Foreach loop, Context context) {
-    var type = ExpressionChecker.type(loop.items(), context);
-    Type item = switch (type) {
-      case Type.ListOf(var inner) -> inner;
-      case Type other -> {
-        if (Types.isOpen(other)) {
-          yield other;
-        }
-        context.report(TypeErrors.wrongType(loop.items(), new Type.ListOf(Simple.UNKNOWN), other,
-            "the items of `foreach`"));
-        yield Simple.UNKNOWN;
-      }
-    };
+    var item = item(loop.items(), context);
     StatementChecker.notDeclared(loop.variable(), context);
     var inner = context.inner();
-    inner.variables().declare(loop.variable().text(), item, loop.variable().span());
-    context.module().declared(loop.variable().span(), item);
+    inner.declare(loop.variable(), item);
     loop.where().ifPresent(where -> {
       StatementChecker.condition(where, "the condition of `where`", inner);
       inner.variables().narrow(Narrowing.of(where, inner).whenTrue());
@@ -50,6 +38,16 @@ final class LoopChecker {
     loop.stopAfter().ifPresent(count -> stopAfter(count, loop, item, context));
     inner.variables().narrow(Map.of(PositionCalls.variable(loop), Simple.INT));
     StatementChecker.statements(loop.body().statements(), inner.inner());
+  }
+
+  private static Type item(Expression items, Context context) {
+    var type = ExpressionChecker.type(items, context);
+    if (type instanceof Type.ListOf(var item)) {
+      return item;
+    }
+    return Types.isOpen(type)
+        ? type
+        : context.refuse(TypeErrors.wrongType(items, new Type.ListOf(Simple.UNKNOWN), type, "the items of `foreach`"));
   }
 
   private static void orderBy(Expression key, Context inner) {

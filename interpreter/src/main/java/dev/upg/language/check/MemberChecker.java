@@ -16,11 +16,10 @@ final class MemberChecker {
   static Type member(Expression.Member member, Context context) {
     var module = CallChecker.module(member.target(), context);
     if (module.isPresent()) {
-      context.report(module.get().aliases().containsKey(member.name().text())
+      return context.refuse(module.get().aliases().containsKey(member.name().text())
           ? NameErrors.aliasAsValue(member.span())
           : Diagnostic.error(Code.NOT_A_VALUE, "`" + member.span().text() + "` is not a value", member.span(),
               "to call a module's function, add `(…)`"));
-      return Simple.UNKNOWN;
     }
     var target = ExpressionChecker.type(member.target(), context);
     var type = OptionalChaining.result(member, target,
@@ -61,12 +60,11 @@ final class MemberChecker {
     if (fields.containsKey(name)) {
       return fields.get(name);
     }
-    context.report(CallChecker.isMethod(member, target, context)
+    return context.refuse(CallChecker.isMethod(member, target, context)
         ? Diagnostic.error(Code.UNKNOWN_FIELD,
             "`" + name + "` is a function, not a field",
             member.name().span(), "call it: `" + name + "(…)`")
         : TypeErrors.unknownField(member, target, fields.keySet(), context));
-    return Simple.UNKNOWN;
   }
 
   static Type index(Expression.Index index, Context context) {
@@ -90,11 +88,7 @@ final class MemberChecker {
       }
       case Type other -> {
         ExpressionChecker.type(index.index(), context);
-        if (Types.isOpen(other)) {
-          yield other;
-        }
-        context.report(noPlaces(index, other));
-        yield Simple.UNKNOWN;
+        yield Types.isOpen(other) ? other : context.refuse(noPlaces(index, other));
       }
     };
   }

@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Spelling;
+import dev.upg.language.parse.Parser;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Name;
 import dev.upg.language.tree.SourceUnit;
@@ -19,6 +20,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Binds the members of an interface to the declarations of the file that implements it. The interface's code is checked against the members' own
@@ -61,6 +63,17 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
       return false;
     }
     return true;
+  }
+
+  /** A new tree of an interface's files. Each binding has its own, because later passes keep their results by node. */
+  static SourceUnit.Module reread(CheckedModule template) {
+    var files = Stream.concat(Stream.of(template.unit()), template.unit().declarations().stream())
+        .map(node -> node.span().file()).distinct();
+    return SourceUnit.Module.joined(files
+        .map(file -> template.isLibrary()
+            ? Parser.outline(file, new Diagnostics())
+            : Parser.parse(file, new Diagnostics()))
+        .map(unit -> (SourceUnit.Module) unit.orElseThrow()).toList());
   }
 
   /** @param types the file's records and aliases */

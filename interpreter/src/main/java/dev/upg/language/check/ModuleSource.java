@@ -1,8 +1,8 @@
 package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.SourceUnit.Use;
+
 import java.util.Optional;
 import java.util.Set;
 
@@ -24,9 +24,6 @@ public interface ModuleSource {
 
   /** A module of the library whose functions are methods of the built-in types; see {@link BuiltInModules}. */
   CheckedModule builtIn(String name);
-
-  /** A new tree of a module's text. Each binding of an interface has its own, because later passes keep their results by node. */
-  SourceUnit.Module reread(CheckedModule module);
 
   /** A function that can be called by bare name everywhere. */
   default Optional<CheckedFunction> prelude(String function) {

@@ -3,6 +3,7 @@ package dev.upg.language.check;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Name;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.TypeName;
 import dev.upg.language.type.Type;
@@ -36,8 +37,7 @@ final class ParameterChecker {
     var name = param.name();
     var type = context.types().resolve(param.type());
     requirePassable(type, param.type(), "this type");
-    param.defaultValue()
-        .ifPresent(value -> ConstantChecker.check(value, type, "the default value of `" + name.text() + "`", context));
+    ConstantChecker.check(name, param.defaultValue(), type, context);
     own.putIfAbsent(name.text(), new CheckedProgram.Parameter(name.text(), type, param.defaultValue(), param.doc(),
         name.span(), Optional.empty()));
   }
@@ -86,9 +86,9 @@ final class ParameterChecker {
   }
 
   /** The fields of a set are no variables, so a module can add one without breaking a playbook. */
-  void declareIn(Variables globals) {
-    own.values().forEach(parameter -> globals.declare(parameter.name(), parameter.type(), parameter.span()));
-    sets.forEach((set, type) -> globals.declare(set.name().text(), type, set.name().span()));
+  void declare() {
+    own.values().forEach(parameter -> context.declare(new Name(parameter.span(), parameter.name()), parameter.type()));
+    sets.forEach((set, type) -> context.declare(set.name(), type));
   }
 
   Map<String, CheckedProgram.Parameter> all() {

@@ -16,19 +16,17 @@ final class RecordCopies {
 
   static Type check(Expression.Call call, Expression.Member callee, CheckedFunction record, Context context) {
     if (callee.optional() || !isPath(callee.target())) {
-      context.report(Diagnostic
+      return CallChecker.refuse(call, context, Diagnostic
           .error(Code.NOT_A_VALUE, "`with` copies only a variable or a field", callee.target().span(),
               callee.optional() ? "may be `none`" : "this would be evaluated for each field")
           .help(
               "Assign the record with `let` first" + (callee.optional() ? ", and check that it isn't `none`." : ".")));
-      return CallChecker.arguments(call, context);
     }
     var unnamed = call.arguments().stream().filter(argument -> argument.name().isEmpty()).findFirst();
     if (unnamed.isPresent()) {
-      context
-          .report(Diagnostic.error(Code.UNKNOWN_ARGUMENT, "`with` needs the name of each field", unnamed.get().span(),
+      return CallChecker.refuse(call, context,
+          Diagnostic.error(Code.UNKNOWN_ARGUMENT, "`with` needs the name of each field", unnamed.get().span(),
               "write `field: value`"));
-      return CallChecker.arguments(call, context);
     }
     var arguments = new ArrayList<>(call.arguments());
     for (var field : record.signature().parameters()) {

@@ -3,8 +3,8 @@ package dev.upg.language.check;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * A program always ends, so nothing may call itself. Modules can't use each other in a circle, so a circle of calls lies
@@ -101,22 +100,12 @@ final class Recursion {
 
   /** Sorts each call, in the order written, to the function that it stands in; those of a playbook's statements to none. */
   private void collect(CheckedModule caller, List<CheckedModule> callees) {
-    // A module may stand in several files, and places of two files don't compare.
-    var beginnings = new HashMap<SourceFile, TreeMap<Integer, CheckedFunction>>();
-    for (var function : caller.functions().values()) {
-      var span = function.declaration().span();
-      beginnings.computeIfAbsent(span.file(), file -> new TreeMap<>()).put(span.start(), function);
+    var written = new ArrayList<>(caller.resolutions().keySet());
+    written.sort(Comparator.comparingInt(call -> call.span().start()));
+    for (var call : written) {
+      caller.called(call).filter(called -> callees.contains(called.module()))
+          .ifPresent(called -> caller.functionAt(call.span()).ifPresent(
+              around -> calls.computeIfAbsent(around, any -> new LinkedHashMap<>()).putIfAbsent(called, call.span())));
     }
-    caller.resolutions().entrySet().stream()
-        .sorted(Comparator.comparingInt(entry -> entry.getKey().span().start()))
-        .forEach(entry -> entry.getValue().function().filter(called -> callees.contains(called.module()))
-            .ifPresent(called -> {
-              var place = entry.getKey().span();
-              var around = beginnings.getOrDefault(place.file(), new TreeMap<>()).floorEntry(place.start());
-              if (around != null && place.end() <= around.getValue().declaration().span().end()) {
-                calls.computeIfAbsent(around.getValue(), any -> new LinkedHashMap<>())
-                    .putIfAbsent(called, place);
-              }
-            }));
   }
 }

@@ -106,8 +106,7 @@ final class StatementChecker {
     if (ExitCodes.isAlwaysZero(let.value())) {
       context.module().neverFailed(let.name().span());
     }
-    context.module().declared(let.name().span(), type);
-    context.variables().declare(let.name().text(), type == Simple.NOTHING ? Simple.UNKNOWN : type, let.name().span());
+    context.declare(let.name(), type == Simple.NOTHING ? Simple.UNKNOWN : type);
   }
 
   /** One meaning for a name, all through a place: no shadowing. */
@@ -120,14 +119,8 @@ final class StatementChecker {
 
   private static void evaluate(Statement.Evaluate evaluate, Context context) {
     var type = ExpressionChecker.type(evaluate.expression(), context);
-    boolean mayStandAlone = type == Simple.NOTHING || Types.isOpen(type)
-        || switch (evaluate.expression()) {
-          case Expression.RemoteCommand ignored -> true;
-          case Expression.Call call -> context.module().resolutions().containsKey(call)
-              && context.module().resolution(call).effect() == Effect.ACTION;
-          case Expression ignored -> false;
-        };
-    if (!mayStandAlone) {
+    if (type != Simple.NOTHING && !Types.isOpen(type) && !(evaluate.expression() instanceof Expression.RemoteCommand)
+        && context.module().effect(evaluate.expression()) != Effect.ACTION) {
       context.report(Diagnostic.error(Code.RESULT_UNUSED, "This value is not used", evaluate.span(),
           "this is " + TypeErrors.a(type) + ", and computing it changes nothing")
           .help("Store it with `let`, check it with `require`, or remove it."));
@@ -157,7 +150,7 @@ final class StatementChecker {
     attempt.rescue().ifPresent(rescue -> {
       notDeclared(rescue.error(), context);
       var inner = context.inner();
-      inner.variables().declare(rescue.error().text(), Simple.STRING, rescue.error().span());
+      inner.declare(rescue.error(), Simple.STRING);
       block(rescue.body(), inner);
     });
     attempt.always().ifPresent(always -> block(always, context));

@@ -197,31 +197,19 @@ final class TypeErrors {
   static Optional<Diagnostic> notShown(Expression expression, Type type) {
     var span = expression.span();
     return switch (type) {
-      case Type.OptionalOf(var item) -> Optional
-          .of(Diagnostic
-              .error(Code.MAY_BE_NONE, "A value that may be `none` can't be used in a string", span,
-                  "this is " + a(type))
-              .help(askFirst(expression)));
-      case Type.FunctionOf ignored ->
-        Optional
-            .of(Diagnostic.error(Code.WRONG_TYPE, "A function can't be used in a string", span, "this is " + a(type)));
-      case Simple simple -> switch (simple) {
-        case SECRET -> Optional.of(Diagnostic
-            .error(Code.SECRET_SHOWN, "A secret can't be part of a command", span, "this is a `secret`")
-            .help("Pass it through `stdin` or `env`, which keeps it out of logs and process lists."));
-        case NOTHING ->
-          Optional.of(Diagnostic.error(Code.WRONG_TYPE, "This expression returns no value", span, "no value"));
-        case NONE ->
-          Optional.of(Diagnostic.error(Code.MAY_BE_NONE, "`none` can't be used in a string", span, "always `none`"));
-        case BOOL, INT, FLOAT, STRING, DURATION, SIZE, PERCENT, VERSION, PATH, JSON, COMMAND_RESULT, UNKNOWN, NEVER ->
-          Optional.empty();
-      };
-      case Type.ListOf ignored -> notShownInside(expression, type);
-      case Type.MapOf ignored -> notShownInside(expression, type);
-      case Type.RecordOf ignored -> notShownInside(expression, type);
-      case Type.Literals ignored -> Optional.empty();
-      case Type.NodeWith ignored -> Optional.empty();
-      case Type.Variable ignored -> Optional.empty();
+      case Type.OptionalOf ignored -> Optional.of(Diagnostic
+          .error(Code.MAY_BE_NONE, "A value that may be `none` can't be used in a string", span, "this is " + a(type))
+          .help(askFirst(expression)));
+      case Type.FunctionOf ignored -> Optional
+          .of(Diagnostic.error(Code.WRONG_TYPE, "A function can't be used in a string", span, "this is " + a(type)));
+      case Simple.SECRET -> Optional.of(
+          Diagnostic.error(Code.SECRET_SHOWN, "A secret can't be part of a command", span, "this is a `secret`")
+              .help("Pass it through `stdin` or `env`, which keeps it out of logs and process lists."));
+      case Simple.NOTHING ->
+        Optional.of(Diagnostic.error(Code.WRONG_TYPE, "This expression returns no value", span, "no value"));
+      case Simple.NONE ->
+        Optional.of(Diagnostic.error(Code.MAY_BE_NONE, "`none` can't be used in a string", span, "always `none`"));
+      default -> notShownInside(expression, type);
     };
   }
 

@@ -4,22 +4,29 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Spelling;
+import dev.upg.language.source.Lines;
+import dev.upg.language.tree.Children;
+import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Name;
+import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.TypeName;
 import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
+
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Written types to types. */
+/** Written types to types. Each {@code type} declaration is resolved once, on first use, so their order doesn't matter. */
 final class TypeResolver {
   private static final Map<String, Type> SIMPLE = simpleTypes();
   /** What other languages call them. */
@@ -30,32 +37,86 @@ final class TypeResolver {
       Map.entry("time", "duration"), Map.entry("array", "list<…>"), Map.entry("dict", "map<…>"),
       Map.entry("file", "path"), Map.entry("password", "secret"), Map.entry("any", "json"));
 
-  private final Map<String, Type.RecordOf> records;
+  /** Aliases of aliases can double in size with each line. These limits keep the checker's stack and time bounded. */
+  private static final int MAX_DEPTH = 20;
+  private static final int MAX_LENGTH = 4_000;
+
   private final CheckedModule module;
   private final Diagnostics diagnostics;
-  private final Aliases aliases;
+  private final Map<String, Type.RecordOf> records = new LinkedHashMap<>();
+  private final Map<String, Declaration.Alias> aliases = new LinkedHashMap<>();
+  private final Set<String> resolving = new HashSet<>();
 
-  /**
-   * @param records of this file
-   * @param module this file: the records of the modules that it uses may be named {@code module.Record}
-   */
-  TypeResolver(Map<String, Type.RecordOf> records, CheckedModule module, Diagnostics diagnostics) {
-    this.records = records;
+  /** @param module this file: the records of the modules that it uses may be named {@code module.Record} */
+  TypeResolver(CheckedModule module, Diagnostics diagnostics) {
     this.module = module;
     this.diagnostics = diagnostics;
-    this.aliases = new Aliases(module, written -> ofParameter(written, List.of()), diagnostics);
   }
 
-  Aliases aliases() {
-    return aliases;
+  /** Declares the file's aliases, and its records without their fields. */
+  void declare() {
+    for (var declaration : module.unit().declarations()) {
+      if (declaration instanceof Declaration.RecordDeclaration record) {
+        notBuiltIn(record.name());
+        records.put(record.name().text(), new Type.RecordOf(record.name().text()));
+      } else if (declaration instanceof Declaration.Alias alias) {
+        notBuiltIn(alias.name());
+        noDefaults(alias);
+        aliases.putIfAbsent(alias.name().text(), alias);
+      }
+    }
+    aliases.values().forEach(alias -> find(alias.name()));
+  }
+
+  private void notBuiltIn(Name name) {
+    if (builtInNames().contains(name.text())) {
+      diagnostics.add(Diagnostic.error(Code.ALREADY_DECLARED, "`" + name.text() + "` is a built-in type", name.span(),
+          "this name is reserved").help("Choose another name, such as `" + Lines.sentence(name.text()) + "`."));
+    }
+  }
+
+  private void noDefaults(Declaration.Alias alias) {
+    for (var variable : Children.all(alias.type(), Parameter.class)) {
+      // `name: T? = none` marks a variable that a node may lack.
+      variable.defaultValue()
+          .filter(value -> !(variable.type() instanceof TypeName.OptionalOf && value instanceof Expression.NoneLiteral))
+          .ifPresent(value -> diagnostics.add(
+              Diagnostic.error(Code.MISPLACED, "A type can't have default values", value.span(), "not allowed here")
+                  .help("Set the default in the playbook's `inventory` block.")));
+    }
+  }
+
+  /** A record or an alias of this file, once they are declared. */
+  Optional<Type> declared(String name) {
+    return Optional.<Type>ofNullable(records.get(name)).or(() -> Optional.ofNullable(module.aliases().get(name)));
+  }
+
+  private Optional<Type> find(Name use) {
+    return Optional.ofNullable(module.aliases().get(use.text()))
+        .or(() -> Optional.ofNullable(aliases.get(use.text())).map(alias -> ofAlias(alias, use)));
+  }
+
+  private Type ofAlias(Declaration.Alias alias, Name use) {
+    var name = use.text();
+    if (!resolving.add(name)) {
+      diagnostics.add(Diagnostic.error(Code.UNKNOWN_TYPE, "The type `" + name + "` refers to itself", use.span(),
+          "used in its own definition").help("Use a `record` for a type that contains itself."));
+      return Simple.UNKNOWN;
+    }
+    var type = resolving.size() > MAX_DEPTH ? tooComplex(alias) : ofParameter(alias.type(), List.of());
+    resolving.remove(name);
+    module.aliases().put(name, type.toString().length() > MAX_LENGTH ? tooComplex(alias) : type);
+    return module.aliases().get(name);
+  }
+
+  private Type tooComplex(Declaration.Alias alias) {
+    diagnostics.add(Diagnostic.error(Code.UNKNOWN_TYPE, "The type `" + alias.name().text() + "` is too complex",
+        alias.name().span(), "too large or too deeply nested").help("Use a `record` for some of its parts."));
+    return Simple.UNKNOWN;
   }
 
   static List<String> builtInNames() {
     return Stream.concat(SIMPLE.keySet().stream(), Stream.of("list", "map")).toList();
-  }
-
-  static boolean isBuiltIn(String name) {
-    return SIMPLE.containsKey(name) || name.equals("list") || name.equals("map");
   }
 
   Type resolve(TypeName written) {
@@ -112,11 +173,11 @@ final class TypeResolver {
           : Simple.UNKNOWN;
       default -> {
         var simple = Optional.ofNullable(SIMPLE.get(name)).or(() -> Optional.ofNullable(records.get(name)))
-            .or(() -> aliases.find(named.name()));
+            .or(() -> find(named.name()));
         if (simple.isEmpty()) {
           var known = new TreeSet<>(builtInNames());
           known.addAll(records.keySet());
-          known.addAll(aliases.names());
+          known.addAll(aliases.keySet());
           diagnostics.add(Diagnostic.error(Code.UNKNOWN_TYPE, "Type `" + name + "` is not defined", named.name().span(),
               FOREIGN.containsKey(name)
                   ? "upg calls it `" + FOREIGN.get(name) + "`"

@@ -9,42 +9,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 
 /** The names that have a value at a place of a program; an inner block sees those of the outer ones. */
 final class Variables {
   private final Optional<Variables> outer;
-  private final BiConsumer<Span, Type> onDeclare;
   private final Map<String, Variable> own = new LinkedHashMap<>();
   private final Map<String, Type> narrowed = new HashMap<>();
 
   record Variable(Type type, Span declared) {}
 
-  private Variables(Optional<Variables> outer, BiConsumer<Span, Type> onDeclare) {
-    this.onDeclare = onDeclare;
+  private Variables(Optional<Variables> outer) {
     this.outer = outer;
   }
 
   static Variables none() {
-    return reportingTo((name, type) -> {});
-  }
-
-  /** An empty scope that reports each declaration in it or in an inner scope. */
-  static Variables reportingTo(BiConsumer<Span, Type> onDeclare) {
-    return new Variables(Optional.empty(), onDeclare);
+    return new Variables(Optional.empty());
   }
 
   Variables inner() {
-    return new Variables(Optional.of(this), onDeclare);
+    return new Variables(Optional.of(this));
   }
 
   void declare(String name, Type type, Span declared) {
-    own.put(name, new Variable(type, declared));
-    onDeclare.accept(declared, type);
-  }
-
-  /** Makes a variable of another block visible here. */
-  void adopt(String name, Type type, Span declared) {
     own.put(name, new Variable(type, declared));
   }
 

@@ -182,13 +182,6 @@ final class UserModules implements ModuleSource {
   }
 
   @Override
-  public SourceUnit.Module reread(CheckedModule module) {
-    return module.isLibrary()
-        ? library.reread(module)
-        : (SourceUnit.Module) Parser.parse(module.unit().span().file(), new Diagnostics()).orElseThrow();
-  }
-
-  @Override
   public boolean hasOtherLibrary() {
     return library.hasOtherLibrary();
   }

@@ -94,11 +94,6 @@ public final class Library implements ModuleSource {
   }
 
   @Override
-  public SourceUnit.Module reread(CheckedModule module) {
-    return Parts.reread(module.unit());
-  }
-
-  @Override
   public boolean isLibrary() {
     return true;
   }
@@ -137,7 +132,7 @@ public final class Library implements ModuleSource {
             .filter(SourceUnit.Module.class::isInstance).map(SourceUnit.Module.class::cast)
             .orElseThrow(() -> new IllegalStateException(PREFIX + file + ": " + diagnostics.sorted())))
         .toList();
-    var module = Checker.outline(Parts.joined(parts), this, diagnostics);
+    var module = Checker.outline(SourceUnit.Module.joined(parts), this, diagnostics);
     if (diagnostics.hasErrors()) {
       throw new IllegalStateException(PREFIX + files + ": " + diagnostics.sorted());
     }

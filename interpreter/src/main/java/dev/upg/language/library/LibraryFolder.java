@@ -89,7 +89,7 @@ public final class LibraryFolder implements ModuleSource {
     }
     var parts = listed.stream()
         .flatMap(path -> path.equals(own) ? Stream.of(part) : read.computeIfAbsent(path, this::read).part.stream());
-    return Optional.of(Checker.inspect(Parts.joined(parts.toList()), this));
+    return Optional.of(Checker.inspect(SourceUnit.Module.joined(parts.toList()), this));
   }
 
   private Checked check(String name, String changed, Read instead) {
@@ -105,7 +105,7 @@ public final class LibraryFolder implements ModuleSource {
     }
     open.add(name);
     try {
-      var module = Checker.module(Parts.joined(parts), this, diagnostics);
+      var module = Checker.module(SourceUnit.Module.joined(parts), this, diagnostics);
       return new Checked(Optional.of(module), diagnostics.sorted());
     } finally {
       open.removeLast();
@@ -165,11 +165,6 @@ public final class LibraryFolder implements ModuleSource {
   @Override
   public Set<String> libraryModules() {
     return new TreeSet<>(paths.keySet());
-  }
-
-  @Override
-  public SourceUnit.Module reread(CheckedModule module) {
-    return Parts.reread(module.unit());
   }
 
   @Override

@@ -1,12 +1,8 @@
 package dev.upg.language.library;
 
-import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.language.parse.Parser;
-import dev.upg.language.tree.SourceUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Modules of several files, for the library only: what one declares all see, and each {@code use} counts for all. {@code x.f()} finds {@code f} in the module that
@@ -29,28 +25,5 @@ final class Parts {
       }
     }
     return paths;
-  }
-
-  /** One module of its files. */
-  static SourceUnit.Module joined(List<SourceUnit.Module> parts) {
-    var first = parts.getFirst();
-    for (var part : parts) {
-      if (!part.name().text().equals(first.name().text())) {
-        throw new IllegalStateException(part.span().file().name() + " is listed as a part of `" + first.name().text()
-            + "` and says `module " + part.name().text() + "`");
-      }
-    }
-    return new SourceUnit.Module(first.span(), first.name(),
-        parts.stream().flatMap(part -> part.uses().stream()).toList(),
-        parts.stream().flatMap(part -> part.environments().stream()).toList(),
-        parts.stream().flatMap(part -> part.declarations().stream()).toList(),
-        parts.stream().flatMap(part -> part.members().stream()).toList(), first.doc());
-  }
-
-  /** A new tree of the same files, which have no mistakes. */
-  static SourceUnit.Module reread(SourceUnit unit) {
-    return joined(
-        Stream.concat(Stream.of(unit), unit.declarations().stream()).map(node -> node.span().file()).distinct()
-            .map(file -> (SourceUnit.Module) Parser.outline(file, new Diagnostics()).orElseThrow()).toList());
   }
 }

@@ -227,19 +227,7 @@ public final class Children {
             command.accept());
         each.accept(command.command());
       }
-      case Expression.BoolLiteral ignored -> {
-      }
-      case Expression.IntLiteral ignored -> {
-      }
-      case Expression.FloatLiteral ignored -> {
-      }
-      case Expression.DurationLiteral ignored -> {
-      }
-      case Expression.SizeLiteral ignored -> {
-      }
-      case Expression.PercentLiteral ignored -> {
-      }
-      case Expression.NoneLiteral ignored -> {
+      case Expression.Scalar ignored -> {
       }
       case Expression.NameUse ignored -> {
       }

@@ -11,22 +11,25 @@ import java.util.stream.Collectors;
 
 /** What has a value. */
 public sealed interface Expression extends Node {
-  record BoolLiteral(Span span, boolean value) implements Expression {}
+  /** A literal without parts. */
+  sealed interface Scalar extends Expression {}
 
-  record IntLiteral(Span span, long value) implements Expression {}
+  record BoolLiteral(Span span, boolean value) implements Scalar {}
 
-  record FloatLiteral(Span span, double value) implements Expression {}
+  record IntLiteral(Span span, long value) implements Scalar {}
+
+  record FloatLiteral(Span span, double value) implements Scalar {}
 
   /** {@code 500ms}, {@code 1h30m}. */
-  record DurationLiteral(Span span, Duration value) implements Expression {}
+  record DurationLiteral(Span span, Duration value) implements Scalar {}
 
   /** {@code 512MiB}, in bytes. */
-  record SizeLiteral(Span span, long bytes) implements Expression {}
+  record SizeLiteral(Span span, long bytes) implements Scalar {}
 
   /** {@code 25%}: 25, not 0.25. */
-  record PercentLiteral(Span span, BigDecimal value) implements Expression {}
+  record PercentLiteral(Span span, BigDecimal value) implements Scalar {}
 
-  record NoneLiteral(Span span) implements Expression {}
+  record NoneLiteral(Span span) implements Scalar {}
 
   /** A string: one or more parts, or none for {@code ""}. */
   record Template(Span span, List<TemplatePart> parts) implements Expression {
@@ -115,17 +118,7 @@ public sealed interface Expression extends Node {
       Template command, List<MapLiteral> inherited) implements Expression {}
 
   enum UnaryOperator {
-    NOT("not"), NEGATE("-");
-
-    private final String symbol;
-
-    UnaryOperator(String symbol) {
-      this.symbol = symbol;
-    }
-
-    public String symbol() {
-      return symbol;
-    }
+    NOT, NEGATE
   }
 
   enum BinaryOperator {

@@ -53,6 +53,21 @@ public sealed interface SourceUnit extends Node {
       uses = List.copyOf(uses);
       declarations = List.copyOf(declarations);
     }
+
+    /** One module of its files. Only the library has modules of several. */
+    public static Module joined(List<Module> parts) {
+      var first = parts.getFirst();
+      for (var part : parts) {
+        if (!part.name().text().equals(first.name().text())) {
+          throw new IllegalStateException(part.span().file().name() + " is listed as a part of `" + first.name().text()
+              + "` and says `module " + part.name().text() + "`");
+        }
+      }
+      return new Module(first.span(), first.name(), parts.stream().flatMap(part -> part.uses().stream()).toList(),
+          parts.stream().flatMap(part -> part.environments().stream()).toList(),
+          parts.stream().flatMap(part -> part.declarations().stream()).toList(),
+          parts.stream().flatMap(part -> part.members().stream()).toList(), first.doc());
+    }
   }
 
   /**

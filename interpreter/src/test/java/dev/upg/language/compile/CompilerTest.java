@@ -50,4 +50,16 @@ class CompilerTest {
           compile(name, "playbook \"a\"\nuse \"./bad.upg\" as bad\nsay \"${bad.one()}\"\n").program().isPresent());
     }
   }
+
+  @Test
+  void anEditorKnowsTheParameterOfALambdaInADefaultValue() {
+    var unit = compile("a.upg", """
+        playbook "a"
+        param ports: list<int> = [1, 2].map(number -> number + 8000)
+        say "${ports}"
+        """).parsed().orElseThrow();
+    var variables = compiler.inspect(unit, folder.resolve("a.upg")).variables();
+    assertEquals(List.of("number: int", "ports: list<int>"),
+        variables.entrySet().stream().map(entry -> entry.getKey().text() + ": " + entry.getValue()).sorted().toList());
+  }
 }

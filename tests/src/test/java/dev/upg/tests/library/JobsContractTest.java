@@ -87,7 +87,7 @@ class JobsContractTest {
   @Test
   void aChoiceOfYesOrNoIsABool() {
     for (var job : CHANGING) {
-      assertEquals(List.of(), job(job).parameters().stream().map(parameter -> parameter.text())
+      assertEquals(List.of(), parameters(job)
           .filter(text -> text.matches(".*: \"(no|accept)\" \\| \"\\w+\"")).toList(), job);
     }
   }
@@ -123,7 +123,7 @@ class JobsContractTest {
   }
 
   private void assertHas(String job, Stream<List<String>> wanted) {
-    var declared = job(job).parameters().stream().map(parameter -> parameter.text()).toList();
+    var declared = parameters(job).toList();
     assertEquals(List.of(), wanted.flatMap(List::stream)
         .filter(one -> !declared.contains(one) && !(isPatroni() && one.startsWith("image"))).toList(), job);
   }
@@ -139,6 +139,10 @@ class JobsContractTest {
 
   private String module() {
     return isOfManual() ? "mongodb" : database;
+  }
+
+  private Stream<String> parameters(String job) {
+    return job(job).declaredParameters().values().stream().map(parameter -> parameter.name() + ": " + parameter.type());
   }
 
   private CheckedProgram job(String name) {
