@@ -1,8 +1,7 @@
 package dev.upg.language.command;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.upg.language.source.Resources;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -10,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
@@ -135,7 +133,8 @@ public final class CommandTable {
       var rows = new ArrayList<Row>();
       var lists = new HashMap<String, List<String>>();
       var trait = Trait.HARMLESS;
-      for (var line : text().replace("\n  |", "|").split("\n", -1)) {
+      var text = Resources.text("/language/commands.txt").replace("\r", "");
+      for (var line : text.replace("\n  |", "|").split("\n", -1)) {
         int equals = line.indexOf(" = ");
         if (line.isEmpty() || line.startsWith("#")) {
           continue;
@@ -150,14 +149,6 @@ public final class CommandTable {
         }
       }
       return List.copyOf(rows);
-    }
-
-    private static String text() {
-      try (var in = Objects.requireNonNull(CommandTable.class.getResourceAsStream("/language/commands.txt"))) {
-        return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r", "");
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
     }
   }
 }

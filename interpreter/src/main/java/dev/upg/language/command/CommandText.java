@@ -1,8 +1,10 @@
 package dev.upg.language.command;
 
+import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.TemplatePart;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +26,7 @@ public final class CommandText {
     boolean manyLines = template.span().text().startsWith("\"\"\"");
     for (var part : template.parts()) {
       switch (part) {
-        case TemplatePart.Text piece -> TextPlaces.add(piece, manyLines, text.isEmpty(), text, places);
+        case TemplatePart.Text piece -> add(piece, manyLines);
         case TemplatePart.Hole hole -> {
           text.append(placeholder(holes.size()));
           places.add(hole.span().start());
@@ -124,43 +126,30 @@ public final class CommandText {
     return span(one.start(), one.end());
   }
 
-  /** Where each character of a piece of text stands: escapes are one, and the indentation of a raw string isn't there. */
-  private static final class TextPlaces {
-    private TextPlaces() {}
-
-    static void add(TemplatePart.Text piece, boolean manyLines, boolean isFirst, StringBuilder text,
-        List<Integer> places) {
-      var raw = piece.span().text();
-      var read = piece.text();
-      int start = piece.span().start();
-      int at = 0;
-      if (manyLines && isFirst) {
-        at = raw.startsWith("\r\n") ? 2 : raw.startsWith("\n") ? 1 : 0;
-        at += at > 0 ? indentation(raw, at) - indentation(read, 0) : 0;
-      }
-      for (int i = 0; i < read.length(); i++) {
-        if (manyLines && at < raw.length() && raw.charAt(at) == '\r' && read.charAt(i) == '\n') {
-          at++;
-        }
-        while (!manyLines && (raw.startsWith("\\\n", at) || raw.startsWith("\\\r\n", at))) {
-          at = raw.indexOf('\n', at) + 1;
-          at += indentation(raw, at);
-        }
-        places.add(start + Math.min(at, raw.length()));
-        at += !manyLines && at < raw.length() && raw.charAt(at) == '\\' ? 2 : 1;
-        if (manyLines && read.charAt(i) == '\n') {
-          at += Math.max(0, indentation(raw, at) - indentation(read, i + 1));
-        }
-      }
-      text.append(read);
+  /** Adds a piece of text with the place of each character: escapes are one, and the indentation of a raw string isn't there. */
+  private void add(TemplatePart.Text piece, boolean manyLines) {
+    var raw = piece.span().text();
+    var read = piece.text();
+    int start = piece.span().start();
+    int at = 0;
+    if (manyLines && text.isEmpty()) {
+      at = raw.startsWith("\r\n") ? 2 : raw.startsWith("\n") ? 1 : 0;
+      at += at > 0 ? Lines.indentation(raw, at) - Lines.indentation(read, 0) : 0;
     }
-
-    private static int indentation(String text, int from) {
-      int at = from;
-      while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
+    for (int i = 0; i < read.length(); i++) {
+      if (manyLines && at < raw.length() && raw.charAt(at) == '\r' && read.charAt(i) == '\n') {
         at++;
       }
-      return at - from;
+      while (!manyLines && (raw.startsWith("\\\n", at) || raw.startsWith("\\\r\n", at))) {
+        at = raw.indexOf('\n', at) + 1;
+        at += Lines.indentation(raw, at);
+      }
+      places.add(start + Math.min(at, raw.length()));
+      at += !manyLines && at < raw.length() && raw.charAt(at) == '\\' ? 2 : 1;
+      if (manyLines && read.charAt(i) == '\n') {
+        at += Math.max(0, Lines.indentation(raw, at) - Lines.indentation(read, i + 1));
+      }
     }
+    text.append(read);
   }
 }

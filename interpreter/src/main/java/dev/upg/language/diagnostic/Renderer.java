@@ -24,7 +24,7 @@ public record Renderer(boolean colour) {
 
   /** One line: {@code file:line:col: error[UPG1001]: title}, without a line end. */
   public String concise(Diagnostic diagnostic) {
-    var at = diagnostic.at().map(label -> Columns.clean(label.span().toString()) + ": ").orElse("");
+    var at = diagnostic.at().map(label -> Cells.clean(label.span().toString()) + ": ").orElse("");
     return at + head(diagnostic, diagnostic.severity().word());
   }
 
@@ -48,7 +48,7 @@ public record Renderer(boolean colour) {
         empty(text, gutter);
       }
       text.append(" ".repeat(gutter)).append(paint(BLUE, first ? "-->" : ":::")).append(' ')
-          .append(Columns.clean(marks.getFirst().label.span().toString())).append('\n');
+          .append(Cells.clean(marks.getFirst().label.span().toString())).append('\n');
       lines(text, marks, gutter, diagnostic.severity());
       first = false;
     }
@@ -71,7 +71,7 @@ public record Renderer(boolean colour) {
 
   private String head(Diagnostic diagnostic, String severity) {
     var word = severity + "[" + diagnostic.code().id() + "]";
-    return paint(colourOf(diagnostic.severity()), word) + paint(BOLD, ": " + Columns.clean(diagnostic.title()));
+    return paint(colourOf(diagnostic.severity()), word) + paint(BOLD, ": " + Cells.clean(diagnostic.title()));
   }
 
   private void lines(StringBuilder text, List<Mark> marks, int gutter, Severity severity) {
@@ -104,22 +104,22 @@ public record Renderer(boolean colour) {
       int from = shown.column(span.start() - start);
       int to = shown.column(Math.min(span.end() - start, source.length()));
       var line = (mark.isPrimary ? "^" : "-").repeat(Math.max(1, to - from));
-      var words = mark.label.text().isEmpty() ? "" : " " + Columns.clean(mark.label.text());
+      var words = mark.label.text().isEmpty() ? "" : " " + Cells.clean(mark.label.text());
       text.append(paint(BLUE, " ".repeat(gutter) + " |")).append(' ').append(" ".repeat(from))
           .append(paint(mark.isPrimary ? colourOf(severity) : BLUE, line + words)).append('\n');
     });
   }
 
   private void notes(StringBuilder text, List<Note> notes, int gutter) {
-    int width = notes.stream().mapToInt(note -> Columns.width(Columns.clean(note.label()))).max().orElse(0);
+    int width = notes.stream().mapToInt(note -> Cells.width(Cells.clean(note.label()))).max().orElse(0);
     for (var note : notes) {
-      var name = Columns.clean(note.label()) + ":";
+      var name = Cells.clean(note.label()) + ":";
       var indent = " ".repeat(gutter + 1);
       var lines = note.text().split("\n", -1);
       text.append(indent).append(paint(BLUE, "=")).append(' ').append(paint(BOLD, name))
-          .append(" ".repeat(width + 2 - Columns.width(name))).append(Columns.clean(lines[0])).append('\n');
+          .append(" ".repeat(width + 2 - Cells.width(name))).append(Cells.clean(lines[0])).append('\n');
       for (int i = 1; i < lines.length; i++) {
-        var rest = indent + " ".repeat(width + 4) + Columns.clean(lines[i]);
+        var rest = indent + " ".repeat(width + 4) + Cells.clean(lines[i]);
         text.append(rest.stripTrailing()).append('\n');
       }
     }

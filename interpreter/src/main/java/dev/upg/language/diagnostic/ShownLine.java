@@ -19,13 +19,13 @@ record ShownLine(String text, int[] columns) {
     int column = 0;
     for (int i = 0; i < line.length();) {
       int codePoint = line.codePointAt(i);
-      var shown = !hidden.get(i) ? Columns.shown(codePoint, column) : i > 0 && hidden.get(i - 1) ? "" : CUT;
+      var shown = !hidden.get(i) ? Cells.shown(codePoint, column) : i > 0 && hidden.get(i - 1) ? "" : CUT;
       int next = i + Character.charCount(codePoint);
       for (int j = i; j < next; j++) {
         columns[j] = column;
       }
       cells.append(shown);
-      column += Columns.width(shown);
+      column += Cells.width(shown);
       i = next;
     }
     columns[line.length()] = column;
@@ -47,7 +47,7 @@ record ShownLine(String text, int[] columns) {
         firstColumn = firstColumn < 0 ? column : firstColumn;
         text.appendCodePoint(codePoint);
       }
-      column += Columns.width(Character.toString(codePoint));
+      column += Cells.width(codePoint);
       i += Character.charCount(codePoint);
     }
     int shift = Math.max(0, firstColumn) - (from > 0 ? 1 : 0);

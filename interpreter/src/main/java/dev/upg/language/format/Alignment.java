@@ -1,6 +1,6 @@
 package dev.upg.language.format;
 
-import dev.upg.language.diagnostic.Columns;
+import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.format.Run.Kind;
 
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ final class Alignment {
 
   private static int width(Piece piece) {
     var run = new Run(Kind.FILE).add(piece);
-    return Columns.width(new Layout(run).lines().getFirst().code());
+    return Cells.width(new Layout(run).lines().getFirst().code());
   }
 
   /** The lines as text, the comments of neighbours in one column. */
@@ -74,9 +74,9 @@ final class Alignment {
   }
 
   private static List<String> aligned(List<Line> lines) {
-    int column = lines.stream().mapToInt(line -> Columns.width(line.code())).filter(width -> width <= WIDE).max()
+    int column = lines.stream().mapToInt(line -> Cells.width(line.code())).filter(width -> width <= WIDE).max()
         .orElse(0);
     return lines.stream().map(line -> line.code()
-        + " ".repeat(Math.max(0, column - Columns.width(line.code())) + 2) + line.comment()).toList();
+        + " ".repeat(Math.max(0, column - Cells.width(line.code())) + 2) + line.comment()).toList();
   }
 }

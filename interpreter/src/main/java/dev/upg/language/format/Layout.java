@@ -1,6 +1,6 @@
 package dev.upg.language.format;
 
-import dev.upg.language.diagnostic.Columns;
+import dev.upg.language.diagnostic.Cells;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ final class Layout {
     boolean separates = run.kind == Run.Kind.BLOCK && part > 1 && !run.isEnd(part);
     line.append(separates ? ";" : "").append(gap.isSpace ? " " : "").append(" ".repeat(gap.padding));
     if (gap.mayWrap && run.kind != Run.Kind.FLOW) {
-      here.add(new Place(run, part, depth, Columns.width(line.toString())));
+      here.add(new Place(run, part, depth, Cells.width(line.toString())));
     }
   }
 

@@ -9,6 +9,9 @@ import java.util.Set;
 
 /** The parts of a text as runs: where spaces stand, where lines may end. */
 final class Shaper {
+  private static final Set<String> TIGHT_BEFORE = Set.of(",", ")", "]", ":", "?", "..", ".");
+  private static final Set<String> TIGHT_AFTER = Set.of("(", "[", "..", ".");
+
   private final Words words;
   private final List<Run> inventories = new ArrayList<>();
 
@@ -181,33 +184,25 @@ final class Shaper {
       if (part.rule().equals("conditionalBlock")) {
         add(part, run);
       } else {
-        run.add(piece(part), i == 0 || !Spacing.isTight(syntax, i), true);
+        run.add(piece(part), i == 0 || !isTight(syntax, i), true);
       }
     }
   }
 
-  /** Between which words of a line no space stands. */
-  private static final class Spacing {
-    private static final Set<String> TIGHT_BEFORE = Set.of(",", ")", "]", ":", "?", "..", ".");
-    private static final Set<String> TIGHT_AFTER = Set.of("(", "[", "..", ".");
+  /** Whether no space stands before a part of {@code of}, other than the first. */
+  private static boolean isTight(Syntax of, int part) {
+    var before = of.parts().get(part - 1);
+    var after = of.parts().get(part);
+    return TIGHT_BEFORE.stream().anyMatch(after::is) || TIGHT_AFTER.stream().anyMatch(before::is)
+        || switch (of.rule()) {
+          case "signed" -> true;
+          case "declaration" -> after.rule().equals("parameters") || after.rule().equals("typeVariables");
+          case "type", "typeVariables" -> isAngle(before, after);
+          default -> false;
+        };
+  }
 
-    private Spacing() {}
-
-    /** @param part the number of a part of {@code of}, from 1 */
-    static boolean isTight(Syntax of, int part) {
-      var before = of.parts().get(part - 1);
-      var after = of.parts().get(part);
-      return TIGHT_BEFORE.stream().anyMatch(after::is) || TIGHT_AFTER.stream().anyMatch(before::is)
-          || switch (of.rule()) {
-            case "signed" -> true;
-            case "declaration" -> after.rule().equals("parameters") || after.rule().equals("typeVariables");
-            case "type", "typeVariables" -> isAngle(before, after);
-            default -> false;
-          };
-    }
-
-    private static boolean isAngle(Syntax before, Syntax after) {
-      return before.is("<") || after.is("<") || after.is(">");
-    }
+  private static boolean isAngle(Syntax before, Syntax after) {
+    return before.is("<") || after.is("<") || after.is(">");
   }
 }

@@ -1,6 +1,6 @@
 package dev.upg.language.format;
 
-import dev.upg.language.diagnostic.Columns;
+import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.format.Run.Kind;
 
 import java.util.Comparator;
@@ -16,7 +16,7 @@ final class Wrapping {
   static void wrap(Run file) {
     boolean isDone;
     do {
-      Breaks.set(file);
+      setBreaks(file);
       var layout = new Layout(file);
       isDone = true;
       for (int i = 0; i < layout.lines().size(); i++) {
@@ -29,7 +29,7 @@ final class Wrapping {
 
   /** What a `# upg: …` behind a line says counts for all of that line, so that it isn't broken. */
   private static boolean isTooLong(Line line) {
-    return Columns.width(line.code()) > LIMIT && !line.comment().startsWith("# upg:");
+    return Cells.width(line.code()) > LIMIT && !line.comment().startsWith("# upg:");
   }
 
   /** @return whether anything could be broken */
@@ -69,31 +69,26 @@ final class Wrapping {
     };
   }
 
-  /** Where lines end because the author, a comment or something inside wants it. */
-  private static final class Breaks {
-    private Breaks() {}
-
-    /** @return whether the piece takes several lines */
-    static boolean set(Piece piece) {
-      if (!(piece instanceof Run run)) {
-        return ((Word) piece).isLong();
-      }
-      boolean isLong = false;
-      for (var part : run.parts) {
-        isLong |= set(part);
-      }
-      for (int i = 1; i < run.parts.size(); i++) {
-        run.gaps.get(i).isBroken |= isForced(run, i) || run.kind != Run.Kind.FLOW && run.parts.get(i).first().onNewLine;
-      }
-      boolean isAll = run.kind == Run.Kind.FILE || run.kind == Run.Kind.BLOCK && isLong;
-      if (isAll || run.kind.isAllOrNone() && run.isBroken()) {
-        run.breakAll();
-      }
-      return isLong || run.isBroken();
+  /** Ends lines where the author, a comment or something inside wants it. Returns whether the piece takes several. */
+  private static boolean setBreaks(Piece piece) {
+    if (!(piece instanceof Run run)) {
+      return ((Word) piece).isLong();
     }
-
-    private static boolean isForced(Run run, int part) {
-      return !run.parts.get(part - 1).last().behind.isEmpty() || !run.parts.get(part).first().above.isEmpty();
+    boolean isLong = false;
+    for (var part : run.parts) {
+      isLong |= setBreaks(part);
     }
+    for (int i = 1; i < run.parts.size(); i++) {
+      run.gaps.get(i).isBroken |= isForced(run, i) || run.kind != Run.Kind.FLOW && run.parts.get(i).first().onNewLine;
+    }
+    boolean isAll = run.kind == Run.Kind.FILE || run.kind == Run.Kind.BLOCK && isLong;
+    if (isAll || run.kind.isAllOrNone() && run.isBroken()) {
+      run.breakAll();
+    }
+    return isLong || run.isBroken();
+  }
+
+  private static boolean isForced(Run run, int part) {
+    return !run.parts.get(part - 1).last().behind.isEmpty() || !run.parts.get(part).first().above.isEmpty();
   }
 }

@@ -39,12 +39,14 @@ final class BadNumbers {
     var digits = number.group(1);
     var unit = number.group(2);
     if (unit.startsWith(".")) {
-      return error("Invalid number `" + span.text() + "`", span, "more than one dot")
+      return Diagnostic.error(Code.BAD_UNIT, "Invalid number `" + span.text() + "`", span, "more than one dot")
           .help("For a version, write `version(\"" + span.text() + "\")`. For an IP address, use a string.");
     }
     if (EXPONENT.matcher(unit).matches() || GROUPED.matcher(unit).matches()
         || digits.equals("0") && unit.matches("[xXbo][0-9a-fA-F]+")) {
-      return error("Invalid number `" + span.text() + "`", span, "only digits and a decimal point are allowed")
+      return Diagnostic
+          .error(Code.BAD_UNIT, "Invalid number `" + span.text() + "`", span,
+              "only digits and a decimal point are allowed")
           .help("Write the number in plain decimal digits.");
     }
     var plain = unit(unit).orElse(null);
@@ -52,7 +54,7 @@ final class BadNumbers {
         ? "The unit `" + unit + "` requires a whole number"
         : "Unknown unit `" + unit + "`";
     var label = plain == null ? "expected a unit such as `s`, `m` or `MiB`" : "write `" + whole(digits, plain) + "`";
-    return error(title, span, label)
+    return Diagnostic.error(Code.BAD_UNIT, title, span, label)
         .help("Durations: `ms`, `s`, `m`, `h`, `d`. Sizes: `B`, `kB`, `MB`, `GB`, `TB`, `KiB`, `MiB`, `GiB`, `TiB`.");
   }
 
@@ -77,9 +79,5 @@ final class BadNumbers {
         ? 1024
         : unit.endsWith("B") || unit.equals("s") ? 1000 : unit.equals("d") ? 24 : 60;
     return Math.round(Double.parseDouble(digits) * factor) + smaller;
-  }
-
-  private static Diagnostic error(String title, Span span, String label) {
-    return Diagnostic.error(Code.BAD_UNIT, title, span, label);
   }
 }

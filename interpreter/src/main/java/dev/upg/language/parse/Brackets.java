@@ -119,14 +119,14 @@ final class Brackets {
     }
 
     private void take(Token token, int index) {
-      switch (token.getType()) {
-        case LPAREN, LBRACKET, LBRACE, HOLE, RAW_HOLE -> {
-          open.add(token);
-          put(token);
-        }
-        case RPAREN, RBRACKET, RBRACE -> close(token, index);
-        default -> put(token);
+      if (depth(token.getType()) < 0) {
+        close(token, index);
+        return;
       }
+      if (depth(token.getType()) > 0) {
+        open.add(token);
+      }
+      put(token);
     }
 
     private void put(Token token) {

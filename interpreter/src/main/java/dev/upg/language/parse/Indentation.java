@@ -1,5 +1,6 @@
 package dev.upg.language.parse;
 
+import dev.upg.language.source.Lines;
 import dev.upg.language.tree.TemplatePart;
 
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ final class Indentation {
     var result = new StringBuilder(lines[0]);
     for (int i = 1; i < lines.length; i++) {
       boolean closing = isLast && i == lines.length - 1 && lines[i].isBlank();
-      result.append('\n').append(closing ? "" : lines[i].substring(Math.min(common, indentation(lines[i]))));
+      result.append('\n').append(closing ? "" : lines[i].substring(Math.min(common, Lines.indentation(lines[i], 0))));
     }
     return result.toString();
   }
@@ -51,19 +52,11 @@ final class Indentation {
           // The last line of this piece goes on with a `${`, if there is one.
           boolean goesOn = line == lines.length - 1 && i < parts.size() - 1;
           if (goesOn || !lines[line].isBlank()) {
-            common = Math.min(common, indentation(lines[line]));
+            common = Math.min(common, Lines.indentation(lines[line], 0));
           }
         }
       }
     }
     return common;
-  }
-
-  private static int indentation(String line) {
-    int count = 0;
-    while (count < line.length() && (line.charAt(count) == ' ' || line.charAt(count) == '\t')) {
-      count++;
-    }
-    return count;
   }
 }

@@ -1,6 +1,10 @@
 package dev.upg.language.parse;
 
+import static dev.upg.grammar.UpgLexer.*;
+
 import dev.upg.grammar.UpgParser;
+import dev.upg.language.source.Lines;
+import dev.upg.language.value.Quantities;
 import org.antlr.v4.runtime.CommonToken;
 import org.antlr.v4.runtime.Token;
 
@@ -9,8 +13,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-
-import static dev.upg.grammar.UpgLexer.*;
+import java.util.regex.Pattern;
 
 /**
  * Characters to tokens, as {@code UpgLexer.g4} defines them: the longest match, and of two the one that stands first there. The lexer
@@ -21,6 +24,7 @@ class Lexer {
   private static final Map<String, Integer> WORDS = words();
   private static final String RAW = "\"\"\"";
   private static final String RAW_QUOTE = "${raw";
+  private static final Pattern NUMBER = Pattern.compile("[0-9]++(?<fraction>\\.[0-9]++)?+(?<more>(?:\\.[0-9]++)*+)");
 
   private final String text;
   private final int end;
@@ -110,25 +114,18 @@ class Lexer {
   private int code() {
     int sign = take();
     if (isLetter(sign)) {
-      at = endOfWord(text, at, end);
+      at = endOfWord(at);
       return WORDS.getOrDefault(text.substring(start, at), NAME);
     }
     return switch (sign) {
       case ' ', '\t', '\f', '\uFEFF' -> space();
       case '\r' -> takeIf('\n') ? NEWLINE : space();
       case '\n' -> NEWLINE;
-      case '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' -> {
-        var number = NumberToken.at(text, start, end);
-        yield endAt(number.end(), number.type());
-      }
+      case '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' -> number();
       case '"' -> text.startsWith(RAW, start) && start + RAW.length() <= end
           ? push(endAt(start + RAW.length(), RAW_START), RAW_STRING)
           : push(STRING_START, STRING);
-      case '#' -> {
-        boolean isDoc = peek() == '#' && peek(1) != '#';
-        toEndOfLine();
-        yield isDoc ? DOC : COMMENT;
-      }
+      case '#' -> until("\r\n", peek() == '#' && peek(1) != '#' ? DOC : COMMENT);
       case '(' -> LPAREN;
       case ')' -> RPAREN;
       case '[' -> LBRACKET;
@@ -150,8 +147,8 @@ class Lexer {
       case '=' -> takeIf('=')
           ? takeIf('=') ? FOREIGN_OPERATOR : EQUAL
           : takeIf('>') || takeIf('~') ? FOREIGN_OPERATOR : ASSIGN;
-      case '-' -> takeIf('>') ? ARROW : peek() == '-' && peek(1) == ' ' ? foreignLine() : MINUS;
-      case '/' -> peek() == '/' ? foreignLine() : takeIf('*') ? foreignBlock() : SLASH;
+      case '-' -> takeIf('>') ? ARROW : peek() == '-' && peek(1) == ' ' ? until("\r\n", FOREIGN_COMMENT) : MINUS;
+      case '/' -> peek() == '/' ? until("\r\n", FOREIGN_COMMENT) : takeIf('*') ? foreignBlock() : SLASH;
       case '`' -> quoted("`", FOREIGN_COMMAND);
       case '\'' -> quoted("'", FOREIGN_STRING);
       case '\u2018', '\u2019' -> quoted("\u2018\u2019", FOREIGN_STRING);
@@ -159,6 +156,29 @@ class Lexer {
           FOREIGN_STRING);
       default -> BAD_CHARACTER;
     };
+  }
+
+  /** A number with what stands right behind it. */
+  private int number() {
+    var number = NUMBER.matcher(text).region(start, end);
+    number.lookingAt();
+    at = number.end();
+    if (!number.group("more").isEmpty()) {
+      int suffix = peek() == '-' ? endOfWord(at + 1) : at;
+      return endAt(suffix > at + 1 ? suffix : at, DOTTED_NUMBER);
+    }
+    boolean isWhole = number.group("fraction") == null;
+    if (takeIf('%')) {
+      return PERCENT;
+    }
+    if (at == end || !isLetter(text.codePointAt(at))) {
+      return isWhole ? INT : FLOAT;
+    }
+    at = endOfWord(at);
+    if (isWhole && Quantities.BYTES.containsKey(text.substring(number.end(), at))) {
+      return SIZE;
+    }
+    return Literals.DURATION.matcher(text).region(start, at).matches() ? DURATION : BAD_NUMBER;
   }
 
   private int string() {
@@ -171,11 +191,7 @@ class Lexer {
       case '\\' -> {
         int escaped = peek();
         if (escaped == '\n' || (escaped == '\r' && peek(1) == '\n')) {
-          at = text.indexOf('\n', at) + 1;
-          while (peek() == ' ' || peek() == '\t') {
-            take();
-          }
-          yield ESCAPE;
+          yield endAt(afterBlanks(text.indexOf('\n', at) + 1), ESCAPE);
         }
         if (escaped != Token.EOF && escaped != '\r' && escaped != '\n') {
           take();
@@ -184,7 +200,7 @@ class Lexer {
             ? ESCAPE
             : BAD_ESCAPE;
       }
-      default -> until("\"\\$\r\n");
+      default -> until("\"\\$\r\n", TEXT);
     };
   }
 
@@ -195,7 +211,7 @@ class Lexer {
           ? pop(endAt(start + RAW.length(), RAW_END))
           : TEXT;
       case '$' -> hole();
-      default -> until("\"$");
+      default -> until("\"$", TEXT);
     };
   }
 
@@ -204,20 +220,20 @@ class Lexer {
     if (!takeIf('{')) {
       return TEXT;
     }
-    int blanks = start + RAW_QUOTE.length();
-    int value = blanks;
-    while (text.startsWith(RAW_QUOTE, start) && value < end
-        && (text.charAt(value) == ' ' || text.charAt(value) == '\t')) {
-      value++;
-    }
-    return push(value > blanks ? endAt(value, RAW_HOLE) : HOLE, DEFAULT_MODE);
+    int word = start + RAW_QUOTE.length();
+    int value = text.startsWith(RAW_QUOTE, start) ? afterBlanks(word) : word;
+    return push(value > word ? endAt(value, RAW_HOLE) : HOLE, DEFAULT_MODE);
   }
 
-  private int until(String signs) {
+  private int afterBlanks(int from) {
+    return Math.min(end, from + Lines.indentation(text, from));
+  }
+
+  private int until(String signs, int type) {
     while (at < end && signs.indexOf(text.charAt(at)) < 0) {
       at++;
     }
-    return TEXT;
+    return type;
   }
 
   private int space() {
@@ -227,23 +243,12 @@ class Lexer {
     return SPACE;
   }
 
-  static int endOfWord(String text, int from, int end) {
-    int at = from;
-    while (at < end && (isLetter(text.codePointAt(at)) || isMark(text.codePointAt(at)))) {
-      at += Character.charCount(text.codePointAt(at));
+  private int endOfWord(int from) {
+    int to = from;
+    while (to < end && (isLetter(text.codePointAt(to)) || isMark(text.codePointAt(to)))) {
+      to += Character.charCount(text.codePointAt(to));
     }
-    return at;
-  }
-
-  private void toEndOfLine() {
-    while (at < end && text.charAt(at) != '\n' && text.charAt(at) != '\r') {
-      at++;
-    }
-  }
-
-  private int foreignLine() {
-    toEndOfLine();
-    return FOREIGN_COMMENT;
+    return to;
   }
 
   private int foreignBlock() {
@@ -287,13 +292,13 @@ class Lexer {
     return at + ahead < end ? text.charAt(at + ahead) : Token.EOF;
   }
 
-  static boolean isLetter(int sign) {
+  private static boolean isLetter(int sign) {
     return sign < 128
         ? sign >= 'a' && sign <= 'z' || sign >= 'A' && sign <= 'Z' || sign == '_'
         : Character.isLetter(sign) || Character.getType(sign) == Character.LETTER_NUMBER;
   }
 
-  static boolean isMark(int sign) {
+  private static boolean isMark(int sign) {
     return sign < 128 ? sign >= '0' && sign <= '9' : switch (Character.getType(sign)) {
       case Character.NON_SPACING_MARK, Character.COMBINING_SPACING_MARK, Character.DECIMAL_DIGIT_NUMBER -> true;
       default -> false;

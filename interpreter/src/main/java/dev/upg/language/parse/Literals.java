@@ -4,22 +4,19 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.value.Quantities;
 
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /** The values of numbers. One that doesn't fit is reported and taken as 0. */
 record Literals(Problems problems) {
+  static final Pattern DURATION = Pattern.compile("(?:[0-9]++(?:ms|s|m|h|d))++");
   private static final Pattern DURATION_PART = Pattern.compile("([0-9]+)(ms|s|m|h|d)");
-  static final Map<String, Long> MILLISECONDS = Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L,
-      "d", 86_400_000L);
-  static final Map<String, Long> BYTES = Map.of("B", 1L, "kB", 1_000L, "MB", 1_000_000L, "GB", 1_000_000_000L,
-      "TB", 1_000_000_000_000L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30, "TiB", 1L << 40);
 
   static boolean isUnit(String text) {
-    return MILLISECONDS.containsKey(text) || BYTES.containsKey(text);
+    return Quantities.MILLISECONDS.containsKey(text) || Quantities.BYTES.containsKey(text);
   }
 
   long integer(Span span) {
@@ -36,7 +33,7 @@ record Literals(Problems problems) {
     var parts = DURATION_PART.matcher(span.text());
     try {
       while (parts.find()) {
-        long unit = MILLISECONDS.get(parts.group(2));
+        long unit = Quantities.MILLISECONDS.get(parts.group(2));
         if (unit >= lastUnit) {
           problems.syntax(Diagnostic
               .error(Code.BAD_UNIT, "Duration units must go from largest to smallest", span,
@@ -55,13 +52,10 @@ record Literals(Problems problems) {
 
   Expression size(Span span) {
     var text = span.text();
-    int digits = 0;
-    while (Character.isDigit(text.charAt(digits))) {
-      digits++;
-    }
+    var unit = text.replaceFirst("^[0-9]+", "");
     long bytes;
     try {
-      bytes = Math.multiplyExact(Long.parseLong(text.substring(0, digits)), BYTES.get(text.substring(digits)));
+      bytes = Math.multiplyExact(Long.parseLong(text.replace(unit, "")), Quantities.BYTES.get(unit));
     } catch (ArithmeticException | NumberFormatException tooLarge) {
       bytes = tooLarge(span, "exceeds the maximum size");
     }

@@ -1,20 +1,20 @@
 package dev.upg.language.parse;
 
+import static dev.upg.grammar.UpgLexer.*;
+
 import org.antlr.v4.runtime.Token;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-
-import static dev.upg.grammar.UpgLexer.*;
+import java.util.Map;
 
 /** The brackets that are open at a place, the innermost last, with quick answers however many there are. */
 final class OpenBrackets {
   private final List<Token> open = new ArrayList<>();
   /** Where among them those of each kind are. */
-  private final List<Integer> round = new ArrayList<>();
-  private final List<Integer> square = new ArrayList<>();
-  private final List<Integer> braces = new ArrayList<>();
+  private final Map<Integer, List<Integer>> byCloser = new HashMap<>();
 
   void add(Token opener) {
     ofCloser(Brackets.closerOf(opener.getType())).add(open.size());
@@ -49,15 +49,12 @@ final class OpenBrackets {
     if (candidates.isEmpty() || closer.getType() == RBRACE) {
       return !candidates.isEmpty();
     }
+    var braces = ofCloser(RBRACE);
     int inside = -Collections.binarySearch(braces, candidates.getLast()) - 1;
     return inside == braces.size() || open.get(braces.get(inside)).getLine() == closer.getLine();
   }
 
   private List<Integer> ofCloser(int closer) {
-    return switch (closer) {
-      case RPAREN -> round;
-      case RBRACKET -> square;
-      default -> braces;
-    };
+    return byCloser.computeIfAbsent(closer, any -> new ArrayList<>());
   }
 }

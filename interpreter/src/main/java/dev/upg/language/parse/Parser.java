@@ -208,8 +208,7 @@ public final class Parser {
 
     /** Whether the file isn't a program; that is reported then. */
     static boolean isOne(List<Token> tokens, Spans spans, Problems problems) {
-      var first = tokens.stream().filter(token -> token.getChannel() == Token.DEFAULT_CHANNEL)
-          .filter(token -> token.getType() != UpgLexer.NEWLINE).findFirst().orElseThrow();
+      var first = tokens.stream().filter(Following::isCode).findFirst().orElse(tokens.getLast());
       var kind = kind(first, spans.file().text());
       if (kind.isEmpty()) {
         return false;

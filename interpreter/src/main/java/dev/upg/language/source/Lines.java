@@ -15,6 +15,15 @@ public final class Lines {
     return text.strip().replaceAll("\\s+", " ");
   }
 
+  /** How many spaces and tabs follow an offset. */
+  public static int indentation(String text, int from) {
+    int at = from;
+    while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
+      at++;
+    }
+    return at - from;
+  }
+
   /** The comment that a script begins with, which is its title. */
   public static Optional<String> openingComment(String script) {
     return script.lines().map(String::strip).filter(line -> !line.isEmpty()).findFirst()

@@ -10,7 +10,9 @@ public final class Quantities {
   private static final Pattern DURATION_PART = Pattern.compile("(\\d{1,12})(ms|s|m|h|d)");
   private static final Pattern DURATION = Pattern.compile("(\\d{1,12}(ms|s|m|h|d))+");
   private static final Pattern SIZE = Pattern.compile("(\\d{1,15})(B|kB|MB|GB|TB|KiB|MiB|GiB|TiB)");
-  private static final Map<String, Long> SIZE_UNITS = Map.of("B", 1L, "kB", 1_000L, "MB", 1_000_000L, "GB",
+  public static final Map<String, Long> MILLISECONDS = Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L, "d",
+      86_400_000L);
+  public static final Map<String, Long> BYTES = Map.of("B", 1L, "kB", 1_000L, "MB", 1_000_000L, "GB",
       1_000_000_000L, "TB", 1_000_000_000_000L, "KiB", 1L << 10, "MiB", 1L << 20, "GiB", 1L << 30, "TiB", 1L << 40);
 
   private Quantities() {}
@@ -24,14 +26,7 @@ public final class Quantities {
     var sum = Duration.ZERO;
     var parts = DURATION_PART.matcher(text);
     while (parts.find()) {
-      long count = Long.parseLong(parts.group(1));
-      sum = sum.plus(switch (parts.group(2)) {
-        case "ms" -> Duration.ofMillis(count);
-        case "s" -> Duration.ofSeconds(count);
-        case "m" -> Duration.ofMinutes(count);
-        case "h" -> Duration.ofHours(count);
-        default -> Duration.ofDays(count);
-      });
+      sum = sum.plus(Duration.ofMillis(MILLISECONDS.get(parts.group(2))).multipliedBy(Long.parseLong(parts.group(1))));
     }
     return Optional.of(sum);
   }
@@ -43,7 +38,7 @@ public final class Quantities {
       return Optional.empty();
     }
     try {
-      return Optional.of(Math.multiplyExact(Long.parseLong(parts.group(1)), SIZE_UNITS.get(parts.group(2))));
+      return Optional.of(Math.multiplyExact(Long.parseLong(parts.group(1)), BYTES.get(parts.group(2))));
     } catch (ArithmeticException tooLarge) {
       return Optional.empty();
     }
