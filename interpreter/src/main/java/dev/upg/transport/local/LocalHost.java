@@ -6,6 +6,7 @@ import dev.upg.transport.shell.CommandRunner;
 import dev.upg.transport.shell.Machine;
 import dev.upg.transport.shell.RunnerHost;
 import dev.upg.transport.shell.StartedCommand;
+import dev.upg.transport.shell.Streams;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -31,11 +32,7 @@ public final class LocalHost extends RunnerHost {
       socket.setTcpNoDelay(true);
       return new Relay(socket.getInputStream(), socket.getOutputStream(), socket);
     } catch (IOException e) {
-      try {
-        socket.close();
-      } catch (IOException closing) {
-        e.addSuppressed(closing);
-      }
+      Streams.closeQuietly(socket);
       throw new HostFailure.Unreachable("localhost", "nc " + host + " " + port,
           "This machine can't connect to " + host + ":" + port + ": " + e.getMessage(), e);
     }

@@ -2,6 +2,7 @@ package dev.upg.transport.local;
 
 import dev.upg.transport.host.Way;
 import dev.upg.transport.shell.StartedCommand;
+import dev.upg.transport.shell.Streams;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,12 +19,17 @@ public final class Relay implements Way {
   private final ServerSocket port;
   private volatile Socket taken;
 
-  /** @param other closes the connection of {@code from} and {@code to} */
+  /** @param other closes the connection of {@code from} and {@code to}, also if this fails */
   public Relay(InputStream from, OutputStream to, Closeable other) throws IOException {
     this.from = from;
     this.to = to;
     this.other = other;
-    this.port = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+    try {
+      this.port = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+    } catch (IOException e) {
+      Streams.closeQuietly(other);
+      throw e;
+    }
     Thread.ofPlatform().daemon().name("upg-relay-" + port.getLocalPort()).start(this::passOn);
   }
 
@@ -58,18 +64,8 @@ public final class Relay implements Way {
 
   @Override
   public void close() {
-    close(port);
-    close(taken);
-    close(other);
-  }
-
-  private static void close(Closeable one) {
-    try {
-      if (one != null) {
-        one.close();
-      }
-    } catch (IOException e) {
-      // It was broken already, which is as good as closed.
-    }
+    Streams.closeQuietly(port);
+    Streams.closeQuietly(taken);
+    Streams.closeQuietly(other);
   }
 }

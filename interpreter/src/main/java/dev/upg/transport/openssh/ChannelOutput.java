@@ -1,7 +1,7 @@
 package dev.upg.transport.openssh;
 
+import dev.upg.transport.shell.Streams;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.util.Map;
 
@@ -58,11 +58,15 @@ final class ChannelOutput extends OutputStream {
     }
   }
 
-  /** A line for a shell. Doesn't wait for the server to confirm it, which saves a round trip. */
-  synchronized void run(String commandLine, Map<String, String> environment) throws IOException {
+  /** Sets variables for the command. */
+  synchronized void export(Map<String, String> environment) throws IOException {
     for (var variable : environment.entrySet()) {
       link.send(message(Packet.REQUEST).text("env").flag(false).text(variable.getKey()).text(variable.getValue()));
     }
+  }
+
+  /** A line for a shell. Doesn't wait for the server to confirm it, which saves a round trip. */
+  synchronized void run(String commandLine) throws IOException {
     link.send(message(Packet.REQUEST).text("exec").flag(true).text(commandLine));
   }
 
@@ -103,12 +107,7 @@ final class ChannelOutput extends OutputStream {
 
   private void awaitRoom() throws IOException {
     while (room <= 0 && !closed) {
-      try {
-        wait();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new InterruptedIOException("interrupted while sending input to the command");
-      }
+      Streams.await(this, "sending input to the command");
     }
     if (closed) {
       throw new IOException("the command closed its input");

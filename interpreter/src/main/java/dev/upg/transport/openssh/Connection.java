@@ -4,12 +4,8 @@ import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.Way;
 import dev.upg.transport.local.Relay;
 import dev.upg.transport.shell.LoggedIn;
-import dev.upg.transport.shell.SessionSource;
-import dev.upg.transport.shell.StartedCommand;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /**
@@ -37,9 +33,10 @@ record Connection(Destination destination, Path socket, Link link, long process,
   @Override
   public Session open() throws Refused, HostFailure, InterruptedException {
     try {
-      return new OpenedSession(name(), link.open("session", UnaryOperator.identity()),
-          destination.environment(System.getenv()));
-    } catch (OpenRefused e) {
+      var channel = link.open("session", UnaryOperator.identity());
+      channel.output().export(destination.environment(System.getenv()));
+      return channel;
+    } catch (Link.OpenRefused e) {
       throw new Refused(e.getMessage());
     } catch (IOException e) {
       throw lostBeforeCommand(e);
@@ -51,14 +48,9 @@ record Connection(Destination destination, Path socket, Link link, long process,
     try {
       var channel = link.open("direct-tcpip",
           open -> open.text(host).number(port).text("127.0.0.1").number(0));
-      try {
-        return new Relay(channel.stdout(), channel.output(), channel::close);
-      } catch (IOException e) {
-        channel.close();
-        throw e;
-      }
-    } catch (OpenRefused e) {
-      throw tunnelRefused(host, port, e.isProhibited(), e);
+      return new Relay(channel.stdout(), channel.output(), channel::close);
+    } catch (Link.OpenRefused e) {
+      throw tunnelRefused(host, port, e.isProhibited, e);
     } catch (IOException e) {
       throw tunnelFailed(host, port, e);
     }
@@ -71,24 +63,5 @@ record Connection(Destination destination, Path socket, Link link, long process,
       ProcessHandle.of(process).ifPresent(ProcessHandle::destroy);
     }
     link.close();
-  }
-
-  /** An open channel that waits for its command line. */
-  private record OpenedSession(String host, Channel channel,
-      Map<String, String> environment) implements SessionSource.Session {
-    @Override
-    public StartedCommand start(String commandLine) throws HostFailure {
-      try {
-        channel.output().run(commandLine, environment);
-        return channel;
-      } catch (IOException e) {
-        throw LoggedIn.lostWhileSending(host, e);
-      }
-    }
-
-    @Override
-    public CompletableFuture<Void> closed() {
-      return channel.closed();
-    }
   }
 }

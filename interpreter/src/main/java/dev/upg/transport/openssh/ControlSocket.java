@@ -1,5 +1,6 @@
 package dev.upg.transport.openssh;
 
+import dev.upg.transport.shell.Streams;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
@@ -73,12 +74,7 @@ final class ControlSocket implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      socket.close();
-    } catch (IOException e) {
-      // It was broken already, which is as good as closed.
-      return;
-    }
+    Streams.closeQuietly(socket);
   }
 
   private ByteBuffer fill(ByteBuffer buffer) throws IOException {

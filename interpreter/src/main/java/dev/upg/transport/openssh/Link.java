@@ -122,4 +122,16 @@ final class Link implements AutoCloseable {
     channels.values().forEach(channel -> channel.breakOff(broken));
     channels.clear();
   }
+
+  /** The server doesn't open a channel; the connection itself is well. */
+  static final class OpenRefused extends IOException {
+    private static final int PROHIBITED = 1;
+
+    final boolean isProhibited;
+
+    OpenRefused(int reason, String message) {
+      super(message);
+      this.isProhibited = reason == PROHIBITED;
+    }
+  }
 }

@@ -15,7 +15,6 @@ final class Packet {
   static final int EOF = 96;
   static final int CLOSE = 97;
   static final int REQUEST = 98;
-  static final int SUCCESS = 99;
   static final int FAILURE = 100;
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -55,5 +54,9 @@ final class Packet {
     var text = new byte[message.getInt()];
     message.get(text);
     return text;
+  }
+
+  static String string(ByteBuffer message) {
+    return new String(text(message), StandardCharsets.UTF_8);
   }
 }

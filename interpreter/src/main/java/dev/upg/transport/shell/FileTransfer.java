@@ -83,9 +83,8 @@ final class FileTransfer extends FilterInputStream {
   }
 
   @Override
-  public int read() {
-    var one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+  public int read() throws IOException {
+    return Streams.readOne(this);
   }
 
   /** The node can't tell a read error from the end of the file, so this remembers which it was. */

@@ -24,11 +24,6 @@ public interface LoggedIn extends SessionSource {
         "The connection to `" + name() + "` was lost before the command was sent: " + e.getMessage(), e);
   }
 
-  static HostFailure lostWhileSending(String host, IOException e) {
-    return new HostFailure.ConnectionLost(host,
-        "The connection to `" + host + "` was lost while sending the command: " + e.getMessage(), e);
-  }
-
   default HostFailure tunnelRefused(String host, int port, boolean isProhibited, IOException e) {
     return isProhibited
         ? new HostFailure.CannotRun(name(), "`" + name() + "` doesn't allow port forwarding: " + e.getMessage(),

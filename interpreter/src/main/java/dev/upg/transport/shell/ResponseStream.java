@@ -32,7 +32,7 @@ final class ResponseStream extends InputStream {
     return new InputStream() {
       @Override
       public int read() throws IOException {
-        return readOne(this);
+        return Streams.readOne(this);
       }
 
       @Override
@@ -53,12 +53,7 @@ final class ResponseStream extends InputStream {
 
   @Override
   public int read() throws IOException {
-    return readOne(this);
-  }
-
-  private static int readOne(InputStream stream) throws IOException {
-    var one = new byte[1];
-    return stream.read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    return Streams.readOne(this);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.upg.transport.shell;
 
 import dev.upg.transport.host.HostFailure;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /** One connection to a machine, on which its server opens sessions for command lines. Thread-safe. */
@@ -17,7 +18,7 @@ public interface SessionSource extends AutoCloseable {
 
   /** Room for one command line. */
   interface Session {
-    StartedCommand start(String commandLine) throws HostFailure;
+    StartedCommand start(String commandLine) throws IOException;
 
     /** Completes when both sides have closed it, or the connection is gone; until then the server counts it. */
     CompletableFuture<Void> closed();

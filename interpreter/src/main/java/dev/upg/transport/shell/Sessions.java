@@ -3,6 +3,7 @@ package dev.upg.transport.shell;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.shell.SessionSource.Refused;
 import dev.upg.transport.shell.SessionSource.Session;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ public final class Sessions implements Machine, AutoCloseable {
   private final boolean isFar;
   private final ReentrantLock connecting = new ReentrantLock();
   private final List<SessionLimit> connections = new ArrayList<>();
-  private boolean isAlone;
+  private volatile boolean isAlone;
   private boolean isClosed;
   private volatile boolean isShortOfSessions;
 
@@ -86,7 +87,12 @@ public final class Sessions implements Machine, AutoCloseable {
       }
     }
     session.closed().thenRun(turn::release);
-    return session.start(commandLine);
+    try {
+      return session.start(commandLine);
+    } catch (IOException e) {
+      throw new HostFailure.ConnectionLost(name,
+          "The connection to `" + name + "` was lost while sending the command: " + e.getMessage(), e);
+    }
   }
 
   private Session open(Purpose purpose) throws HostFailure, InterruptedException {
@@ -129,12 +135,12 @@ public final class Sessions implements Machine, AutoCloseable {
       if (connections().size() > tried) {
         return true;
       }
-      if (!isAlone()) {
+      if (!isAlone) {
         add(another.connect());
         return true;
       }
     } catch (HostFailure e) {
-      setAlone();
+      isAlone = true;
     } finally {
       connecting.unlock();
     }
@@ -149,14 +155,6 @@ public final class Sessions implements Machine, AutoCloseable {
 
   private synchronized List<SessionLimit> connections() {
     return List.copyOf(connections);
-  }
-
-  private synchronized boolean isAlone() {
-    return isAlone;
-  }
-
-  private synchronized void setAlone() {
-    isAlone = true;
   }
 
   private synchronized void add(SessionSource connection) {

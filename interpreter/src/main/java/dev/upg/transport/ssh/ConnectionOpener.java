@@ -2,6 +2,7 @@ package dev.upg.transport.ssh;
 
 import dev.upg.transport.host.Awake;
 import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.shell.Streams;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
@@ -79,7 +80,7 @@ final class ConnectionOpener {
       return new SshConnection(settings, client, check.hostKey());
     } finally {
       if (!open) {
-        close(client);
+        Streams.closeQuietly(client);
       }
     }
   }
@@ -138,14 +139,5 @@ final class ConnectionOpener {
     };
     return new HostFailure.Unreachable(settings.name(), settings.ssh(), "Can't connect to " + place + ": " + reason,
         cause);
-  }
-
-  private static void close(SSHClient client) {
-    try {
-      client.close();
-    } catch (IOException e) {
-      // What is reported is why it wasn't opened.
-      return;
-    }
   }
 }

@@ -1,10 +1,11 @@
 package dev.upg.transport.ssh;
 
+import dev.upg.transport.shell.ChannelCommand;
 import dev.upg.transport.shell.Ending;
+import dev.upg.transport.shell.StartedCommand;
+import dev.upg.transport.shell.Streams;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
-import java.util.concurrent.CompletableFuture;
 import net.schmizz.concurrent.Event;
 import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.Message;
@@ -21,11 +22,10 @@ import net.schmizz.sshj.transport.TransportException;
  * when it is over and how: sshj's own forgets the names of signals that it doesn't know.
  */
 final class ExecChannel extends SessionChannel {
-  private final CompletableFuture<Ending> ended = new CompletableFuture<>();
-  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private static final int LONGEST_PIECE = 32 * 1024;
+
   private final Object room = new Object();
-  private final Received received = new Received(lwin, this::allow);
-  private volatile Ending ending;
+  private final Command command = new Command();
   private volatile SSHException error;
 
   ExecChannel(Connection connection) {
@@ -37,22 +37,8 @@ final class ExecChannel extends SessionChannel {
     return openEvent;
   }
 
-  void start(String commandLine) throws TransportException {
-    sendChannelRequest("exec", true, new Buffer.PlainBuffer().putString(commandLine));
-  }
-
-  CompletableFuture<Ending> ended() {
-    return ended;
-  }
-
-  /** Completes when both sides have closed the channel, or the connection is gone. */
-  CompletableFuture<Void> closed() {
-    return closed;
-  }
-
-  /** Null: not known, yet or ever. */
-  Ending ending() {
-    return ending;
+  ChannelCommand command() {
+    return command;
   }
 
   /**
@@ -61,15 +47,10 @@ final class ExecChannel extends SessionChannel {
    * @return how many bytes may be sent at once, at least one
    * @throws IOException when the channel is closed before
    */
-  int awaitRoom() throws IOException {
+  private int awaitRoom() throws IOException {
     synchronized (room) {
       while (isOpen() && getRemoteWinSize() <= 0) {
-        try {
-          room.wait();
-        } catch (InterruptedException e) {
-          Thread.currentThread().interrupt();
-          throw new InterruptedIOException("interrupted while sending input to the command");
-        }
+        Streams.await(room, "sending input to the command");
       }
     }
     if (!isOpen()) {
@@ -78,50 +59,29 @@ final class ExecChannel extends SessionChannel {
     return (int) Math.min(getRemoteWinSize(), getRemoteMaxPacketSize());
   }
 
-  InputStream stdout() {
-    return received.stdout();
-  }
-
-  InputStream stderr() {
-    return received.stderr();
-  }
-
-  /** Unlike {@link #close}, doesn't wait for the server. */
-  void letGo() throws TransportException {
-    if (isOpen()) {
-      sendClose();
-      roomMayHaveChanged();
-    }
-  }
-
   @Override
   public void handle(Message message, SSHPacket packet) throws SSHException {
     super.handle(message, packet);
     if (message == Message.CHANNEL_WINDOW_ADJUST) {
       roomMayHaveChanged();
     } else if (message == Message.CHANNEL_FAILURE) {
-      ended.completeExceptionally(new IOException("the server refused to run the command"));
+      command.ended().completeExceptionally(new IOException("the server refused to run the command"));
       eofInputStreams();
     }
   }
 
+  /**
+   * Both streams share one window. sshj's streams each give all of it back for what they alone were read, so that one fills up while the
+   * other one is read, and the connection ends ("Attempted overflow", "Window consumed to below 0").
+   */
   @Override
   protected void receiveInto(ChannelInputStream stream, SSHPacket packet) throws SSHException {
     try {
-      received.add(stream == getErrorStream() ? received.stderr() : received.stdout(), packet.readBytes());
+      var bytes = packet.readBytes();
+      lwin.consume(bytes.length);
+      (stream == getErrorStream() ? command.stderr() : command.stdout()).add(bytes);
     } catch (Buffer.BufferException e) {
       throw new ConnectionException(e);
-    }
-  }
-
-  private void allow(long bytes) {
-    if (isOpen()) {
-      try {
-        trans.write(newBuffer(Message.CHANNEL_WINDOW_ADJUST).putUInt32(bytes));
-      } catch (TransportException e) {
-        // The connection is gone: readers are told so when they have read what has arrived.
-        received.fail(e);
-      }
     }
   }
 
@@ -129,14 +89,14 @@ final class ExecChannel extends SessionChannel {
   public void handleRequest(String request, SSHPacket packet) throws ConnectionException, TransportException {
     if (request.equals("exit-signal")) {
       try {
-        ending = new Ending.Signalled(packet.readString());
+        command.endedBy(new Ending.Signalled(packet.readString()));
       } catch (Buffer.BufferException e) {
         throw new ConnectionException(e);
       }
     } else {
       super.handleRequest(request, packet);
       if (request.equals("exit-status")) {
-        ending = new Ending.Exited(getExitStatus());
+        command.endedBy(new Ending.Exited(getExitStatus()));
       }
     }
   }
@@ -145,8 +105,8 @@ final class ExecChannel extends SessionChannel {
   public void notifyError(SSHException failure) {
     error = failure;
     // The connection knows a channel before its constructor is done, and may break right then: opening it tells that.
-    if (received != null) {
-      received.fail(failure);
+    if (command != null) {
+      command.endOutput(failure);
     }
     super.notifyError(failure);
   }
@@ -154,31 +114,76 @@ final class ExecChannel extends SessionChannel {
   @Override
   protected void eofInputStreams() {
     super.eofInputStreams();
-    if (received != null) {
-      received.end();
+    if (command != null) {
+      command.endOutput(null);
     }
   }
 
   @Override
   protected void finishOff() {
     super.finishOff();
-    if (received == null) {
-      return;
+    if (command != null) {
+      roomMayHaveChanged();
+      command.finish(error);
     }
-    received.end();
-    roomMayHaveChanged();
-    if (ending != null) {
-      ended.complete(ending);
-    } else {
-      ended.completeExceptionally(
-          error != null ? error : new IOException("the server closed the channel without an exit status"));
-    }
-    closed.complete(null);
   }
 
   private void roomMayHaveChanged() {
     synchronized (room) {
       room.notifyAll();
+    }
+  }
+
+  private final class Command extends ChannelCommand {
+    Command() {
+      super((int) (lwin.getSize() / 4));
+    }
+
+    @Override
+    public StartedCommand start(String commandLine) throws TransportException {
+      sendChannelRequest("exec", true, new Buffer.PlainBuffer().putString(commandLine));
+      return this;
+    }
+
+    /**
+     * In pieces that the server has room for: sshj's stream drops what there is no room for when it is closed, gives up its
+     * wait for room after some time, and meanwhile stops the whole connection should the command end.
+     */
+    @Override
+    public void send(InputStream input) throws IOException {
+      var stdin = getOutputStream();
+      var piece = new byte[LONGEST_PIECE];
+      for (int read; (read = input.read(piece)) >= 0;) {
+        for (int sent = 0; sent < read;) {
+          int part = Math.min(awaitRoom(), read - sent);
+          stdin.write(piece, sent, part);
+          stdin.flush();
+          sent += part;
+        }
+      }
+      stdin.close();
+    }
+
+    @Override
+    protected void allow(int bytes) {
+      // Before the server knows, since its answer may be here sooner than this thread is back.
+      lwin.expand(bytes);
+      if (isOpen()) {
+        try {
+          trans.write(newBuffer(Message.CHANNEL_WINDOW_ADJUST).putUInt32(bytes));
+        } catch (TransportException e) {
+          endOutput(e);
+        }
+      }
+    }
+
+    /** Unlike the channel's own, doesn't wait for the server. */
+    @Override
+    public void close() {
+      if (isOpen()) {
+        Streams.closeQuietly(ExecChannel.this::sendClose);
+        roomMayHaveChanged();
+      }
     }
   }
 }

@@ -4,12 +4,10 @@ import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.Way;
 import dev.upg.transport.local.Relay;
 import dev.upg.transport.shell.LoggedIn;
-import dev.upg.transport.shell.SessionSource;
-import dev.upg.transport.shell.StartedCommand;
+import dev.upg.transport.shell.Streams;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import net.schmizz.concurrent.Event;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.SSHException;
@@ -55,7 +53,7 @@ final class SshConnection implements LoggedIn {
     var channel = new ExecChannel(client.getConnection());
     try {
       channel.open();
-      return new SshSession(name(), channel);
+      return channel.command();
     } catch (OpenFailException e) {
       client.getConnection().forget(channel);
       throw new Refused(e.getMessage());
@@ -109,12 +107,7 @@ final class SshConnection implements LoggedIn {
   public Way way(String host, int port) throws HostFailure, InterruptedException {
     try {
       var tunnel = tunnel(host, port);
-      try {
-        return new Relay(tunnel.getInputStream(), tunnel.getOutputStream(), tunnel);
-      } catch (IOException e) {
-        tunnel.close();
-        throw e;
-      }
+      return new Relay(tunnel.getInputStream(), tunnel.getOutputStream(), tunnel);
     } catch (OpenFailException e) {
       throw tunnelRefused(host, port, e.getReason() == OpenFailException.Reason.ADMINISTRATIVELY_PROHIBITED, e);
     } catch (IOException e) {
@@ -132,29 +125,6 @@ final class SshConnection implements LoggedIn {
 
   @Override
   public void close() {
-    try {
-      client.disconnect();
-    } catch (IOException e) {
-      // It was broken already, which is as good as closed.
-      return;
-    }
-  }
-
-  /** An open channel that waits for its command line. */
-  private record SshSession(String host, ExecChannel channel) implements SessionSource.Session {
-    @Override
-    public StartedCommand start(String commandLine) throws HostFailure {
-      try {
-        channel.start(commandLine);
-        return new SshCommand(channel);
-      } catch (SSHException e) {
-        throw LoggedIn.lostWhileSending(host, e);
-      }
-    }
-
-    @Override
-    public CompletableFuture<Void> closed() {
-      return channel.closed();
-    }
+    Streams.closeQuietly(client);
   }
 }
