@@ -25,4 +25,17 @@ public record HostAddress(String host, Optional<Integer> port, Optional<String> 
   public HostAddress with(SshArguments others) {
     return new HostAddress(host, port, user, identityFile, others, local);
   }
+
+  /**
+   * The command that reaches the host by hand.
+   *
+   * @param configFile the one that {@code ssh} wouldn't read by itself, unless the arguments name their own
+   */
+  public String byHand(Optional<Path> configFile, Optional<Integer> shownPort) {
+    var words = arguments.words();
+    return arguments.program().orElse("ssh")
+        + configFile.filter(file -> arguments.configFile().isEmpty()).map(file -> " -F " + file).orElse("")
+        + (words.isEmpty() ? "" : " " + ShellQuote.words(words)) + shownPort.map(number -> " -p " + number).orElse("")
+        + " " + user.map(name -> name + "@").orElse("") + host;
+  }
 }

@@ -62,8 +62,6 @@ public abstract sealed class HostFailure extends Exception {
 
   /** The host's key isn't in any known_hosts file. */
   public static final class UnknownHostKey extends HostFailure {
-    private final String fingerprint;
-
     /**
      * @param ssh the command that reaches the host by hand, as {@code ssh -p 2222 ops@db-1}
      * @param knownHosts the file that the key belongs into
@@ -73,18 +71,11 @@ public abstract sealed class HostFailure extends Exception {
           "Compare the fingerprint with the host's own (`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` there), then connect once with `"
               + ssh + "` to add it.",
           null);
-      this.fingerprint = fingerprint;
-    }
-
-    public String fingerprint() {
-      return fingerprint;
     }
   }
 
   /** known_hosts has another key for this host. */
   public static final class ChangedHostKey extends HostFailure {
-    private final String place;
-
     /** @param place the entry that disagrees, as {@code file:line} */
     public ChangedHostKey(String host, String keyType, String fingerprint, String place) {
       super(host,
@@ -93,11 +84,6 @@ public abstract sealed class HostFailure extends Exception {
           "Either the host was reinstalled or someone is intercepting the connection. Verify the new key, then remove the old entry ("
               + place + ").",
           null);
-      this.place = place;
-    }
-
-    public String place() {
-      return place;
     }
   }
 
@@ -223,6 +209,11 @@ public abstract sealed class HostFailure extends Exception {
   public static sealed class CannotConnect extends CannotRun {
     public CannotConnect(String host, String message, String remedy) {
       super(host, message, remedy);
+    }
+
+    public static CannotConnect revokedKey(String host, String key, String place) {
+      return new CannotConnect(host, "The host key of `" + host + "` (" + key + ") is revoked by " + place,
+          "Find out why the key was revoked before you connect. The host needs a new key.");
     }
   }
 

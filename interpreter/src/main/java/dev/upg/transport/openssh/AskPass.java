@@ -39,18 +39,13 @@ final class AskPass implements AutoCloseable {
   private final Set<String> asked = new HashSet<>();
   private final List<RandomAccessFile> answers = new ArrayList<>();
 
-  private AskPass(Path script, Path files, Questions questions) {
-    this.script = script;
+  /** @param files a name, in a folder of ours, with which its files may begin */
+  AskPass(Path files, Questions questions) throws IOException {
+    this.script = Path.of(files + ".ask");
     this.files = files;
     this.questions = questions;
-  }
-
-  /** @param files a name, in a folder of ours, with which its files may begin */
-  static AskPass of(Path files, Questions questions) throws IOException {
-    var script = Path.of(files + ".ask");
     Files.writeString(script, SCRIPT);
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
-    return new AskPass(script, files, questions);
   }
 
   /** Older ones than 8.4 ask the script when they have no terminal, and {@code DISPLAY} is set. */

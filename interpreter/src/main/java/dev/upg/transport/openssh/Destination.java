@@ -2,7 +2,7 @@ package dev.upg.transport.openssh;
 
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
-import dev.upg.transport.host.ShellQuote;
+import dev.upg.transport.host.JumpHosts;
 import dev.upg.transport.host.SshArguments;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A host with what {@code ssh -G} says of it.
@@ -28,25 +27,13 @@ record Destination(String name, String byHand, SshArguments arguments, Map<Strin
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(15);
   private static final int ALIVE_INTERVAL = 15;
 
-  private static final Pattern JUMP = Pattern
-      .compile(
-          "(?:ssh://)?(?:(?<user>[^,]+)@)?(?:\\[(?<ip>[^]]+)]|(?<host>[^:\\[]+|[^:\\[]*:[^:\\[]*:[^\\[]*))(?::(?<port>\\d{1,5}))?");
-
   /** @param said what {@code ssh -G} printed */
   static Destination of(HostAddress address, Optional<Path> configFile, String said) {
     var settings = new HashMap<String, List<String>>();
     said.lines().map(line -> line.split(" ", 2)).filter(words -> words.length == 2)
         .forEach(words -> settings.computeIfAbsent(words[0], key -> new ArrayList<>()).add(words[1].strip()));
-    return new Destination(address.host(), byHand(address, configFile), address.arguments(), settings);
-  }
-
-  static String byHand(HostAddress address, Optional<Path> configFile) {
-    var arguments = address.arguments().words();
-    return address.arguments().program().orElse("ssh")
-        + configFile.filter(file -> address.arguments().configFile().isEmpty()).map(file -> " -F " + file).orElse("")
-        + (arguments.isEmpty() ? "" : " " + ShellQuote.words(arguments))
-        + address.port().map(port -> " -p " + port).orElse("") + " "
-        + address.user().map(user -> user + "@").orElse("") + address.host();
+    return new Destination(address.host(), address.byHand(configFile, address.port()), address.arguments(),
+        settings);
   }
 
   String hostName() {
@@ -98,21 +85,13 @@ record Destination(String name, String byHand, SshArguments arguments, Map<Strin
 
   /** The hosts to jump over, the first one first; none where the configuration has a {@code ProxyCommand}. */
   List<HostAddress> jumps() throws HostFailure.CannotRun {
-    var hosts = new ArrayList<HostAddress>();
-    var text = value("proxyjump").filter(jumps -> !jumps.equalsIgnoreCase("none"));
-    for (var one : text.stream().flatMap(jumps -> Stream.of(expanded(jumps).split(",", -1))).toList()) {
-      var jump = JUMP.matcher(one.strip());
-      if (!jump.matches()) {
-        throw new HostFailure.CannotConnect(name,
-            "`ProxyJump " + text.get() + "`: `" + one + "` isn't a valid jump host",
-            "Fix the SSH configuration.");
-      }
-      var host = jump.group("ip") == null ? jump.group("host") : jump.group("ip");
-      hosts.add(new HostAddress(host, Optional.ofNullable(jump.group("port")).map(Integer::valueOf),
-          Optional.ofNullable(jump.group("user")), Optional.empty(),
-          new SshArguments(arguments.program(), arguments.configFile(), List.of()), false));
+    var text = value("proxyjump").orElse("none");
+    try {
+      return JumpHosts.chain(expanded(text), new SshArguments(arguments.program(), arguments.configFile(), List.of()));
+    } catch (IllegalArgumentException e) {
+      throw new HostFailure.CannotConnect(name, "`ProxyJump " + text + "`: " + e.getMessage(),
+          "Fix the SSH configuration.");
     }
-    return hosts;
   }
 
   /** {@code ssh -G} leaves the tokens in {@code ProxyJump}. */

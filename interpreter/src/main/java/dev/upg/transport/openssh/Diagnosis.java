@@ -61,9 +61,8 @@ record Diagnosis(Destination destination, Optional<String> through, String said,
     }
     var revoked = first(REVOKED_KEY, said).or(() -> first(REVOKED_BY_FILE, said));
     if (revoked.isPresent()) {
-      return new HostFailure.CannotConnect(name, "The host key of `" + name + "` (" + revoked.get().group(1)
-          + ") is revoked by " + (revoked.get().groupCount() > 1 ? revoked.get().group(2) : destination.knownHosts()),
-          "Find out why the key was revoked before you connect. The host needs a new key.");
+      return HostFailure.CannotConnect.revokedKey(name, revoked.get().group(1),
+          revoked.get().groupCount() > 1 ? revoked.get().group(2) : destination.knownHosts());
     }
     var refused = first(REFUSED, said);
     if (refused.isPresent()) {

@@ -4,6 +4,7 @@ import dev.upg.transport.host.Awake;
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.ShellQuote;
+import dev.upg.transport.shell.Streams;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -37,7 +39,7 @@ record Login(OpenSshOptions options, SshProgram program, HostAddress address, De
   /** @throws HostFailure nothing was sent to the host's shell then */
   Connection open() throws HostFailure, InterruptedException {
     try {
-      int code = options.questions().isSomebodyThere() ? asking() : run(command(true), deadline(), Optional.empty());
+      int code = options.questions().isSomebodyThere() ? asking() : run(Optional.empty());
       if (code != 0) {
         throw diagnosis().failure();
       }
@@ -54,8 +56,8 @@ record Login(OpenSshOptions options, SshProgram program, HostAddress address, De
   }
 
   private int asking() throws HostFailure, IOException, InterruptedException {
-    try (var person = AskPass.of(files, options.questions())) {
-      return run(command(false), deadline(), Optional.of(person));
+    try (var person = new AskPass(files, options.questions())) {
+      return run(Optional.of(person));
     }
   }
 
@@ -63,15 +65,19 @@ record Login(OpenSshOptions options, SshProgram program, HostAddress address, De
     return destination.connectTimeout().plus(HANDSHAKE);
   }
 
-  private int run(List<String> command, Duration deadline, Optional<AskPass> person)
-      throws HostFailure, IOException, InterruptedException {
+  private static Process start(List<String> command, Map<String, String> environment) throws IOException {
     var builder = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .redirectError(ProcessBuilder.Redirect.DISCARD);
-    person.ifPresent(asked -> builder.environment().putAll(asked.environment()));
+    builder.environment().putAll(environment);
     var process = builder.start();
+    Streams.closeQuietly(process.getOutputStream());
+    return process;
+  }
+
+  private int run(Optional<AskPass> person) throws HostFailure, IOException, InterruptedException {
+    var process = start(command(person.isEmpty()), person.map(AskPass::environment).orElse(Map.of()));
     try {
-      process.getOutputStream().close();
-      long end = Awake.nanoTime() + deadline.toNanos();
+      long end = Awake.nanoTime() + deadline().toNanos();
       while (!process.waitFor(person.isPresent() ? LOOK.toNanos() : end - Awake.nanoTime(), TimeUnit.NANOSECONDS)) {
         if (person.isPresent() && person.get().serve()) {
           end = Awake.nanoTime() + PERSON.toNanos();
@@ -127,10 +133,8 @@ record Login(OpenSshOptions options, SshProgram program, HostAddress address, De
     words.addAll(common());
     words.set(words.indexOf("LogLevel=INFO"), "LogLevel=DEBUG");
     words.addAll(program.naming(address));
-    var process = new ProcessBuilder(words).redirectOutput(ProcessBuilder.Redirect.DISCARD)
-        .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    var process = start(words, Map.of());
     try {
-      process.getOutputStream().close();
       process.waitFor(deadline().toMillis(), TimeUnit.MILLISECONDS);
       return Diagnosis.hostKey(Files.readString(said));
     } finally {

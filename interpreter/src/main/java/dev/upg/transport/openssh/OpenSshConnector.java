@@ -4,6 +4,7 @@ import dev.upg.transport.host.Connector;
 import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.JumpHosts;
 import dev.upg.transport.shell.KeptConnection;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,8 +18,6 @@ import java.util.concurrent.Executors;
 
 /** Reaches machines by the system's {@code ssh}: one master per address, kept and shared, those to jump over too. Thread-safe. */
 public final class OpenSshConnector implements Connector {
-  private static final int LONGEST_WAY = 16;
-
   /**
    * Where to, and how.
    *
@@ -77,18 +76,12 @@ public final class OpenSshConnector implements Connector {
   private Connection open(Route route) throws HostFailure, InterruptedException {
     var destination = program.destination(route.address());
     var jumps = route.jumps().isPresent() ? route.jumps().get() : jumps(destination);
-    if (jumps.isEmpty()) {
-      return open(route, destination, Optional.empty());
+    var through = Optional.<Connection>empty();
+    if (!jumps.isEmpty()) {
+      refuseCircle(destination.name(), jumps.getFirst());
+      var before = Optional.of(jumps.subList(0, jumps.size() - 1)).filter(others -> !others.isEmpty());
+      through = Optional.of(host(new Route(jumps.getLast(), before)).connection());
     }
-    refuseCircle(destination.name(), jumps.getFirst());
-    var before = jumps.size() == 1
-        ? Optional.<List<HostAddress>>empty()
-        : Optional.of(jumps.subList(0, jumps.size() - 1));
-    return open(route, destination, Optional.of(host(new Route(jumps.getLast(), before)).connection()));
-  }
-
-  private Connection open(Route route, Destination destination, Optional<Connection> through)
-      throws HostFailure, InterruptedException {
     return new Login(options, program, route.address(), destination, through, nextFile(destination.name())).open();
   }
 
@@ -106,16 +99,14 @@ public final class OpenSshConnector implements Connector {
   /** Of a chain, only the first host is reached by its own ProxyJump; each other one through the one before it. */
   private void refuseCircle(String name, HostAddress first) throws HostFailure, InterruptedException {
     var next = first;
-    for (int way = 0; way < LONGEST_WAY; way++) {
+    for (int way = 0; way < JumpHosts.LONGEST; way++) {
       var jumps = jumps(program.destination(next));
       if (jumps.isEmpty()) {
         return;
       }
       next = jumps.getFirst();
     }
-    throw new HostFailure.CannotConnect(name, "The `ProxyJump` chain to `" + name + "` has more than "
-        + LONGEST_WAY + " hosts; it is probably a loop",
-        "Set `ProxyJump none` for the first jump host in the OpenSSH configuration.");
+    throw JumpHosts.loop(name);
   }
 
   private synchronized Path nextFile(String name) throws HostFailure {

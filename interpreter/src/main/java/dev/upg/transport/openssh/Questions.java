@@ -4,21 +4,7 @@ import java.util.Optional;
 
 /** What {@code ssh} wants of a person while it logs in. Thread-safe. */
 public interface Questions {
-  /** Nobody is there. */
-  Questions NONE = new Questions() {
-    @Override
-    public boolean isSomebodyThere() {
-      return false;
-    }
-
-    @Override
-    public Optional<char[]> answer(String question, boolean again) {
-      return Optional.empty();
-    }
-
-    @Override
-    public void tell(String text) {}
-  };
+  ;
 
   /** When nobody is, {@code ssh} is told not to ask. */
   boolean isSomebodyThere();

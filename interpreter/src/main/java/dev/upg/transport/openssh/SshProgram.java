@@ -3,15 +3,14 @@ package dev.upg.transport.openssh;
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
@@ -51,7 +50,8 @@ final class SshProgram {
     if (answer.code != 0) {
       throw new HostFailure.CannotConnect(address.host(),
           "ssh rejected its configuration: " + answer.text.strip().replaceAll("\\s*\\R\\s*", "; "),
-          "Fix the SSH configuration, and test it with `" + Destination.byHand(address, options.configFile()) + "`.");
+          "Fix the SSH configuration, and test it with `" + address.byHand(options.configFile(), address.port())
+              + "`.");
     }
     return Destination.of(address, options.configFile(), answer.text);
   }
@@ -127,21 +127,15 @@ final class SshProgram {
           + e.getMessage(), remedy(words.getFirst()));
     }
     try {
-      var text = CompletableFuture.supplyAsync(() -> readAll(process), threads).get(ANSWER_SECONDS, TimeUnit.SECONDS);
+      var output = new FutureTask<>(process.getInputStream()::readAllBytes);
+      threads.execute(output);
+      var text = new String(output.get(ANSWER_SECONDS, TimeUnit.SECONDS), StandardCharsets.UTF_8);
       return new Answer(process.waitFor(), text);
     } catch (ExecutionException | TimeoutException e) {
       throw new HostFailure.CannotConnect(host, "`" + String.join(" ", words) + "` timed out",
           "Run it by hand: a `Match exec` command in the SSH configuration may be hanging.");
     } finally {
       process.destroyForcibly();
-    }
-  }
-
-  private static String readAll(Process process) {
-    try {
-      return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

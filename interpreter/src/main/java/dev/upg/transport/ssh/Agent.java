@@ -1,8 +1,6 @@
 package dev.upg.transport.ssh;
 
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -13,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import net.schmizz.sshj.common.Buffer;
 
 /** An ssh-agent, asked over its Unix socket by the protocol of draft-ietf-sshm-ssh-agent. Thread-safe: each question has a connection of its own. */
 record Agent(Path socket) {
@@ -42,26 +41,17 @@ record Agent(Path socket) {
    * @return algorithm and signature, as they are sent over the wire
    */
   byte[] sign(byte[] key, byte[] data, String algorithm) throws IOException {
-    var message = new ByteArrayOutputStream();
-    var out = new DataOutputStream(message);
-    out.writeByte(SIGN_REQUEST);
-    out.writeInt(key.length);
-    out.write(key);
-    out.writeInt(data.length);
-    out.write(data);
-    out.writeInt(algorithm.startsWith("rsa-sha2-512")
+    int flags = algorithm.startsWith("rsa-sha2-512")
         ? RSA_SHA2_512
-        : algorithm.startsWith("rsa-sha2-256") ? RSA_SHA2_256 : 0);
-    return string(ask(message.toByteArray(), SIGN_RESPONSE));
+        : algorithm.startsWith("rsa-sha2-256") ? RSA_SHA2_256 : 0;
+    var message = new Buffer.PlainBuffer().putByte((byte) SIGN_REQUEST).putBytes(key).putBytes(data).putUInt32(flags);
+    return string(ask(message.getCompactData(), SIGN_RESPONSE));
   }
 
   private ByteBuffer ask(byte[] message, int wanted) throws IOException {
     try (var channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
       channel.connect(UnixDomainSocketAddress.of(socket));
-      var request = ByteBuffer.allocate(Integer.BYTES + message.length).putInt(message.length).put(message).flip();
-      while (request.hasRemaining()) {
-        channel.write(request);
-      }
+      Channels.newOutputStream(channel).write(new Buffer.PlainBuffer().putBytes(message).getCompactData());
       var in = new DataInputStream(Channels.newInputStream(channel));
       int length = in.readInt();
       if (length < 1 || length > LONGEST_MESSAGE) {

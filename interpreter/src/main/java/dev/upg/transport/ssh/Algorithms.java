@@ -9,17 +9,11 @@ import com.hierynomus.sshj.transport.kex.DHGroups;
 import com.hierynomus.sshj.transport.kex.ExtInfoClientFactory;
 import com.hierynomus.sshj.transport.mac.Macs;
 import com.hierynomus.sshj.userauth.keyprovider.OpenSSHKeyV1KeyFile;
-import java.security.InvalidKeyException;
-import java.security.Key;
 import java.security.KeyFactory;
 import java.security.KeyFactorySpi;
 import java.security.NoSuchAlgorithmException;
-import java.security.PrivateKey;
 import java.security.Provider;
-import java.security.PublicKey;
 import java.security.Security;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.KeySpec;
 import java.util.ArrayList;
 import java.util.List;
 import net.schmizz.keepalive.KeepAliveProvider;
@@ -96,10 +90,10 @@ final class Algorithms {
 
     private EcdsaKeys() {
       super(NAME, "1", "KeyFactory ECDSA by the JDK's EC");
-      putService(new Service(this, "KeyFactory", "ECDSA", Factory.class.getName(), null, null) {
+      putService(new Service(this, "KeyFactory", "ECDSA", KeyFactorySpi.class.getName(), null, null) {
         @Override
         public Object newInstance(Object parameter) throws NoSuchAlgorithmException {
-          return new Factory(KeyFactory.getInstance("EC"));
+          return KeyFactory.getInstance("EC").getProvider().getService("KeyFactory", "EC").newInstance(null);
         }
       });
     }
@@ -107,34 +101,6 @@ final class Algorithms {
     /** For the whole process, once; after all other providers, so that it changes nothing for them. */
     static void install() {
       Security.addProvider(new EcdsaKeys());
-    }
-
-    private static final class Factory extends KeyFactorySpi {
-      private final KeyFactory jdk;
-
-      Factory(KeyFactory jdk) {
-        this.jdk = jdk;
-      }
-
-      @Override
-      protected PublicKey engineGeneratePublic(KeySpec spec) throws InvalidKeySpecException {
-        return jdk.generatePublic(spec);
-      }
-
-      @Override
-      protected PrivateKey engineGeneratePrivate(KeySpec spec) throws InvalidKeySpecException {
-        return jdk.generatePrivate(spec);
-      }
-
-      @Override
-      protected <T extends KeySpec> T engineGetKeySpec(Key key, Class<T> spec) throws InvalidKeySpecException {
-        return jdk.getKeySpec(key, spec);
-      }
-
-      @Override
-      protected Key engineTranslateKey(Key key) throws InvalidKeyException {
-        return jdk.translateKey(key);
-      }
     }
   }
 }

@@ -2,7 +2,9 @@ package dev.upg.transport.ssh;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * One setting of an OpenSSH configuration file.
@@ -16,7 +18,10 @@ import java.util.Optional;
  */
 record ConfigLine(String keyword, String spelling, List<String> arguments, String text, String place,
     boolean isComplete) {
-  private static final String BLANKS = " \t\r\n\f";
+  /** One {@code =} may stand between the keyword and its arguments. */
+  private static final Pattern LINE = Pattern.compile(
+      "(?s)[ \t\r\n\f]*+(?!#|\\z)(?:\"(?<quoted>[^\"]*+)\"?|(?<plain>[^ \t\r\n\f=\"]*+))[ \t\r\n\f]*+=?[ \t\r\n\f]*+"
+          + "(?<text>.*[^ \t\r\n\f])?");
 
   ConfigLine {
     arguments = List.copyOf(arguments);
@@ -24,25 +29,14 @@ record ConfigLine(String keyword, String spelling, List<String> arguments, Strin
 
   /** @return empty for blank lines and comments; whatever the text, this doesn't throw */
   static Optional<ConfigLine> of(String line, String place) {
-    int start = skip(line, 0);
-    if (start == line.length() || line.charAt(start) == '#') {
+    var parts = LINE.matcher(line);
+    if (!parts.lookingAt()) {
       return Optional.empty();
     }
-    boolean isQuoted = line.charAt(start) == '"';
-    int begin = isQuoted ? start + 1 : start;
-    int end = begin;
-    while (end < line.length() && (isQuoted ? "\"" : BLANKS + "=\"").indexOf(line.charAt(end)) < 0) {
-      end++;
-    }
-    // One `=` may stand between the keyword and its arguments.
-    int next = skip(line, isQuoted && end < line.length() ? end + 1 : end);
-    if (next < line.length() && line.charAt(next) == '=') {
-      next = skip(line, next + 1);
-    }
-    var text = stripped(line.substring(next));
+    var text = Objects.requireNonNullElse(parts.group("text"), "");
     var words = new ArrayList<String>();
     boolean isComplete = split(text, words);
-    var keyword = line.substring(begin, end);
+    var keyword = Objects.requireNonNullElse(parts.group("quoted"), parts.group("plain"));
     return Optional.of(new ConfigLine(Keywords.canonical(keyword), keyword, words, text, place, isComplete));
   }
 
@@ -86,21 +80,5 @@ record ConfigLine(String keyword, String spelling, List<String> arguments, Strin
 
   private static boolean isBlank(char c) {
     return c == ' ' || c == '\t';
-  }
-
-  private static int skip(String line, int from) {
-    int at = from;
-    while (at < line.length() && BLANKS.indexOf(line.charAt(at)) >= 0) {
-      at++;
-    }
-    return at;
-  }
-
-  private static String stripped(String text) {
-    int end = text.length();
-    while (end > 0 && BLANKS.indexOf(text.charAt(end - 1)) >= 0) {
-      end--;
-    }
-    return text.substring(0, end);
   }
 }

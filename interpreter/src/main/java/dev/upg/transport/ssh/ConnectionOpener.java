@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import net.schmizz.keepalive.KeepAliveRunner;
 import net.schmizz.sshj.Config;
 import net.schmizz.sshj.SSHClient;
@@ -77,7 +78,7 @@ final class ConnectionOpener {
       connect(client, settings, through, check);
       logIn(client, settings);
       open = true;
-      return new SshConnection(settings, client, check.hostKey());
+      return new SshConnection(settings.name(), settings.ssh(), check.hostKey(), client, new AtomicBoolean());
     } finally {
       if (!open) {
         Streams.closeQuietly(client);

@@ -1,5 +1,6 @@
 package dev.upg.transport.ssh;
 
+import dev.upg.transport.host.HostFailure.CannotConnect;
 import java.util.List;
 import java.util.stream.Stream;
 import net.schmizz.sshj.common.Factory;
@@ -12,7 +13,7 @@ import net.schmizz.sshj.common.Factory;
  */
 record CryptoPolicy(List<String> keyExchanges, List<String> ciphers, List<String> macs, List<String> hostKeys,
     List<String> userKeys, int rsaBits) {
-  static CryptoPolicy of(OpenSshConfig config, int rsaBits) throws OpenSshConfig.Unsupported {
+  static CryptoPolicy of(OpenSshConfig config, int rsaBits) throws CannotConnect {
     return new CryptoPolicy(allowed(config, "kexalgorithms", Algorithms.KEY_EXCHANGES),
         allowed(config, "ciphers", Algorithms.CIPHERS), allowed(config, "macs", Algorithms.MACS),
         allowed(config, "hostkeyalgorithms", Algorithms.HOST_KEYS),
@@ -24,7 +25,7 @@ record CryptoPolicy(List<String> keyExchanges, List<String> ciphers, List<String
   }
 
   private static <T> List<String> allowed(OpenSshConfig config, String keyword, List<Factory.Named<T>> available)
-      throws OpenSshConfig.Unsupported {
+      throws CannotConnect {
     var names = Factory.Named.Util.getNames(available);
     var patterns = patterns(config, keyword, names);
     return patterns.stream().flatMap(pattern -> names.stream().filter(name -> HostPattern.matches(pattern, name)))
@@ -34,10 +35,10 @@ record CryptoPolicy(List<String> keyExchanges, List<String> ciphers, List<String
   /**
    * A list replaces the defaults, unless it starts with {@code +} (append), {@code ^} (prepend) or {@code -} (remove).
    *
-   * @throws OpenSshConfig.Unsupported if it adds an algorithm that isn't available, or leaves none that is
+   * @throws CannotConnect if it adds an algorithm that isn't available, or leaves none that is
    */
   private static List<String> patterns(OpenSshConfig config, String keyword, List<String> available)
-      throws OpenSshConfig.Unsupported {
+      throws CannotConnect {
     var line = config.line(keyword);
     if (line.isEmpty()) {
       return List.of("*");
@@ -53,7 +54,7 @@ record CryptoPolicy(List<String> keyExchanges, List<String> ciphers, List<String
     };
     boolean addsOthers = (sign.equals("+") || sign.equals("^")) && !available.containsAll(listed);
     if (addsOthers || available.stream().noneMatch(name -> HostPattern.anyMatches(patterns, name))) {
-      throw new OpenSshConfig.Unsupported(line.get().place(), "`" + line.get().spelling() + " " + text + "`");
+      throw config.unsupported(line.get().place(), "`" + line.get().spelling() + " " + text + "`");
     }
     return patterns;
   }

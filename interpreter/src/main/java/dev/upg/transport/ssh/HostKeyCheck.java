@@ -53,10 +53,8 @@ final class HostKeyCheck implements HostKeyVerifier {
       case KnownHosts.Verdict.Unknown unknown -> unknown(type, bytes);
       case KnownHosts.Verdict.Changed changed ->
         new HostFailure.ChangedHostKey(settings.name(), type, fingerprint(bytes), changed.place());
-      case KnownHosts.Verdict.Revoked revoked -> new HostFailure.CannotConnect(settings.name(),
-          "The host key of `" + settings.name() + "` (" + type + " " + fingerprint(bytes) + ") is revoked by "
-              + revoked.place(),
-          "Find out why the key was revoked before you connect. The host needs a new key.");
+      case KnownHosts.Verdict.Revoked revoked ->
+        HostFailure.CannotConnect.revokedKey(settings.name(), type + " " + fingerprint(bytes), revoked.place());
     };
     return failure == null;
   }

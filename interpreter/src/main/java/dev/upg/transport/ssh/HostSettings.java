@@ -1,5 +1,6 @@
 package dev.upg.transport.ssh;
 
+import dev.upg.transport.host.HostAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 record HostSettings(String name, String ssh, String hostName, String keyName, int keyPort, int port,
     String user,
     List<Path> identities,
-    boolean givenIdentities, boolean identitiesOnly, Optional<Path> agent, List<JumpHost> jumps,
+    boolean givenIdentities, boolean identitiesOnly, Optional<Path> agent, List<HostAddress> jumps,
     List<Path> userKnownHosts, List<Path> globalKnownHosts, StrictHostKeys strictHostKeys, Duration connectTimeout,
     Duration aliveInterval, int aliveCount, CryptoPolicy crypto) {
   /** What to do with a key that known_hosts doesn't have; one that differs from it is refused always. */

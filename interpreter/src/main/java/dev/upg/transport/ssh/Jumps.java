@@ -1,5 +1,8 @@
 package dev.upg.transport.ssh;
 
+import dev.upg.transport.host.HostAddress;
+import dev.upg.transport.host.HostFailure.CannotConnect;
+import dev.upg.transport.host.JumpHosts;
 import dev.upg.transport.host.SshArguments;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +29,7 @@ record Jumps(OpenSshConfig config, Tokens tokens, Optional<Path> configFile, Pat
    * {@code ProxyJump} counts when no {@code ProxyCommand} stands before it, {@code none} or not. After {@code ProxyJump none} a
    * {@code ProxyCommand} counts, as with OpenSSH 10.3 and newer, and Debian's 9.2.
    */
-  List<JumpHost> read() throws OpenSshConfig.Refused {
+  List<HostAddress> read() throws CannotConnect {
     var jump = config.line("proxyjump");
     if (jump.isPresent() && !isNone(jump.get()) && config.isFirst("proxyjump", "proxycommand")) {
       return chain(jump.get());
@@ -40,17 +43,16 @@ record Jumps(OpenSshConfig config, Tokens tokens, Optional<Path> configFile, Pat
   }
 
   /** The hosts have the same configuration file, but none of the target's other arguments. */
-  private List<JumpHost> chain(ConfigLine line) throws OpenSshConfig.Refused {
+  private List<HostAddress> chain(ConfigLine line) throws CannotConnect {
     try {
       var arguments = new SshArguments(configFile, List.of());
-      return JumpHost.chain(tokens.replaced(line, line.arguments().getFirst())).stream()
-          .map(jump -> jump.with(arguments)).toList();
+      return JumpHosts.chain(tokens.replaced(line, line.arguments().getFirst()), arguments);
     } catch (IllegalArgumentException e) {
-      throw new OpenSshConfig.Refused(line.place() + ": " + e.getMessage());
+      throw config.invalid(line.place() + ": " + e.getMessage());
     }
   }
 
-  private JumpHost ofCommand(ConfigLine line) throws OpenSshConfig.Refused {
+  private HostAddress ofCommand(ConfigLine line) throws CannotConnect {
     var text = QUIETLY.matcher(tokens.replaced(line, line.text())).replaceFirst("").replaceFirst("^exec\\s+", "");
     var words = new ArrayList<String>();
     if (!OF_SHELLS.matcher(text).find() && ConfigLine.split(text, words)
@@ -60,13 +62,13 @@ record Jumps(OpenSshConfig config, Tokens tokens, Optional<Path> configFile, Pat
         var forward = command.forward().orElse("");
         if (command.operands().size() == 1
             && (forward.equals(hostName + ":" + port) || forward.equals("[" + hostName + "]:" + port))) {
-          return JumpHost.of(command.operands().getFirst()).with(own(command.arguments()));
+          return JumpHosts.of(command.operands().getFirst(), own(command.arguments()));
         }
       } catch (IllegalArgumentException e) {
-        throw new OpenSshConfig.Refused(line.place() + ": " + e.getMessage());
+        throw config.invalid(line.place() + ": " + e.getMessage());
       }
     }
-    throw new OpenSshConfig.Unsupported(line.place(), "this `ProxyCommand`");
+    throw config.unsupported(line.place(), "this `ProxyCommand`");
   }
 
   /** That {@code ssh} knows nothing of the configuration file given to the target. */

@@ -1,7 +1,6 @@
 package dev.upg.transport.ssh;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +16,7 @@ import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.Factory;
 import net.schmizz.sshj.userauth.keyprovider.FileKeyProvider;
 import net.schmizz.sshj.userauth.keyprovider.KeyProviderUtil;
-import net.schmizz.sshj.userauth.password.PasswordFinder;
-import net.schmizz.sshj.userauth.password.Resource;
+import net.schmizz.sshj.userauth.password.PasswordUtils;
 
 /**
  * A private key in a file, with the public key ({@code .pub}) and the certificate ({@code -cert.pub}) that may stand
@@ -102,7 +100,7 @@ final class KeyFile {
       }
       try {
         return opened(text, passphrase);
-      } catch (UnsupportedKey e) {
+      } catch (Unsupported e) {
         throw e;
       } catch (IOException e) {
         if (attempt == ATTEMPTS) {
@@ -119,7 +117,7 @@ final class KeyFile {
 
   private FileKeyProvider provider(String text, Optional<char[]> passphrase) throws IOException {
     if (!text.contains("PRIVATE KEY-----")) {
-      throw new UnsupportedKey("the file has no private key; is the key in ssh-agent?");
+      throw new Unsupported("the file has no private key; is the key in ssh-agent?");
     }
     if (passphrase.isPresent() && EncryptedPem.is(text)) {
       return provider(EncryptedPem.decrypted(text, passphrase.get()), Optional.empty());
@@ -127,30 +125,16 @@ final class KeyFile {
     var format = KeyProviderUtil.detectKeyFileFormat(text, false);
     FileKeyProvider provider = Factory.Named.Util.create(config.getFileKeyProviderFactories(), format.toString());
     if (provider == null) {
-      throw new UnsupportedKey(
+      throw new Unsupported(
           "its format (" + format + ") isn't supported; `ssh-keygen -p -f " + file + "` converts it");
     }
-    provider.init(text, null, passphrase.map(KeyFile::finder).orElse(null));
+    provider.init(text, null, passphrase.map(char[]::clone).map(PasswordUtils::createOneOff).orElse(null));
     return provider;
   }
 
   private static boolean isEncrypted(String text) throws IOException {
     var openSsh = openSshHeader(text);
     return openSsh.isPresent() ? openSsh.get().isEncrypted() : text.contains("ENCRYPTED");
-  }
-
-  private static PasswordFinder finder(char[] passphrase) {
-    return new PasswordFinder() {
-      @Override
-      public char[] reqPassword(Resource<?> resource) {
-        return passphrase.clone();
-      }
-
-      @Override
-      public boolean shouldRetry(Resource<?> resource) {
-        return false;
-      }
-    };
   }
 
   private record Header(boolean isEncrypted, byte[] publicKey) {}
@@ -162,26 +146,21 @@ final class KeyFile {
     }
     try {
       var base64 = text.replaceAll("-----[^-]*-----|\\s", "");
-      var bytes = ByteBuffer.wrap(Base64.getDecoder().decode(base64));
+      var bytes = new Buffer.PlainBuffer(Base64.getDecoder().decode(base64));
       var magic = new byte[MAGIC.length];
-      bytes.get(magic);
+      bytes.readRawBytes(magic);
       if (!Arrays.equals(magic, MAGIC)) {
         throw new IOException("not a key in OpenSSH format");
       }
-      var cipher = new String(string(bytes), StandardCharsets.US_ASCII);
-      string(bytes);
-      string(bytes);
-      bytes.getInt();
-      return Optional.of(new Header(!cipher.equals("none"), string(bytes)));
-    } catch (RuntimeException e) {
+      var cipher = bytes.readString();
+      // The key derivation, its options, and the number of keys.
+      bytes.readBytes();
+      bytes.readBytes();
+      bytes.readUInt32();
+      return Optional.of(new Header(!cipher.equals("none"), bytes.readBytes()));
+    } catch (Buffer.BufferException | IllegalArgumentException e) {
       throw new IOException("the file is corrupt", e);
     }
-  }
-
-  private static byte[] string(ByteBuffer from) {
-    var bytes = new byte[from.getInt()];
-    from.get(bytes);
-    return bytes;
   }
 
   /** A line as in authorized_keys: type, key, comment. */
@@ -200,5 +179,12 @@ final class KeyFile {
 
   private Path beside(String ending) {
     return file.resolveSibling(file.getFileName() + ending);
+  }
+
+  /** A key file of a form that upg doesn't read, whatever the passphrase. */
+  static final class Unsupported extends IOException {
+    Unsupported(String message) {
+      super(message);
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.upg.transport.ssh;
 
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.HostFailure.CannotConnect;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -22,32 +23,6 @@ import java.util.Set;
  * is harmless.
  */
 final class OpenSshConfig {
-  /** A configuration that can't be followed, in words for the person. */
-  static sealed class Refused extends Exception {
-    Refused(String message) {
-      super(message);
-    }
-
-    HostFailure.CannotConnect failure(String host) {
-      return new HostFailure.CannotConnect(host, getMessage(), "Fix the SSH configuration.");
-    }
-  }
-
-  /** A setting that is left to the system's {@code ssh}. */
-  static final class Unsupported extends Refused {
-    private final String place;
-
-    Unsupported(String place, String setting) {
-      super(setting);
-      this.place = place;
-    }
-
-    @Override
-    HostFailure.CannotConnect failure(String host) {
-      return new HostFailure.NeedsOpenSsh(host, place, getMessage());
-    }
-  }
-
   private static final Path SYSTEM_FOLDER = Path.of("/etc/ssh");
   private static final int DEEPEST_INCLUDE = 16;
   private static final UnchangedFiles<ConfigLine> FILES = new UnchangedFiles<>(OpenSshConfig::parse);
@@ -71,11 +46,11 @@ final class OpenSshConfig {
     this.name = address.host();
   }
 
-  static OpenSshConfig read(HostAddress address, SshOptions options) throws Refused {
-    if (address.arguments().program().isPresent()) {
-      throw new Unsupported("`ansible_ssh_executable`", "running `" + address.arguments().program().get() + "`");
-    }
+  static OpenSshConfig read(HostAddress address, SshOptions options) throws CannotConnect {
     var config = new OpenSshConfig(address, options);
+    if (address.arguments().program().isPresent()) {
+      throw config.unsupported("`ansible_ssh_executable`", "running `" + address.arguments().program().get() + "`");
+    }
     for (var setting : address.arguments().settings()) {
       var line = ConfigLine.of(setting, "SSH arguments in the inventory");
       if (line.isPresent()) {
@@ -115,6 +90,16 @@ final class OpenSshConfig {
     return List.copyOf(identityFiles.values());
   }
 
+  /** A configuration that can't be followed. */
+  CannotConnect invalid(String message) {
+    return new CannotConnect(address.host(), message, "Fix the SSH configuration.");
+  }
+
+  /** A setting that is left to the system's {@code ssh}. */
+  CannotConnect unsupported(String place, String setting) {
+    return new HostFailure.NeedsOpenSsh(address.host(), place, setting);
+  }
+
   /** To connect to. */
   String hostName() {
     return MachineName.canonical(value("hostname")
@@ -122,7 +107,7 @@ final class OpenSshConfig {
         .orElse(address.host()));
   }
 
-  private void readFiles() throws Refused {
+  private void readFiles() throws CannotConnect {
     var given = address.arguments().configFile();
     if (given.isPresent() && !given.get().toString().equalsIgnoreCase("none")) {
       readFile(given.get(), false, true, 0);
@@ -135,9 +120,9 @@ final class OpenSshConfig {
     }
   }
 
-  private void readFile(Path file, boolean isSystem, boolean applies, int depth) throws Refused {
+  private void readFile(Path file, boolean isSystem, boolean applies, int depth) throws CannotConnect {
     if (depth > DEEPEST_INCLUDE) {
-      throw new Refused(file + " is included " + depth + " levels deep; does it include itself?");
+      throw invalid(file + " is included " + depth + " levels deep; does it include itself?");
     }
     var block = applies ? Block.APPLIES : Block.PASSED_OVER;
     for (var line : lines(file)) {
@@ -148,11 +133,10 @@ final class OpenSshConfig {
         var judged = judged(line);
         block = applies ? judged : Block.PASSED_OVER;
       } else if (block == Block.UNKNOWN && !Keywords.isHarmless(line, isSystem)) {
-        throw new Unsupported(line.place(), "the `Match` condition above `" + line.spelling() + "`");
+        throw unsupported(line.place(), "the `Match` condition above `" + line.spelling() + "`");
       } else if (line.keyword().equals("include")) {
         refuseIncomplete(line);
-        for (var included : included(line, isSystem ? SYSTEM_FOLDER : options.home().resolve(".ssh"),
-            options.home())) {
+        for (var included : included(line, isSystem ? SYSTEM_FOLDER : options.home().resolve(".ssh"))) {
           readFile(included, isSystem, block == Block.APPLIES, depth + 1);
         }
       } else if (block == Block.APPLIES) {
@@ -163,18 +147,18 @@ final class OpenSshConfig {
 
   private enum Block { APPLIES, PASSED_OVER, UNKNOWN }
 
-  private static void refuseIncomplete(ConfigLine line) throws Refused {
+  private void refuseIncomplete(ConfigLine line) throws CannotConnect {
     if (!line.isComplete() || line.arguments().isEmpty()) {
-      throw new Refused(line.place() + ": `" + line.keyword() + "` "
+      throw invalid(line.place() + ": `" + line.keyword() + "` "
           + (line.isComplete() ? "has no value" : "has an unclosed quote"));
     }
   }
 
-  private void take(ConfigLine line, boolean isSystem) throws Refused {
+  private void take(ConfigLine line, boolean isSystem) throws CannotConnect {
     refuseIncomplete(line);
     boolean counts = !first.containsKey(line.keyword()) || line.keyword().equals("sendenv");
     if (counts && !Keywords.IMPLEMENTED.contains(line.keyword()) && !Keywords.isHarmless(line, isSystem)) {
-      throw new Unsupported(line.place(), "`" + line.spelling() + "`");
+      throw unsupported(line.place(), "`" + line.spelling() + "`");
     }
     // What the host is called was settled before the second pass. A time `none` is as if not said: a later one counts.
     if (isFinalPass && line.keyword().equals("hostname")
@@ -188,9 +172,9 @@ final class OpenSshConfig {
     }
   }
 
-  private Block judged(ConfigLine match) throws Refused {
+  private Block judged(ConfigLine match) throws CannotConnect {
     if (match.arguments().isEmpty() || !match.isComplete()) {
-      throw new Refused(match.place() + ": `Match` has no condition");
+      throw invalid(match.place() + ": `Match` has no condition");
     }
     boolean applies = true;
     boolean isKnown = true;
@@ -210,7 +194,7 @@ final class OpenSshConfig {
           var patterns = word.length > 1 ? word[1] : words.hasNext() ? words.next() : "";
           // ssh runs the command unless an earlier condition has failed. It may renew a key, or open a port.
           if (criterion.equals("exec") && applies) {
-            throw new Unsupported(match.place(), "`Match exec`");
+            throw unsupported(match.place(), "`Match exec`");
           }
           if (!PATTERNED.contains(criterion)) {
             isKnown = false;
@@ -236,11 +220,11 @@ final class OpenSshConfig {
     };
   }
 
-  private static List<ConfigLine> lines(Path file) throws Refused {
+  private List<ConfigLine> lines(Path file) throws CannotConnect {
     try {
       return FILES.read(file);
     } catch (IOException e) {
-      throw new Refused("Can't read the OpenSSH configuration " + file + ": "
+      throw invalid("Can't read the OpenSSH configuration " + file + ": "
           + (!Files.exists(file) ? "no such file" : Files.isReadable(file) ? e.getMessage() : "permission denied"));
     }
   }
@@ -263,18 +247,18 @@ final class OpenSshConfig {
   }
 
   /** The files that an {@code Include} names. {@code base} is where names that aren't absolute are looked for: ~/.ssh, whatever file says it, or /etc/ssh for the system's. */
-  private static List<Path> included(ConfigLine include, Path base, Path home) throws Refused {
+  private List<Path> included(ConfigLine include, Path base) throws CannotConnect {
     var found = new ArrayList<Path>();
     for (var pattern : include.arguments()) {
       if (pattern.contains("%") || pattern.contains("${") || pattern.matches("~[^/].*")) {
-        throw new Unsupported(include.place(), "`Include " + pattern + "`");
+        throw unsupported(include.place(), "`Include " + pattern + "`");
       }
       try {
-        var path = base.resolve(pattern.startsWith("~/") ? home + pattern.substring(1) : pattern).normalize();
+        var path = base.resolve(pattern.startsWith("~/") ? options.home() + pattern.substring(1) : pattern)
+            .normalize();
         expand(path.getRoot(), path, 0, found);
       } catch (IOException | IllegalArgumentException e) {
-        throw new Refused(
-            include.place() + ": can't resolve `Include " + pattern + "`: " + e.getMessage());
+        throw invalid(include.place() + ": can't resolve `Include " + pattern + "`: " + e.getMessage());
       }
     }
     return found;

@@ -2,6 +2,7 @@ package dev.upg.transport.ssh;
 
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.JumpHosts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,8 +13,6 @@ import java.util.Optional;
  * @param hops never empty
  */
 record Route(List<HostSettings> hops) {
-  private static final int LONGEST = 16;
-
   Route {
     hops = List.copyOf(hops);
   }
@@ -23,15 +22,12 @@ record Route(List<HostSettings> hops) {
     var hops = new ArrayList<HostSettings>();
     var next = Optional.of(address);
     while (next.isPresent()) {
-      if (hops.size() > LONGEST) {
-        throw new HostFailure.CannotConnect(address.host(),
-            "The `ProxyJump` chain to `" + address.host() + "` has more than " + LONGEST
-                + " hosts; it is probably a loop",
-            "Set `ProxyJump none` for the first jump host in the OpenSSH configuration.");
+      if (hops.size() > JumpHosts.LONGEST) {
+        throw JumpHosts.loop(address.host());
       }
       var settings = SettingsReader.of(next.get(), options);
       hops.addFirst(settings);
-      var jumps = new ArrayList<JumpHost>();
+      var jumps = new ArrayList<HostAddress>();
       for (var jump : settings.jumps()) {
         if (!isItself(jump, settings, options)) {
           jumps.add(jump);
@@ -39,9 +35,9 @@ record Route(List<HostSettings> hops) {
       }
       // Of a chain, only the first host is reached by its own ProxyJump; each other one through the one before it.
       for (int i = jumps.size() - 1; i > 0; i--) {
-        hops.addFirst(SettingsReader.of(jumps.get(i).address(), options));
+        hops.addFirst(SettingsReader.of(jumps.get(i), options));
       }
-      next = jumps.stream().findFirst().map(JumpHost::address);
+      next = jumps.stream().findFirst();
     }
     for (var hop : hops) {
       var authority = KnownHosts.read(hop.name(), hop.knownHostsFiles()).onlyAuthority(hop.keyName(),
@@ -54,12 +50,12 @@ record Route(List<HostSettings> hops) {
   }
 
   /** As where {@code ProxyJump} stands under {@code Host *}. */
-  private static boolean isItself(JumpHost jump, HostSettings settings, SshOptions options)
+  private static boolean isItself(HostAddress jump, HostSettings settings, SshOptions options)
       throws HostFailure.CannotRun {
     if (!jump.host().equalsIgnoreCase(settings.name())) {
       return false;
     }
-    var its = SettingsReader.of(jump.address(), options);
+    var its = SettingsReader.of(jump, options);
     return its.hostName().equals(settings.hostName()) && its.port() == settings.port();
   }
 

@@ -2,7 +2,7 @@ package dev.upg.transport.ssh;
 
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
-import dev.upg.transport.host.ShellQuote;
+import dev.upg.transport.host.HostFailure.CannotConnect;
 import dev.upg.transport.ssh.HostSettings.StrictHostKeys;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Works out the settings of one host: the inventory first, then the OpenSSH configuration, then OpenSSH's defaults. */
@@ -27,6 +28,10 @@ final class SettingsReader {
   private static final Map<String, Long> SECONDS = Map.of("", 1L, "s", 1L, "m", 60L, "h", 3_600L, "d", 86_400L, "w",
       604_800L);
   private static final long LONGEST_SECONDS = 100_000;
+  private static final Map<String, Boolean> YES_OR_NO = Map.of("yes", true, "true", true, "no", false, "false", false);
+  private static final Map<String, StrictHostKeys> STRICTNESS = Map.of("yes", StrictHostKeys.REFUSE, "true",
+      StrictHostKeys.REFUSE, "ask", StrictHostKeys.REFUSE, "accept-new", StrictHostKeys.ADD, "no",
+      StrictHostKeys.ACCEPT, "false", StrictHostKeys.ACCEPT, "off", StrictHostKeys.ACCEPT);
 
   private final HostAddress address;
   private final SshOptions options;
@@ -36,28 +41,25 @@ final class SettingsReader {
   private final int port;
   private final Tokens tokens;
 
-  private SettingsReader(HostAddress address, SshOptions options) throws OpenSshConfig.Refused {
+  private SettingsReader(HostAddress address, SshOptions options) throws CannotConnect {
     this.address = address;
     this.options = options;
     this.config = OpenSshConfig.read(address, options);
     this.hostName = config.hostName();
     this.user = address.user().or(() -> config.value("user")).orElse(options.userName());
     this.port = address.port().isPresent() ? address.port().get() : number("port", 1, 65535, SSH_PORT);
-    this.tokens = new Tokens(Map.of('h', hostName, 'n', address.host(), 'p', String.valueOf(port), 'r', user, 'u',
-        options.userName(), 'd', options.home().toString(), 'k', alias().orElse(address.host())),
+    this.tokens = new Tokens(config,
+        Map.of('h', hostName, 'n', address.host(), 'p', String.valueOf(port), 'r', user, 'u', options.userName(), 'd',
+            options.home().toString(), 'k', alias().orElse(address.host())),
         options.environment());
   }
 
   /** @throws HostFailure.CannotRun when the configuration asks for what upg doesn't do, with file and line */
   static HostSettings of(HostAddress address, SshOptions options) throws HostFailure.CannotRun {
-    try {
-      return new SettingsReader(address, options).settings();
-    } catch (OpenSshConfig.Refused e) {
-      throw e.failure(address.host());
-    }
+    return new SettingsReader(address, options).settings();
   }
 
-  private HostSettings settings() throws OpenSshConfig.Refused {
+  private HostSettings settings() throws CannotConnect {
     var jumps = new Jumps(config, tokens, address.arguments().configFile(), options.home(), isOtherFile(), hostName,
         port)
         .read();
@@ -73,11 +75,11 @@ final class SettingsReader {
     return new HostSettings(address.host(), ssh(), hostName, alias().orElse(hostName),
         alias().isPresent() ? SSH_PORT : port, port, user,
         isGiven ? given : List.of(ssh.resolve("id_ed25519"), ssh.resolve("id_ecdsa"), ssh.resolve("id_rsa")), isGiven,
-        isYes("identitiesonly"), agent(), jumps,
+        choice("identitiesonly", YES_OR_NO, false), agent(), jumps,
         files("userknownhostsfile", List.of(ssh.resolve("known_hosts"), ssh.resolve("known_hosts2"))),
         files("globalknownhostsfile",
             List.of(Path.of("/etc/ssh/ssh_known_hosts"), Path.of("/etc/ssh/ssh_known_hosts2"))),
-        strictHostKeys(), connectTimeout(),
+        choice("stricthostkeychecking", STRICTNESS, StrictHostKeys.REFUSE), connectTimeout(),
         seconds("serveraliveinterval", ALIVE_INTERVAL),
         number("serveralivecountmax", 1, 1000, ALIVE_COUNT),
         CryptoPolicy.of(config, number("requiredrsasize", RSA_BITS, 65536, RSA_BITS)));
@@ -88,7 +90,7 @@ final class SettingsReader {
   }
 
   /** OpenSSH's 0 is to wait as long as the system does, which may be minutes. */
-  private Duration connectTimeout() throws OpenSshConfig.Refused {
+  private Duration connectTimeout() throws CannotConnect {
     var said = seconds("connecttimeout", CONNECT_TIMEOUT);
     return said.isZero() ? CONNECT_TIMEOUT : said;
   }
@@ -99,30 +101,11 @@ final class SettingsReader {
 
   /** With what {@code ssh} can't know by itself: its configuration file, if another one, and what the inventory says. */
   private String ssh() {
-    var file = options.configFiles().stream().findFirst()
-        .filter(first -> isOtherFile() && address.arguments().configFile().isEmpty());
-    var arguments = address.arguments().words();
-    return "ssh" + file.map(other -> " -F " + other).orElse("")
-        + (arguments.isEmpty() ? "" : " " + ShellQuote.words(arguments))
-        + address.port().filter(number -> number != SSH_PORT || config.line("port").isPresent())
-            .map(number -> " -p " + number).orElse("")
-        + " " + address.user().map(name -> name + "@").orElse("") + address.host();
+    return address.byHand(options.configFiles().stream().findFirst().filter(first -> isOtherFile()),
+        address.port().filter(number -> number != SSH_PORT || config.line("port").isPresent()));
   }
 
-  private StrictHostKeys strictHostKeys() throws OpenSshConfig.Refused {
-    var line = config.line("stricthostkeychecking");
-    if (line.isEmpty()) {
-      return StrictHostKeys.REFUSE;
-    }
-    return switch (line.get().arguments().getFirst().toLowerCase(Locale.ROOT)) {
-      case "yes", "true", "ask" -> StrictHostKeys.REFUSE;
-      case "accept-new" -> StrictHostKeys.ADD;
-      case "no", "false", "off" -> StrictHostKeys.ACCEPT;
-      default -> throw notUnderstood(line.get());
-    };
-  }
-
-  private Optional<Path> agent() throws OpenSshConfig.Refused {
+  private Optional<Path> agent() throws CannotConnect {
     var line = config.line("identityagent");
     var fromEnvironment = Optional.ofNullable(options.environment().get("SSH_AUTH_SOCK")).filter(s -> !s.isEmpty());
     if (line.isEmpty() || line.get().arguments().getFirst().equals("SSH_AUTH_SOCK")) {
@@ -138,7 +121,7 @@ final class SettingsReader {
     return Optional.of(path(line.get(), value));
   }
 
-  private List<Path> files(String keyword, List<Path> otherwise) throws OpenSshConfig.Refused {
+  private List<Path> files(String keyword, List<Path> otherwise) throws CannotConnect {
     var line = config.line(keyword);
     if (line.isEmpty()) {
       return otherwise;
@@ -152,10 +135,10 @@ final class SettingsReader {
     return files;
   }
 
-  private Path path(ConfigLine line, String text) throws OpenSshConfig.Refused {
+  private Path path(ConfigLine line, String text) throws CannotConnect {
     var expanded = tokens.replaced(line, text);
     if (expanded.matches("~[^/].*")) {
-      throw new OpenSshConfig.Unsupported(line.place(), "`~USER` in `" + line.spelling() + "`");
+      throw config.unsupported(line.place(), "`~USER` in `" + line.spelling() + "`");
     }
     try {
       return expanded.equals("~") || expanded.startsWith("~/")
@@ -166,50 +149,34 @@ final class SettingsReader {
     }
   }
 
-  private boolean isYes(String keyword) throws OpenSshConfig.Refused {
-    var line = config.line(keyword);
-    if (line.isEmpty()) {
-      return false;
-    }
-    return switch (line.get().arguments().getFirst().toLowerCase(Locale.ROOT)) {
-      case "yes", "true" -> true;
-      case "no", "false" -> false;
-      default -> throw notUnderstood(line.get());
-    };
+  private <T> T choice(String keyword, Map<String, T> choices, T otherwise) throws CannotConnect {
+    return parsed(keyword, otherwise, text -> Optional.ofNullable(choices.get(text.toLowerCase(Locale.ROOT))));
   }
 
-  private Duration seconds(String keyword, Duration otherwise) throws OpenSshConfig.Refused {
-    var line = config.line(keyword);
-    if (line.isEmpty()) {
-      return otherwise;
-    }
-    var text = line.get().arguments().getFirst();
-    if (!TIME.matcher(text).matches()) {
-      throw notUnderstood(line.get());
-    }
-    long seconds = TIME_PART.matcher(text).results()
+  private Duration seconds(String keyword, Duration otherwise) throws CannotConnect {
+    return parsed(keyword, otherwise, text -> Optional.of(text).filter(TIME.asMatchPredicate())
+        .map(SettingsReader::inSeconds).filter(seconds -> seconds <= LONGEST_SECONDS).map(Duration::ofSeconds));
+  }
+
+  private static long inSeconds(String time) {
+    return TIME_PART.matcher(time).results()
         .mapToLong(part -> Long.parseLong(part.group(1)) * SECONDS.get(part.group(2).toLowerCase(Locale.ROOT))).sum();
-    if (seconds > LONGEST_SECONDS) {
-      throw notUnderstood(line.get());
-    }
-    return Duration.ofSeconds(seconds);
   }
 
-  private int number(String keyword, int least, int most, int otherwise) throws OpenSshConfig.Refused {
-    if (config.line(keyword).isEmpty()) {
-      return otherwise;
-    }
-    var line = config.line(keyword).orElseThrow();
-    var text = line.arguments().getFirst();
-    if (!text.matches("[0-9]{1,6}") || Integer.parseInt(text) < least || Integer.parseInt(text) > most) {
-      throw notUnderstood(line);
-    }
-    return Integer.parseInt(text);
+  private int number(String keyword, int least, int most, int otherwise) throws CannotConnect {
+    return parsed(keyword, otherwise, text -> Optional.of(text).filter(digits -> digits.matches("[0-9]{1,6}"))
+        .map(Integer::valueOf).filter(number -> number >= least && number <= most));
+  }
+
+  private <T> T parsed(String keyword, T otherwise, Function<String, Optional<T>> parser) throws CannotConnect {
+    var line = config.line(keyword);
+    return line.isEmpty()
+        ? otherwise
+        : parser.apply(line.get().arguments().getFirst()).orElseThrow(() -> notUnderstood(line.get()));
   }
 
   /** OpenSSH accepts more values than this client does, so it decides. */
-  private static OpenSshConfig.Refused notUnderstood(ConfigLine line) {
-    return new OpenSshConfig.Unsupported(line.place(),
-        "`" + line.spelling() + " " + String.join(" ", line.arguments()) + "`");
+  private CannotConnect notUnderstood(ConfigLine line) {
+    return config.unsupported(line.place(), "`" + line.spelling() + " " + String.join(" ", line.arguments()) + "`");
   }
 }

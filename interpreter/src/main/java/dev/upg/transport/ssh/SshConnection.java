@@ -8,6 +8,7 @@ import dev.upg.transport.shell.Streams;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import net.schmizz.concurrent.Event;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.SSHException;
@@ -16,36 +17,11 @@ import net.schmizz.sshj.connection.channel.Channel;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 
 /** A connection over which somebody is logged in. Thread-safe. */
-final class SshConnection implements LoggedIn {
-  private final HostSettings settings;
-  private final SSHClient client;
-  private final String hostKey;
-  private volatile boolean broken;
-
-  SshConnection(HostSettings settings, SSHClient client, String hostKey) {
-    this.hostKey = hostKey;
-    this.settings = settings;
-    this.client = client;
-  }
-
-  @Override
-  public String name() {
-    return settings.name();
-  }
-
-  @Override
-  public String byHand() {
-    return settings.ssh();
-  }
-
-  @Override
-  public String hostKey() {
-    return hostKey;
-  }
-
+record SshConnection(String name, String byHand, String hostKey, SSHClient client,
+    AtomicBoolean broken) implements LoggedIn {
   @Override
   public boolean isAlive() {
-    return !broken && client.isConnected() && client.isAuthenticated();
+    return !broken.get() && client.isConnected() && client.isAuthenticated();
   }
 
   @Override
@@ -64,7 +40,7 @@ final class SshConnection implements LoggedIn {
       }
       client.getConnection().forget(channel);
       // sshj may not have noticed yet; nobody is to try this connection again.
-      broken = true;
+      broken.set(true);
       throw lostBeforeCommand(e);
     }
   }
@@ -81,7 +57,7 @@ final class SshConnection implements LoggedIn {
       if (Thread.currentThread().isInterrupted()) {
         abandon(tunnel, tunnel.opened());
       } else {
-        broken = true;
+        broken.set(true);
       }
       throw e;
     }

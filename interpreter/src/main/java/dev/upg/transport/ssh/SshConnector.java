@@ -4,6 +4,9 @@ import dev.upg.transport.host.Connector;
 import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.Way;
+import dev.upg.transport.shell.CommandRunner;
+import dev.upg.transport.shell.RunnerHost;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,7 +50,7 @@ public final class SshConnector implements Connector {
   public Host host(HostAddress address) {
     return hosts.computeIfAbsent(address, wanted -> fallback.isPresent() && unsupported(wanted, options).isPresent()
         ? fallback.get().host(wanted)
-        : new SshHost(wanted, this));
+        : new SshHost(wanted));
   }
 
   @Override
@@ -68,29 +71,51 @@ public final class SshConnector implements Connector {
     return connection;
   }
 
-  void approach(HostAddress address) {
-    try {
-      connection(address).approach();
-    } catch (HostFailure e) {
-      // Whoever uses the host finds the same.
-      return;
-    }
-  }
-
-  void close(HostAddress address) {
-    var connection = byAddress.get(address);
-    if (connection != null) {
-      connection.close();
-    }
-  }
-
   private SharedConnection connection(Route route) {
-    var known = byRoute.get(route);
-    if (known != null) {
-      return known;
-    }
     Optional<SharedConnection> through = route.through().map(this::connection);
-    return byRoute.computeIfAbsent(route,
-        wanted -> new SharedConnection(wanted.target(), through, opener, threads));
+    return byRoute.computeIfAbsent(route, wanted -> new SharedConnection(wanted.target(), through, opener, threads));
+  }
+
+  /** Finds its connection on first use, so that a wrong configuration fails a command. */
+  final class SshHost extends RunnerHost {
+    private final HostAddress address;
+
+    SshHost(HostAddress address) {
+      this.address = address;
+    }
+
+    @Override
+    public void approach() {
+      try {
+        connection(address).approach();
+      } catch (HostFailure e) {
+        // Whoever uses the host finds the same.
+      }
+    }
+
+    @Override
+    public Way way(String host, int port) throws HostFailure, InterruptedException {
+      return connection(address).way(host, port);
+    }
+
+    @Override
+    protected CommandRunner runner() throws HostFailure, InterruptedException {
+      return connection(address).runner();
+    }
+
+    @Override
+    protected String hostKey() throws HostFailure, InterruptedException {
+      return connection(address).hostKey();
+    }
+
+    @Override
+    protected boolean hasBroken() throws HostFailure {
+      return connection(address).hasBroken();
+    }
+
+    @Override
+    public void close() {
+      Optional.ofNullable(byAddress.get(address)).ifPresent(SharedConnection::close);
+    }
   }
 }

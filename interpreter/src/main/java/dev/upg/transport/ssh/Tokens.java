@@ -1,5 +1,6 @@
 package dev.upg.transport.ssh;
 
+import dev.upg.transport.host.HostFailure.CannotConnect;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -13,11 +14,11 @@ import java.util.regex.Pattern;
  *
  * @param values by the token's letter, for those that depend on the host
  */
-record Tokens(Map<Character, String> values, Map<String, String> environment) {
+record Tokens(OpenSshConfig config, Map<Character, String> values, Map<String, String> environment) {
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
 
-  /** @throws OpenSshConfig.Refused when there is a token that upg doesn't know */
-  String replaced(ConfigLine line, String text) throws OpenSshConfig.Refused {
+  /** @throws CannotConnect when there is a token that upg doesn't know */
+  String replaced(ConfigLine line, String text) throws CannotConnect {
     var result = new StringBuilder();
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
@@ -27,7 +28,7 @@ record Tokens(Map<Character, String> values, Map<String, String> environment) {
       }
       var value = i + 1 < text.length() ? value(text.charAt(++i)) : Optional.<String>empty();
       result.append(value.orElseThrow(
-          () -> new OpenSshConfig.Unsupported(line.place(), "a `%` token in `" + line.spelling() + "`")));
+          () -> config.unsupported(line.place(), "a `%` token in `" + line.spelling() + "`")));
     }
     return VARIABLE.matcher(result)
         .replaceAll(found -> Matcher.quoteReplacement(environment.getOrDefault(found.group(1), "")));

@@ -18,7 +18,7 @@ final class MachineConnectorTest {
     try (var connector = new MachineConnector(SshFiles.in(folder).options())) {
       var local = connector.host(HostAddress.ofLocalMachine());
       assertInstanceOf(LocalHost.class, local);
-      assertInstanceOf(SshHost.class, connector.host(SshFiles.address(22)));
+      assertInstanceOf(SshConnector.SshHost.class, connector.host(SshFiles.address(22)));
       var result = local.execute(Command.of("echo here", Duration.ofSeconds(30)), OutputListener.NONE);
       assertEquals("here\n", result.stdout());
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
+import dev.upg.transport.host.JumpHosts;
 import dev.upg.transport.host.SshArguments;
 import dev.upg.transport.ssh.HostSettings.StrictHostKeys;
 import java.nio.file.Files;
@@ -111,7 +112,7 @@ final class SettingsReaderTest {
   void readsChainsOfJumps() throws Exception {
     files.write("config",
         "Host a\n ProxyJump me@b:2222,ssh://[::1]:23,c\nHost b\n ProxyJump none\nHost *\n ProxyJump gate\n");
-    assertEquals(List.of(JumpHost.of("me@b:2222"), JumpHost.of("[::1]:23"), JumpHost.of("c")), settings("a").jumps());
+    assertEquals(List.of(jump("me@b:2222"), jump("[::1]:23"), jump("c")), settings("a").jumps());
     assertEquals(List.of(), settings("b").jumps());
     var options = files.options();
     assertEquals(List.of("gate"), names(Route.to(named("gate"), options)));
@@ -167,12 +168,17 @@ final class SettingsReaderTest {
     assertTrue(refusal("StrictHostKeyChecking maybe\n").contains("`StrictHostKeyChecking maybe`"));
     assertTrue(refusal("User \"x\n").contains("has an unclosed quote"));
     assertTrue(refusal("IdentityFile /%x\n").contains("`%` token"));
+    assertTrue(refusal("ProxyJump [::1\n").contains("`[::1` isn't a valid jump host"));
     assertTrue(refusal("ProxyJump a:b\n").contains("`b` isn't a valid port"));
     files.write("config", "ProxyJump gate\nProxyCommand nc\n");
     assertEquals(1, settings("h").jumps().size());
   }
 
-  private List<JumpHost> jumps(String config) throws Exception {
+  private static HostAddress jump(String text) {
+    return JumpHosts.of(text, SshArguments.NONE);
+  }
+
+  private List<HostAddress> jumps(String config) throws Exception {
     files.write("config", config);
     return settings("h").jumps();
   }
@@ -180,11 +186,11 @@ final class SettingsReaderTest {
   /** What {@code ssh -G} says of the same lines. */
   @Test
   void aProxyCommandIsAJumpWhenItIsOne() throws Exception {
-    assertEquals(List.of(JumpHost.of("ops@gate")),
+    assertEquals(List.of(jump("ops@gate")),
         jumps("HostName db\nProxyCommand /usr/bin/ssh -q -W %h:%p ops@gate 2>/dev/null\n"));
     var gate = jumps("Port 23\nProxyCommand ssh -i '~/a key' -p 2222 -oUser=%r -W [%h]:%p gate\nUser me\n").getFirst();
     assertEquals(List.of("IdentityFile=\"~/a key\"", "Port=2222", "User=me"), gate.arguments().settings());
-    var way = SettingsReader.of(gate.address(), files.options());
+    var way = SettingsReader.of(gate, files.options());
     assertEquals(List.of("gate", 2222, "me"), List.of(way.hostName(), way.port(), way.user()));
     assertEquals(List.of(files.home().resolve("a key")), way.identities());
     assertTrue(refusal("ProxyCommand ssh gate nc %h %p\n").contains("isn't supported"));
@@ -200,13 +206,13 @@ final class SettingsReaderTest {
     files.write("special", "Port 3\nHostName special\n");
     var arguments = SshArguments.read(List.of("-p2", "-qo", "ProxyJump=gate", "-i", "/mine", "-A")).arguments();
     var settings = SettingsReader.of(named("h").with(arguments), files.options());
-    assertEquals(List.of(2, "u", List.of(Path.of("/mine"), Path.of("/k")), List.of(JumpHost.of("gate"))),
+    assertEquals(List.of(2, "u", List.of(Path.of("/mine"), Path.of("/k")), List.of(jump("gate"))),
         List.of(settings.port(), settings.user(), settings.identities(), settings.jumps()));
     assertEquals("ssh -o 'Port=2' -o 'ProxyJump=gate' -o 'IdentityFile=/mine' h", settings.ssh());
     var special = SshArguments.read(List.of("-F", files.ssh("special").toString(), "-J", "gate")).arguments();
     var there = SettingsReader.of(named("h").with(special), files.options());
     assertEquals("special", there.hostName());
-    assertEquals(3, SettingsReader.of(there.jumps().getFirst().address(), files.options()).port());
+    assertEquals(3, SettingsReader.of(there.jumps().getFirst(), files.options()).port());
     var none = SshArguments.read(List.of("-F", "none", "-oPort=x")).arguments();
     assertTrue(
         assertThrows(HostFailure.CannotRun.class, () -> SettingsReader.of(named("h").with(none), files.options()))

@@ -93,9 +93,10 @@ final class SshConnectorTest {
   void refusesAHostThatKnownHostsDoesNotHave() throws Exception {
     files.write("known_hosts", "");
     var failure = assertThrows(HostFailure.UnknownHostKey.class, this::echo);
-    assertTrue(failure.fingerprint().startsWith("SHA256:"), failure.fingerprint());
+    var fingerprint = failure.getMessage().replaceFirst(".* (\\S+)\\) isn't in .*", "$1");
+    assertTrue(fingerprint.startsWith("SHA256:"), fingerprint);
     files.write("one.pub", server.publicHostKey() + "\n");
-    assertTrue(SshFiles.run("ssh-keygen", "-lf", files.ssh("one.pub").toString()).contains(failure.fingerprint()));
+    assertTrue(SshFiles.run("ssh-keygen", "-lf", files.ssh("one.pub").toString()).contains(fingerprint));
   }
 
   @Test
@@ -103,7 +104,7 @@ final class SshConnectorTest {
     files.key("other", "-t", "ecdsa");
     files.write("known_hosts", "# a comment\n[127.0.0.1]:" + server.port() + " " + files.publicKey("other") + "\n");
     var failure = assertThrows(HostFailure.ChangedHostKey.class, this::echo);
-    assertEquals(files.ssh("known_hosts") + ":2", failure.place());
+    assertTrue(failure.remedy().endsWith("(" + files.ssh("known_hosts") + ":2)."), failure.remedy());
     files.write("config", "StrictHostKeyChecking no\n");
     assertThrows(HostFailure.ChangedHostKey.class, this::echo);
     // OpenSSH looks an alias up without the port.

@@ -13,6 +13,22 @@ import java.util.Optional;
 
 /** The files of a person who uses SSH, in a folder of the test: `home/.ssh` with a key, known_hosts and a configuration. */
 record SshFiles(Path home) {
+  /** Nobody is at the terminal. */
+  static final Questions NOBODY = new Questions() {
+    @Override
+    public boolean isSomebodyThere() {
+      return false;
+    }
+
+    @Override
+    public Optional<char[]> answer(String question, boolean again) {
+      return Optional.empty();
+    }
+
+    @Override
+    public void tell(String text) {}
+  };
+
   static SshFiles in(Path folder) throws IOException {
     var home = folder.resolve("home");
     Files.createDirectories(home.resolve(".ssh"));
@@ -60,7 +76,7 @@ record SshFiles(Path home) {
 
   /** For the system's {@code ssh}, which looks for a home in the list of users, not in its environment. */
   OpenSshOptions program() {
-    return OpenSshOptions.ofUser(Questions.NONE).withConfigFile(ssh("config"));
+    return OpenSshOptions.ofUser(NOBODY).withConfigFile(ssh("config"));
   }
 
   /** Writes the configuration so that {@code ssh} takes nothing of the person who runs the tests. */

@@ -4,7 +4,6 @@ import dev.upg.transport.host.Command;
 import dev.upg.transport.host.OutputListener;
 import dev.upg.transport.openssh.OpenSshConnector;
 import dev.upg.transport.openssh.OpenSshOptions;
-import dev.upg.transport.openssh.Questions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,7 +13,7 @@ final class SshProgramOwner {
   private SshProgramOwner() {}
 
   public static void main(String[] arguments) throws Exception {
-    var options = new OpenSshOptions("ssh", Optional.of(Path.of(arguments[0])), Questions.NONE, Duration.ofSeconds(4));
+    var options = new OpenSshOptions("ssh", Optional.of(Path.of(arguments[0])), SshFiles.NOBODY, Duration.ofSeconds(4));
     var host = new OpenSshConnector(options).host(SshFiles.address(Integer.parseInt(arguments[1])));
     var hi = host.execute(Command.of("echo hi", Duration.ofSeconds(30)), OutputListener.NONE);
     System.out.print(hi.stdout());

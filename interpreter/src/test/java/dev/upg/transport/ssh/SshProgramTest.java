@@ -100,7 +100,7 @@ final class SshProgramTest {
       files.configure("StrictHostKeyChecking no");
       files.know(server.port(), files.publicKey("key"));
       var failures = both(HostFailure.ChangedHostKey.class, SshFiles.address(server.port()));
-      assertEquals(failures.get(0).place(), failures.get(1).place());
+      assertEquals(failures.get(0).remedy(), failures.get(1).remedy());
     }
   }
 
@@ -259,7 +259,7 @@ final class SshProgramTest {
   }
 
   private HostFailure.CannotRun withProgram(String program) {
-    var options = new OpenSshOptions(program, Optional.empty(), Questions.NONE, Duration.ofSeconds(1));
+    var options = new OpenSshOptions(program, Optional.empty(), SshFiles.NOBODY, Duration.ofSeconds(1));
     try (var connector = new OpenSshConnector(options)) {
       return assertThrows(HostFailure.CannotRun.class, () -> echo(connector, named("a")));
     }

@@ -20,7 +20,6 @@ import dev.upg.transport.host.SudoPasswords;
 import dev.upg.transport.host.Upload;
 import dev.upg.transport.openssh.OpenSshConnector;
 import dev.upg.transport.openssh.OpenSshOptions;
-import dev.upg.transport.openssh.Questions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -217,7 +216,7 @@ final class SudoPasswordTest {
 
   private Connector connect(boolean openSsh) {
     var connector = openSsh
-        ? new OpenSshConnector(OpenSshOptions.ofUser(Questions.NONE).withConfigFile(server.sshConfig()))
+        ? new OpenSshConnector(OpenSshOptions.ofUser(SshFiles.NOBODY).withConfigFile(server.sshConfig()))
         : new SshConnector(SshOptions.ofUser().withConfigFiles(List.of(server.sshConfig())));
     open.add(connector);
     return connector;
