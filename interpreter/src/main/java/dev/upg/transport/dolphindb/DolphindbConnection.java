@@ -2,6 +2,7 @@ package dev.upg.transport.dolphindb;
 
 import com.xxdb.DBConnection;
 import com.xxdb.data.Entity;
+import dev.upg.transport.dolphindb.ServerFailure.Kind;
 import dev.upg.transport.host.Way;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,12 +37,12 @@ public final class DolphindbConnection implements AutoCloseable {
     try {
       if (!within(timeout, way, () -> connection.connect(config(way, login, timeout)))) {
         way.close();
-        throw ServerFailure.notNow(NOT_INITIALIZED);
+        throw new ServerFailure(Kind.NOT_NOW, NOT_INITIALIZED);
       }
       return new DolphindbConnection(connection, way);
     } catch (IOException e) {
       way.close();
-      throw failure(e, "", ServerFailure.Kind.NOT_NOW);
+      throw failure(e, "", Kind.NOT_NOW);
     } catch (TimeoutException e) {
       throw noLogin(timeout);
     }
@@ -60,7 +61,7 @@ public final class DolphindbConnection implements AutoCloseable {
     try (way) {
       return within(timeout, way, () -> {
         if (!connection.connect(config(way, login, timeout))) {
-          throw ServerFailure.notNow(NOT_INITIALIZED);
+          throw new ServerFailure(Kind.NOT_NOW, NOT_INITIALIZED);
         }
         sent.set(true);
         // With enableClientAuth=true, a guest may call some functions but can't run a script.
@@ -71,7 +72,7 @@ public final class DolphindbConnection implements AutoCloseable {
         return value == null ? null : Plain.of(value);
       });
     } catch (IOException e) {
-      throw failure(e, script, sent.get() ? ServerFailure.Kind.END_UNKNOWN : ServerFailure.Kind.NOT_NOW);
+      throw failure(e, script, sent.get() ? Kind.END_UNKNOWN : Kind.NOT_NOW);
     } catch (TimeoutException e) {
       throw sent.get() ? noAnswer(timeout) : noLogin(timeout);
     }
@@ -84,13 +85,13 @@ public final class DolphindbConnection implements AutoCloseable {
   }
 
   private static ServerFailure noAnswer(Duration timeout) {
-    return ServerFailure
-        .endUnknown("timed out after " + timeout.toSeconds() + "s waiting for a response; the connection was closed");
+    return new ServerFailure(Kind.END_UNKNOWN,
+        "timed out after " + timeout.toSeconds() + "s waiting for a response; the connection was closed");
   }
 
   private static ServerFailure noLogin(Duration timeout) {
-    return ServerFailure
-        .notNow("the node accepts connections, but the login timed out after " + timeout.toSeconds() + "s");
+    return new ServerFailure(Kind.NOT_NOW,
+        "the node accepts connections, but the login timed out after " + timeout.toSeconds() + "s");
   }
 
   /**
@@ -103,7 +104,7 @@ public final class DolphindbConnection implements AutoCloseable {
       Entity value = within(timeout, way, () -> connection.run(script));
       return value == null ? null : Plain.of(value);
     } catch (IOException e) {
-      throw failure(e, script, ServerFailure.Kind.END_UNKNOWN);
+      throw failure(e, script, Kind.END_UNKNOWN);
     } catch (TimeoutException e) {
       throw noAnswer(timeout);
     }
@@ -127,14 +128,11 @@ public final class DolphindbConnection implements AutoCloseable {
   }
 
   /** The API puts the address of our own port before the server's words, and the whole script behind them. */
-  private static ServerFailure failure(IOException e, String script, ServerFailure.Kind otherwise) {
+  private static ServerFailure failure(IOException e, String script, Kind otherwise) {
     var text = String.valueOf(e.getMessage());
     int answer = text.indexOf(ANSWER);
     if (answer < 0) {
-      var told = "connection lost: " + text.replaceAll("\\s+", " ").strip();
-      return otherwise == ServerFailure.Kind.END_UNKNOWN
-          ? ServerFailure.endUnknown(told)
-          : ServerFailure.notNow(told);
+      return new ServerFailure(otherwise, "connection lost: " + text.replaceAll("\\s+", " ").strip());
     }
     var said = text.substring(answer + ANSWER.length());
     return ServerFailure.said(withoutEnd(withoutEnd(said, " script: " + script), " function: login").strip());

@@ -27,17 +27,9 @@ public final class ServerFailure extends Exception {
 
   private final Kind kind;
 
-  private ServerFailure(Kind kind, String message) {
+  ServerFailure(Kind kind, String message) {
     super(message);
     this.kind = kind;
-  }
-
-  static ServerFailure notNow(String message) {
-    return new ServerFailure(Kind.NOT_NOW, message);
-  }
-
-  static ServerFailure endUnknown(String message) {
-    return new ServerFailure(Kind.END_UNKNOWN, message);
   }
 
   /** @param text the server's words */

@@ -34,12 +34,7 @@ public record Command(String text, Optional<String> user, Optional<String> direc
 
   public Command(String text, Optional<String> user, Optional<String> directory, Map<String, String> environment,
       Optional<String> stdin, Optional<Upload> upload, Duration timeout, Optional<String> job) {
-    this(text, user, directory, environment, stdin, upload, timeout, job, Optional.empty());
-  }
-
-  public Command(String text, Optional<String> user, Optional<String> directory, Map<String, String> environment,
-      Optional<String> stdin, Optional<Upload> upload, Duration timeout, Optional<String> job, Optional<Repl> repl) {
-    this(text, user, directory, environment, stdin, upload, timeout, job, repl, false);
+    this(text, user, directory, environment, stdin, upload, timeout, job, Optional.empty(), false);
   }
 
   public Command(String text, Optional<String> user, Optional<String> directory, Map<String, String> environment,

@@ -5,15 +5,13 @@ import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.NodeScript;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -39,7 +37,7 @@ record CommandEnding(Machine machine, ShellProfile profile, Executor threads) {
       return false;
     }
     try {
-      Set<Long> living = table(user).belongingTo(new HashSet<>(shells));
+      Set<Long> living = ProcessTable.of(ask(NodeScript.PROCESSES.text(), user)).belongingTo(Set.copyOf(shells));
       living.addAll(shells);
       for (int poll = 0; poll < POLLS_AFTER_TERM + POLLS_AFTER_KILL; poll++) {
         boolean kill = poll >= POLLS_AFTER_TERM;
@@ -66,10 +64,6 @@ record CommandEnding(Machine machine, ShellProfile profile, Executor threads) {
         .with(Stream.concat(Stream.of(name), processes.stream().sorted().map(String::valueOf)).toList());
   }
 
-  private ProcessTable table(Optional<Sudo> user) throws HostFailure, IOException, InterruptedException {
-    return ProcessTable.of(ask(NodeScript.PROCESSES.text(), user));
-  }
-
   private String ask(String script, Optional<Sudo> user) throws HostFailure, IOException, InterruptedException {
     var lines = user.map(sudo -> sudo.lines(profile)).orElse("") + NodeScript.PREFIX_MARK.text() + script;
     var answer = answer(machine, profile, Launch.line(lines), threads, Machine.Purpose.ENDING);
@@ -84,21 +78,14 @@ record CommandEnding(Machine machine, ShellProfile profile, Executor threads) {
   static String answer(Machine machine, ShellProfile profile, byte[] stdin, Executor threads, Machine.Purpose purpose)
       throws HostFailure, IOException, InterruptedException {
     try (var started = machine.start(profile.waitingCommandLine(), purpose)) {
-      var answer = CompletableFuture.supplyAsync(() -> readAll(started), threads);
+      var answer = new FutureTask<>(started.stdout()::readAllBytes);
+      threads.execute(answer);
       CommandSupervisor.sendNow(started, new ByteArrayInputStream(stdin));
       long longest = purpose == Machine.Purpose.ENDING ? ENDING_SECONDS : ANSWER_SECONDS;
       var bytes = Awake.get(answer, longest, TimeUnit.SECONDS);
       return new String(bytes, StandardCharsets.UTF_8);
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException("No response from the shell on `" + machine.name() + "`", e);
-    }
-  }
-
-  private static byte[] readAll(StartedCommand started) {
-    try {
-      return started.stdout().readAllBytes();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

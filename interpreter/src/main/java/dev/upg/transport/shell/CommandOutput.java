@@ -21,8 +21,8 @@ final class CommandOutput {
   private final AtomicReference<Throwable> listenerFailure = new AtomicReference<>();
   private final Preamble stdoutPreamble = new Preamble(1);
   private final Preamble stderrPreamble;
-  private final StreamText stdout = new StreamText(CommandResult.KEPT_CHARACTERS, lines(Stream.STDOUT));
-  private final StreamText stderr = new StreamText(CommandResult.KEPT_CHARACTERS, lines(Stream.STDERR));
+  private final StreamText stdout = new StreamText(CommandResult.KEPT_CHARACTERS, Stream.STDOUT, new Guarded());
+  private final StreamText stderr = new StreamText(CommandResult.KEPT_CHARACTERS, Stream.STDERR, new Guarded());
 
   /** @param isFile whether the streams are files of a job, which its command can empty */
   CommandOutput(OutputListener listener, int marks, boolean isFile) {
@@ -105,23 +105,21 @@ final class CommandOutput {
     }
   }
 
-  private StreamText.Lines lines(Stream stream) {
-    return new StreamText.Lines() {
-      @Override
-      public void line(String line) {
-        tell(() -> listener.line(stream, line));
-      }
+  private final class Guarded implements OutputListener {
+    @Override
+    public void line(Stream stream, String line) {
+      tell(() -> listener.line(stream, line));
+    }
 
-      @Override
-      public boolean haveEnough() {
-        return listener.hasEnough();
-      }
+    @Override
+    public boolean hasEnough() {
+      return listener.hasEnough();
+    }
 
-      @Override
-      public void passedOver(long count) {
-        tell(() -> listener.passedOver(stream, count));
-      }
-    };
+    @Override
+    public void passedOver(Stream stream, long count) {
+      tell(() -> listener.passedOver(stream, count));
+    }
   }
 
   /** A listener that failed isn't called again; the stream is read to its end all the same, so that the command can end. */

@@ -9,7 +9,6 @@ import dev.upg.transport.host.MachineIdentity;
 import dev.upg.transport.host.OutputListener;
 import dev.upg.transport.host.SudoLogin;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +26,7 @@ public final class CommandRunner {
 
   private CommandRunner(CommandSupervisor supervisor) {
     this.supervisor = supervisor;
-    this.repls = new Repls(supervisor.machine().name(),
-        (command, stdin, output) -> run(command, Optional.of(stdin), output));
+    this.repls = new Repls(supervisor);
   }
 
   /**
@@ -97,23 +95,12 @@ public final class CommandRunner {
           listener);
     }
     if (command.repl().isEmpty()) {
-      return run(command.withTimeout(left), Optional.empty(), listener);
+      return supervisor.run(command.withTimeout(left), Optional.empty(), listener);
     }
     long start = Awake.nanoTime();
     var result = repls.execute(command, listener);
-    return result.isPresent()
-        ? result.get()
-        : run(command.withTimeout(command.timeout().minusNanos(Awake.nanoTime() - start)), Optional.empty(), listener);
-  }
-
-  private CommandResult run(Command command, Optional<? extends InputStream> file, OutputListener listener)
-      throws HostFailure, InterruptedException {
-    var name = supervisor.machine().name();
-    var launch = Launch.of(name, command, supervisor.profile());
-    var task = new CommandSupervisor.Task(launch, Sudo.of(command), file, command.timeout(), command.timeout(),
-        Optional.empty());
-    var finished = supervisor.supervise(task, listener);
-    return (SimpleCommand.is(command) ? finished.asShellReports() : finished).result(name, task.user());
+    var rest = command.timeout().minusNanos(Awake.nanoTime() - start);
+    return result.isPresent() ? result.get() : supervisor.run(command.withTimeout(rest), Optional.empty(), listener);
   }
 
   /** As {@link dev.upg.transport.host.Host#job}. */

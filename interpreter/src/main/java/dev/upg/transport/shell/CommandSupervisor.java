@@ -1,6 +1,8 @@
 package dev.upg.transport.shell;
 
 import dev.upg.transport.host.Awake;
+import dev.upg.transport.host.Command;
+import dev.upg.transport.host.CommandResult;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.OutputListener;
 import java.io.ByteArrayInputStream;
@@ -37,11 +39,24 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
    */
   record Task(Launch launch, Optional<Sudo> user, Optional<? extends InputStream> file, Duration timeout,
       Duration left,
-      Optional<JobEnd> job) {}
+      Optional<JobEnd> job) {
+    /** For a command that is no job. */
+    Task(Launch launch, Command command, Optional<? extends InputStream> file) {
+      this(launch, Sudo.of(command), file, command.timeout(), command.timeout(), Optional.empty());
+    }
+  }
 
   /** How a job has ended, as its machine wrote it down; empty when it hasn't, or can't be asked. */
   @FunctionalInterface
   interface JobEnd { Optional<Ending> ask() throws InterruptedException; }
+
+  /** Runs a command that is no job. It reads {@code file} after its own stdin. */
+  CommandResult run(Command command, Optional<? extends InputStream> file, OutputListener listener)
+      throws HostFailure, InterruptedException {
+    var task = new Task(Launch.of(machine.name(), command, profile), command, file);
+    var finished = supervise(task, listener);
+    return (SimpleCommand.is(command) ? finished.asShellReports() : finished).result(machine.name(), task.user);
+  }
 
   /** @throws HostFailure when it couldn't be started, was ended, or its way is broken */
   FinishedCommand supervise(Task task, OutputListener listener) throws HostFailure, InterruptedException {
@@ -84,7 +99,7 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
       try {
         send(started, stdin, task.file);
         ahead.fillIfNone();
-        Awake.get(end, nanos(task.left) - (Awake.nanoTime() - start), TimeUnit.NANOSECONDS);
+        Awake.get(end, TimeUnit.NANOSECONDS.convert(task.left) - (Awake.nanoTime() - start), TimeUnit.NANOSECONDS);
       } catch (TimeoutException e) {
         ending = over(task, started);
         if (ending.isEmpty()) {
@@ -176,10 +191,6 @@ record CommandSupervisor(Machine machine, ShellProfile profile, Executor threads
     return new HostFailure.ConnectionLost(machine.name(), task.job.isPresent(),
         "The connection to `" + machine.name() + "` was lost while the command was running: " + cause.getMessage(),
         cause);
-  }
-
-  private static long nanos(Duration timeout) {
-    return timeout.compareTo(Duration.ofNanos(Long.MAX_VALUE)) < 0 ? timeout.toNanos() : Long.MAX_VALUE;
   }
 
   @FunctionalInterface

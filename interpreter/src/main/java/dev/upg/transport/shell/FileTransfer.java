@@ -40,8 +40,7 @@ final class FileTransfer extends FilterInputStream {
     var host = supervisor.machine().name();
     var launch = launch(host, command, upload, supervisor.profile());
     try (var file = new FileTransfer(upload, listener)) {
-      var task = new CommandSupervisor.Task(launch, Sudo.of(command), Optional.of(file), command.timeout(),
-          command.timeout(), Optional.empty());
+      var task = new CommandSupervisor.Task(launch, command, Optional.of(file));
       // The listener must not be told that the command has begun.
       var finished = supervisor.supervise(task, listener::line);
       if (JobState.said(finished.output().preamble().text()).isPresent()) {

@@ -32,7 +32,7 @@ record Jobs(CommandSupervisor supervisor, SudoLogin login) {
       case JobAnswer.Finished finished -> finished.result();
       case JobAnswer.Unknown unknown -> throw new HostFailure.EndUnknown(name(), unknown.known());
       case JobAnswer.NeverStarted never ->
-        throw cannotKeep("its start couldn't be recorded, or it was canceled first");
+        throw new HostFailure.NoJobDirectory(name(), "its start couldn't be recorded, or it was canceled first");
     };
   }
 
@@ -52,7 +52,7 @@ record Jobs(CommandSupervisor supervisor, SudoLogin login) {
       return answer(ended, user, job, true);
     }
     if (said.get().startsWith(REFUSED)) {
-      throw cannotKeep(said.get().substring(REFUSED.length()));
+      throw new HostFailure.NoJobDirectory(name(), said.get().substring(REFUSED.length()));
     }
     return attach(job, command.timeout(), listener);
   }
@@ -164,11 +164,7 @@ record Jobs(CommandSupervisor supervisor, SudoLogin login) {
         case JobState.Finished finished -> Optional.of(new Ending.Exited(finished.code()));
         case JobState.Torn torn -> Optional.of(new Ending.Exited(NOT_KNOWN));
         case JobState.Cut cut -> Optional.of(new Ending.Exited(NOT_KNOWN));
-        case JobState.Never never -> Optional.empty();
-        case JobState.Closed closed -> Optional.empty();
-        case JobState.Running running -> Optional.empty();
-        case JobState.TooMuch much -> Optional.empty();
-        case JobState.Lost lost -> Optional.empty();
+        default -> Optional.empty();
       });
     } catch (HostFailure | IOException e) {
       // Then it is ended, as far as that is possible without an answer.
@@ -216,10 +212,6 @@ record Jobs(CommandSupervisor supervisor, SudoLogin login) {
       throw new HostFailure.OtherLoginBusy(name(), known);
     }
     return new JobAnswer.Unknown(known + " Resuming under that login reads the result.");
-  }
-
-  private HostFailure cannotKeep(String why) {
-    return new HostFailure.NoJobDirectory(name(), why);
   }
 
   private static Duration notNegative(Duration left) {

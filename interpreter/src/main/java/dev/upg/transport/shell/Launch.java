@@ -4,7 +4,7 @@ import dev.upg.transport.host.Command;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.NodeScript;
 import dev.upg.transport.host.ShellQuote;
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -67,12 +67,8 @@ record Launch(String commandLine, byte[] stdin, int marks, byte[] stdinOfAhead, 
         : Optional.empty();
   }
 
-  static byte[] together(byte[]... parts) {
-    var all = new ByteArrayOutputStream();
-    for (var part : parts) {
-      all.writeBytes(part);
-    }
-    return all.toByteArray();
+  static byte[] together(byte[] first, byte[] second) {
+    return ByteBuffer.allocate(first.length + second.length).put(first).put(second).array();
   }
 
   /** The quick way: what is sent to stdin has to wait until the server has started the shell. */

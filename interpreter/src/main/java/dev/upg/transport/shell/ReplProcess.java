@@ -37,20 +37,15 @@ final class ReplProcess {
   private volatile boolean isOpen = true;
   private Output banner = new Output("", "");
 
-  private ReplProcess(Command program, Repls.Starter starter) {
+  /** Starts the program. */
+  ReplProcess(Command program, CommandSupervisor supervisor) {
     this.repl = program.repl().orElseThrow();
-    this.thread = Thread.ofPlatform().daemon().name("upg-repl").unstarted(() -> run(program, starter));
+    this.thread = Thread.ofPlatform().daemon().name("upg-repl").start(() -> run(program, supervisor));
   }
 
-  static ReplProcess start(Command program, Repls.Starter starter) {
-    var process = new ReplProcess(program, starter);
-    process.thread.start();
-    return process;
-  }
-
-  private void run(Command program, Repls.Starter starter) {
+  private void run(Command program, CommandSupervisor supervisor) {
     try {
-      starter.run(program, input, (stream, text) -> lines.add(Optional.of(new Line(stream, text))));
+      supervisor.run(program, Optional.of(input), (stream, text) -> lines.add(Optional.of(new Line(stream, text))));
     } catch (HostFailure | InterruptedException | RejectedExecutionException e) {
       // The command is repeated in a process of its own, which reports whatever is still wrong.
       return;

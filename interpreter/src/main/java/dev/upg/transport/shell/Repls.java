@@ -6,7 +6,6 @@ import dev.upg.transport.host.CommandResult;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.OutputListener;
 import dev.upg.transport.host.Repl;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -28,27 +27,19 @@ final class Repls {
   /** An open program exits when it is idle, so this only bounds one that is in constant use. */
   private static final Duration LIFETIME = Duration.ofDays(1);
 
-  /** Runs a command that reads this stream as it comes. */
-  @FunctionalInterface
-  interface Starter {
-    void run(Command command, InputStream stdin, OutputListener output) throws HostFailure, InterruptedException;
-  }
-
-  private final String host;
-  private final Starter starter;
+  private final CommandSupervisor supervisor;
   private final ReentrantLock inUse = new ReentrantLock();
   private final Map<Command, ReplProcess> open = new HashMap<>();
   private final Set<Command> unsuitable = new HashSet<>();
 
-  Repls(String host, Starter starter) {
-    this.host = host;
-    this.starter = starter;
+  Repls(CommandSupervisor supervisor) {
+    this.supervisor = supervisor;
   }
 
   /** @return empty when the command needs a process of its own; the listener has heard nothing then */
   Optional<CommandResult> execute(Command command, OutputListener listener) throws HostFailure, InterruptedException {
     var program = new Command(command.text(), command.user(), command.directory(), command.environment(),
-        Optional.empty(), Optional.empty(), LIFETIME, Optional.empty(), command.repl()).with(command.sudo());
+        Optional.empty(), Optional.empty(), LIFETIME, Optional.empty(), command.repl(), false, command.sudo());
     if (!inUse.tryLock()) {
       return Optional.empty();
     }
@@ -68,7 +59,7 @@ final class Repls {
   private Optional<CommandResult> exchange(Command program, Command command) throws HostFailure, InterruptedException {
     long start = Awake.nanoTime();
     var kept = Optional.ofNullable(open.remove(program)).filter(ReplProcess::isOpen);
-    var process = kept.orElseGet(() -> ReplProcess.start(program, starter));
+    var process = kept.orElseGet(() -> new ReplProcess(program, supervisor));
     try {
       if (kept.isEmpty() && !process.awaitBanner(Collections.min(List.of(STARTUP, command.timeout().dividedBy(2))))) {
         // A timeout that a wait has cut short says nothing about the program.
@@ -83,7 +74,7 @@ final class Repls {
       }
       return result;
     } catch (TimeoutException e) {
-      throw new HostFailure.TimedOut(host, command.timeout(), true);
+      throw new HostFailure.TimedOut(supervisor.machine().name(), command.timeout(), true);
     } finally {
       // Its late response must never be taken for that of the next command.
       if (!open.containsKey(program)) {

@@ -1,6 +1,7 @@
 package dev.upg.transport.shell;
 
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.OutputListener.Stream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -17,20 +18,9 @@ final class StreamText {
   /** So many lines of each piece are told to who has heard enough. */
   private static final int LAST_LINES = 12;
 
-  /** Who is told. */
-  @FunctionalInterface
-  interface Lines {
-    void line(String line);
-
-    default boolean haveEnough() {
-      return false;
-    }
-
-    default void passedOver(long count) {}
-  }
-
   private final int keptCharacters;
-  private final Lines lines;
+  private final Stream stream;
+  private final OutputListener listener;
   private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder()
       .onMalformedInput(CodingErrorAction.REPLACE).onUnmappableCharacter(CodingErrorAction.REPLACE);
   private final CharBuffer decoded = CharBuffer.allocate(4 * 1024);
@@ -41,16 +31,17 @@ final class StreamText {
   private boolean truncated;
   private boolean ended;
 
-  StreamText(int keptCharacters, Lines lines) {
+  StreamText(int keptCharacters, Stream stream, OutputListener listener) {
     this.keptCharacters = keptCharacters;
-    this.lines = lines;
+    this.stream = stream;
+    this.listener = listener;
   }
 
   synchronized void add(byte[] bytes, int offset, int length) {
     if (ended) {
       return;
     }
-    int first = truncated && lines.haveEnough() ? indexAfterLine(bytes, offset, offset + length) : offset + length;
+    int first = truncated && listener.hasEnough() ? indexAfterLine(bytes, offset, offset + length) : offset + length;
     int last = indexOfLastLines(bytes, first, offset + length);
     if (last > first) {
       decode(bytes, offset, first - offset);
@@ -58,7 +49,7 @@ final class StreamText {
       for (int i = first; i < last; i++) {
         count += bytes[i] == '\n' ? 1 : 0;
       }
-      lines.passedOver(count);
+      listener.passedOver(stream, count);
       decode(bytes, last, offset + length - last);
     } else {
       decode(bytes, offset, length);
@@ -107,12 +98,8 @@ final class StreamText {
       return;
     }
     ended = true;
-    while (decoder.decode(pending, decoded, true).isOverflow()) {
-      take();
-    }
-    while (decoder.flush(decoded).isOverflow()) {
-      take();
-    }
+    // At most the first bytes of one character are left, and UTF-8 has no state to flush.
+    decoder.decode(pending, decoded, true);
     take();
     if (!line.isEmpty()) {
       tell();
@@ -162,7 +149,7 @@ final class StreamText {
   }
 
   private void tell() {
-    lines.line(line.toString());
+    listener.line(stream, line.toString());
     line.setLength(0);
   }
 }

@@ -46,10 +46,8 @@ record SudoTrial(CommandSupervisor supervisor, String user) implements SudoLogin
   private CommandResult run(Sudo sudo) throws HostFailure, InterruptedException {
     var command = new Command(sudo.trial(supervisor.profile()), Optional.empty(), Optional.empty(), Map.of(),
         sudo.password().map(password -> password + "\n"), Optional.empty(), TIMEOUT, Optional.empty());
-    var task = new CommandSupervisor.Task(Launch.of(name(), command, supervisor.profile()), Optional.empty(),
-        Optional.empty(), TIMEOUT, TIMEOUT, Optional.empty());
     try {
-      return supervisor.supervise(task, OutputListener.NONE).result(name(), Optional.empty());
+      return supervisor.run(command, Optional.empty(), OutputListener.NONE);
     } catch (HostFailure.TimedOut | HostFailure.KilledBySignal e) {
       // These would be taken for the end of the command itself.
       throw new HostFailure.CannotRun(name(), "`" + sudo + "` didn't finish on `" + name() + "`: " + e.getMessage(),

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.OutputListener.Stream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,7 +20,7 @@ final class StreamTextTest {
   private final List<String> lines = new ArrayList<>();
 
   private StreamText read(byte[] bytes, int piece, int kept) {
-    var text = new StreamText(kept, lines::add);
+    var text = new StreamText(kept, Stream.STDOUT, (stream, line) -> lines.add(line));
     for (int start = 0; start < bytes.length; start += piece) {
       text.add(bytes, start, Math.min(piece, bytes.length - start));
     }
@@ -52,19 +54,19 @@ final class StreamTextTest {
   @Test
   void passesOverWhatNobodyWants() {
     var passed = new AtomicLong();
-    var text = new StreamText(3, new StreamText.Lines() {
+    var text = new StreamText(3, Stream.STDOUT, new OutputListener() {
       @Override
-      public void line(String line) {
+      public void line(Stream stream, String line) {
         lines.add(line);
       }
 
       @Override
-      public boolean haveEnough() {
+      public boolean hasEnough() {
         return true;
       }
 
       @Override
-      public void passedOver(long count) {
+      public void passedOver(Stream stream, long count) {
         passed.addAndGet(count);
       }
     });
