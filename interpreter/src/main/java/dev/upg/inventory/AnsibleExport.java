@@ -5,7 +5,6 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.SourceFile;
-import dev.upg.language.source.Span;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +38,7 @@ record AnsibleExport(InventoryUse use, Diagnostics diagnostics) {
   void read(List<Path> paths, List<SourceFile> files, Draft draft) {
     var encrypted = files.stream().filter(file -> file.text().startsWith(VaultText.HEADER)).toList();
     if (!encrypted.isEmpty()) {
-      encrypted.forEach(file -> diagnostics.add(Unusable.secretHosts(new Span(file, 0, VaultText.HEADER.length()))));
+      encrypted.forEach(file -> diagnostics.add(Unusable.secretHosts(file)));
       return;
     }
     var dynamic = files.stream().filter(InventoryFile::needsAnsible).toList();

@@ -1,7 +1,5 @@
 package dev.upg.inventory;
 
-import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.transport.host.HostAddress;
 import java.nio.file.InvalidPathException;
@@ -23,7 +21,8 @@ record Connection(HostAddress address, Optional<String> become) {
   private static final Set<String> LOCAL = Set.of("local", "ansible.builtin.local");
 
   static Connection of(String node, Map<String, Variable> variables, Diagnostics diagnostics) {
-    return new Reader(node, variables, diagnostics).read();
+    UnusedVariables.report(variables, diagnostics);
+    return new Reader(node, new SshVariables(variables, diagnostics)).read();
   }
 
   /** @param value of a variable, by name */
@@ -35,38 +34,38 @@ record Connection(HostAddress address, Optional<String> become) {
             .map(value).allMatch(Optional::isEmpty));
   }
 
-  private record Reader(String node, Map<String, Variable> variables, Diagnostics diagnostics) {
+  private record Reader(String node, SshVariables variables) {
     Connection read() {
-      UnusedVariables.report(variables, diagnostics);
       method();
       var become = become();
       if (local()) {
         return new Connection(HostAddress.ofLocalMachine(), become);
       }
       var host = text("ansible_ssh_host", "ansible_host").orElse(node);
-      var port = first(Values::wholeNumber, "expected a number from 1 to 65535", "ansible_ssh_port", "ansible_port");
-      port.filter(number -> number < 1 || number > 65535).ifPresent(number -> wrong(
-          said("ansible_ssh_port", "ansible_port").orElseThrow(), "expected a number from 1 to 65535",
+      var port = variables.parsed(Values::wholeNumber, "a number from 1 to 65535", "ansible_ssh_port", "ansible_port");
+      port.filter(number -> number < 1 || number > 65535).ifPresent(number -> variables.refuse(
+          variables.first("ansible_ssh_port", "ansible_port").orElseThrow(), "expected a number from 1 to 65535",
           "Correct the port."));
       return new Connection(new HostAddress(host, port.map(Long::intValue), text("ansible_ssh_user", "ansible_user"),
-          identity(), SshVariables.read(variables, diagnostics), false), become);
+          identity(), variables.arguments(), false), become);
     }
 
     private boolean local() {
-      said("ansible_connection").filter(said -> !LOCAL.contains(value(said)) && !SSH.contains(value(said)))
-          .ifPresent(said -> wrong(said, "expected `ssh` or `local`",
+      variables.first("ansible_connection").filter(said -> !LOCAL.contains(value(said)) && !SSH.contains(value(said)))
+          .ifPresent(said -> variables.refuse(said, "expected `ssh` or `local`",
               "Enable SSH on the node, or remove the node from this inventory."));
-      return isLocal(node, name -> said(name).flatMap(Variable::value));
+      return isLocal(node, name -> variables.first(name).flatMap(Variable::value));
     }
 
     private void method() {
-      said("ansible_become_method").filter(said -> !Set.of("sudo", "ansible.builtin.sudo").contains(value(said)))
-          .ifPresent(said -> wrong(said, "only `sudo` is supported",
+      variables.first("ansible_become_method")
+          .filter(said -> !Set.of("sudo", "ansible.builtin.sudo").contains(value(said)))
+          .ifPresent(said -> variables.refuse(said, "only `sudo` is supported",
               "Give the user `sudo` on the node, and set `ansible_become_method=sudo`."));
     }
 
     private Optional<String> become() {
-      return first(Values::truth, "expected `true` or `false`", "ansible_become").filter(yes -> yes)
+      return variables.parsed(Values::truth, "`true` or `false`", "ansible_become").filter(yes -> yes)
           .map(yes -> text("ansible_sudo_user", "ansible_become_user").orElse("root"));
     }
 
@@ -77,41 +76,21 @@ record Connection(HostAddress address, Optional<String> become) {
             ? Path.of(System.getProperty("user.home") + file.substring(1))
             : Path.of(file));
       } catch (InvalidPathException e) {
-        wrong(said("ansible_ssh_private_key_file", "ansible_private_key_file").orElseThrow(),
+        variables.refuse(variables.first("ansible_ssh_private_key_file", "ansible_private_key_file").orElseThrow(),
             "expected the path to a key",
             "Set it to the private key file.");
         return Optional.empty();
       }
     }
 
-    private Optional<Variable> said(String... names) {
-      return new SshVariables(variables, diagnostics).first(names);
-    }
-
     private Optional<String> text(String... names) {
-      return first(value -> value instanceof String || value instanceof Long || value instanceof Double
+      return variables.parsed(value -> value instanceof String || value instanceof Long || value instanceof Double
           ? Optional.of(value.toString()).filter(text -> !text.isBlank())
-          : Optional.empty(), "expected a non-empty string", names);
-    }
-
-    private <T> Optional<T> first(Function<Object, Optional<T>> reader, String wanted, String... names) {
-      var said = said(names);
-      var read = said.flatMap(variable -> reader.apply(variable.value().orElseThrow()));
-      if (said.isPresent() && read.isEmpty()) {
-        wrong(said.get(), wanted, "Correct the value, or remove the variable to use ~/.ssh/config.");
-      }
-      return read;
+          : Optional.empty(), "a non-empty string", names);
     }
 
     private static String value(Variable variable) {
       return variable.value().map(Object::toString).orElse("");
-    }
-
-    private void wrong(Variable variable, String wanted, String help) {
-      diagnostics.add(Diagnostic.error(Code.BAD_NODE_VARIABLE,
-          "`" + variable.name() + "` can't be " + variable.value().map(Values::shown).orElse("empty"),
-          variable.origin(),
-          wanted).help(help));
     }
   }
 }

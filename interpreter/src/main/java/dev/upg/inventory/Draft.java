@@ -102,7 +102,7 @@ final class Draft {
     }
   }
 
-  private void report(Span at, String title, String label, String help) {
+  void report(Span at, String title, String label, String help) {
     diagnostics.add(Diagnostic.error(Code.INVENTORY_SYNTAX, title, at, label).help(help));
   }
 }

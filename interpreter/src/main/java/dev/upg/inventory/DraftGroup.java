@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** A group while its files are being read. Identity, not equality, tells groups apart. */
 final class DraftGroup {
@@ -33,12 +34,17 @@ final class DraftGroup {
 
   /** This group and all below it, each once: itself, then its children, then theirs, as {@code groups} has them in Ansible. */
   Set<DraftGroup> withDescendants() {
+    return reached(Set.of(this), group -> group.children);
+  }
+
+  /** These groups and all that further steps lead to, breadth first. */
+  static Set<DraftGroup> reached(Set<DraftGroup> first, Function<DraftGroup, Set<DraftGroup>> step) {
     var found = new LinkedHashSet<DraftGroup>();
-    var open = new ArrayDeque<>(List.of(this));
+    var open = new ArrayDeque<>(first);
     while (!open.isEmpty()) {
       var group = open.remove();
       if (found.add(group)) {
-        open.addAll(group.children);
+        open.addAll(step.apply(group));
       }
     }
     return found;

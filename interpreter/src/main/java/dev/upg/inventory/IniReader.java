@@ -62,15 +62,16 @@ final class IniReader {
     }
     for (var child : children) {
       if (!before.contains(child.name) && !declared.containsKey(child.name)) {
-        unknownGroup(child.name, child.at, "The group `" + child.name + "` is not defined",
-            "no such section in this file",
+        draft.report(child.at, "The group `" + child.name + "` is not defined",
+            Spelling.label(child.name, declared.keySet(), "no such section in this file"),
             "Add a section `[" + child.name + "]`, or remove this line.");
       }
     }
     onlyVars.forEach((name, at) -> {
       if (!before.contains(name) && !declared.containsKey(name)
           && children.stream().noneMatch(child -> child.name.equals(name))) {
-        unknownGroup(name, at, "`[" + name + ":vars]` refers to an undefined group", "no section `[" + name + "]`",
+        draft.report(at, "`[" + name + ":vars]` refers to an undefined group",
+            Spelling.label(name, declared.keySet(), "no section `[" + name + "]`"),
             "Add a section `[" + name + "]` with its hosts, or remove this one.");
       }
     });
@@ -85,7 +86,7 @@ final class IniReader {
     var match = SECTION.matcher(line);
     if (!match.matches()) {
       guess(line, at);
-      report(at, "Invalid section header `" + line + "`",
+      draft.report(at, "Invalid section header `" + line + "`",
           line.indexOf(']') < 0
               ? "no closing `]`"
               : "expected a name without spaces, or `name:children`, or `name:vars`",
@@ -94,18 +95,11 @@ final class IniReader {
     }
     var name = match.group(1);
     var type = match.group(2) == null ? "hosts" : match.group(2);
-    switch (type) {
-      case "hosts" -> kind = Kind.HOSTS;
-      case "children" -> kind = Kind.CHILDREN;
-      case "vars" -> kind = Kind.VARS;
-      default -> {
-        kind = type.startsWith("v") ? Kind.VARS : type.startsWith("c") ? Kind.CHILDREN : Kind.HOSTS;
-        int start = at.start() + match.start(2);
-        report(new Span(file, start, start + type.length()), "Unknown section type `" + type + "`",
-            "expected `children` or `vars`",
-            "Write `[" + name + "]` for hosts, `[" + name + ":children]` for groups, `[" + name
-                + ":vars]` for variables.");
-      }
+    kind = type.startsWith("v") ? Kind.VARS : type.startsWith("c") ? Kind.CHILDREN : Kind.HOSTS;
+    if (!type.matches("hosts|children|vars")) {
+      draft.report(span(at, match.start(2), match.end(2)), "Unknown section type `" + type + "`",
+          "expected `children` or `vars`", "Write `[" + name + "]` for hosts, `[" + name + ":children]` for groups, `["
+              + name + ":vars]` for variables.");
     }
     group = draft.group(name);
     if (kind == Kind.VARS) {
@@ -139,7 +133,7 @@ final class IniReader {
     if (split.unclosed().isPresent()) {
       int place = at.start() + split.unclosed().get();
       boolean quote = file.text().charAt(place) != '\\';
-      report(new Span(file, place, place + 1), quote ? "Unclosed quote" : "Backslash at the end of the line",
+      draft.report(new Span(file, place, place + 1), quote ? "Unclosed quote" : "Backslash at the end of the line",
           quote ? "opened here and not closed on this line" : "nothing to escape",
           quote
               ? "Close the quote. To include a quote in a value, wrap the value in the other kind of quotes."
@@ -157,7 +151,7 @@ final class IniReader {
     var first = words.getFirst();
     var firstSpan = span(at, first.start(), first.end());
     if (first.valueStart() >= 0 && words.size() == 1) {
-      report(firstSpan, "`" + first.text() + "` is not a host", "expected a host name",
+      draft.report(firstSpan, "`" + first.text() + "` is not a host", "expected a host name",
           "Write variables after a host, or in a section `[" + group.name + ":vars]`.");
       return;
     }
@@ -166,7 +160,7 @@ final class IniReader {
     for (var word : words.subList(1, words.size())) {
       int equals = word.text().indexOf('=');
       if (equals < 1) {
-        report(span(at, word.start(), word.end()), "Invalid host variable `" + word.text() + "`",
+        draft.report(span(at, word.start(), word.end()), "Invalid host variable `" + word.text() + "`",
             equals == 0 ? "no name before `=`" : "expected `key=value`",
             "Write one host per line, followed by `key=value` pairs with no spaces around `=`.");
         continue;
@@ -182,7 +176,7 @@ final class IniReader {
     int equals = line.indexOf('=');
     var name = equals < 0 ? "" : line.substring(0, equals).strip();
     if (name.isEmpty() || name.chars().anyMatch(Character::isWhitespace)) {
-      report(at, "Expected `key=value` in `[" + group.name + ":vars]`",
+      draft.report(at, "Expected `key=value` in `[" + group.name + ":vars]`",
           equals < 0 ? "no `=`" : name.isEmpty() ? "no name before `=`" : "the name contains a space",
           "Write one `key=value` per line. Hosts belong in `[" + group.name + "]`.");
       return;
@@ -195,7 +189,7 @@ final class IniReader {
   private void child(String line, Span at) {
     var match = GROUP_NAME.matcher(line);
     if (!match.matches()) {
-      report(at, "Invalid group name `" + line + "`", "expected one name",
+      draft.report(at, "Invalid group name `" + line + "`", "expected one name",
           "In `[" + group.name + ":children]`, write one group per line, without variables.");
       return;
     }
@@ -211,15 +205,7 @@ final class IniReader {
     return Setting.of(name, literal.isPresent() ? literal.get().value() : java.util.Optional.of(text), at);
   }
 
-  private void unknownGroup(String name, Span at, String title, String label, String help) {
-    report(at, title, Spelling.label(name, declared.keySet(), label), help);
-  }
-
   private Span span(Span line, int start, int end) {
     return new Span(file, line.start() + start, line.start() + end);
-  }
-
-  private void report(Span at, String title, String label, String help) {
-    diagnostics.add(Diagnostic.error(Code.INVENTORY_SYNTAX, title, at, label).help(help));
   }
 }

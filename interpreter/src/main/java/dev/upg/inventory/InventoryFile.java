@@ -3,7 +3,6 @@ package dev.upg.inventory;
 import dev.upg.inventory.vault.VaultText;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.SourceFile;
-import dev.upg.language.source.Span;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -19,7 +18,7 @@ final class InventoryFile {
 
   static void read(SourceFile file, Draft draft, Diagnostics diagnostics) {
     if (file.text().startsWith(VaultText.HEADER)) {
-      diagnostics.add(Unusable.secretHosts(new Span(file, 0, VaultText.HEADER.length())));
+      diagnostics.add(Unusable.secretHosts(file));
     } else if (isYaml(file)) {
       new YamlReader(file, draft, diagnostics).read();
     } else {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The values Ansible takes for Python literals in INI files ({@code ast.literal_eval}): numbers, strings, {@code True},
@@ -29,6 +30,8 @@ final class PythonLiteral {
       + "|[0-9](_?[0-9])*\\.([eE][-+]?[0-9](_?[0-9])*)?|[0-9](_?[0-9])*[eE][-+]?[0-9](_?[0-9])*)|0(_?0)*|[1-9](_?[0-9])*");
   private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*");
   private static final int MAX_DEPTH = 100;
+  /** Stands for the end of the text. */
+  private static final char END = '\0';
 
   private final String text;
   private int at;
@@ -39,60 +42,51 @@ final class PythonLiteral {
 
   static Optional<Literal> parse(String text) {
     try {
-      var reader = new PythonLiteral(text);
-      var value = reader.sequenceOrValue();
+      var value = new PythonLiteral(text).tupleOrValue(END, 0);
       return Optional.of(new Literal(Optional.ofNullable(value)));
     } catch (NoLiteral e) {
       return Optional.empty();
     }
   }
 
-  /** {@code 1, 2} without brackets is a tuple. */
-  private Object sequenceOrValue() throws NoLiteral {
-    var first = value(0);
+  /** {@code 1, 2} and {@code (1,)} are tuples, but {@code (1)} is 1. */
+  private Object tupleOrValue(char close, int depth) throws NoLiteral {
+    var first = value(depth);
     if (!take(',')) {
-      end();
+      expect(close);
       return first;
     }
-    var items = new ArrayList<Object>();
-    items.add(first);
-    while (!ended()) {
-      items.add(value(0));
-      if (!take(',')) {
-        break;
-      }
-    }
-    end();
-    return Collections.unmodifiableList(items);
+    return Stream.concat(Stream.of(first), items(close, depth).stream()).toList();
   }
 
   private Object value(int depth) throws NoLiteral {
     if (depth > MAX_DEPTH) {
       throw new NoLiteral();
     }
-    space();
+    if (take('[')) {
+      return items(']', depth + 1);
+    }
+    if (take('(')) {
+      return take(')') ? List.of() : tupleOrValue(')', depth + 1);
+    }
+    if (take('{')) {
+      return braces(depth + 1);
+    }
     char next = peek();
-    return switch (next) {
-      case '[' -> items(']', depth);
-      case '(' -> parenthesis(depth);
-      case '{' -> braces(depth);
-      case '+', '-' -> {
-        at++;
-        space();
-        yield number(String.valueOf(next));
-      }
-      case '\'', '"' -> strings();
-      default -> next == '.' || Character.isDigit(next) ? number("") : word();
-    };
+    if (take('+') || take('-')) {
+      space();
+      return number(String.valueOf(next));
+    }
+    if (PythonString.startsAt(text, at)) {
+      return strings();
+    }
+    return next == '.' || Character.isDigit(next) ? number("") : word();
   }
 
   private Object word() throws NoLiteral {
     var name = NAME.matcher(text).region(at, text.length());
     if (!name.lookingAt()) {
       throw new NoLiteral();
-    }
-    if (name.end() < text.length() && (text.charAt(name.end()) == '"' || text.charAt(name.end()) == '\'')) {
-      return strings();
     }
     at = name.end();
     return switch (name.group()) {
@@ -151,26 +145,10 @@ final class PythonLiteral {
     return result.toString();
   }
 
-  private Object parenthesis(int depth) throws NoLiteral {
-    int start = at;
-    var items = items(')', depth);
-    int close = at;
-    // `(1)` is 1, `(1,)` a tuple: one item and no comma before the bracket.
-    if (items.size() == 1) {
-      int before = close - 2;
-      while (before > start && Character.isWhitespace(text.charAt(before))) {
-        before--;
-      }
-      return text.charAt(before) == ',' ? items : items.getFirst();
-    }
-    return items;
-  }
-
   private List<Object> items(char close, int depth) throws NoLiteral {
-    at++;
     var items = new ArrayList<Object>();
     while (!take(close)) {
-      items.add(value(depth + 1));
+      items.add(value(depth));
       if (!take(',')) {
         expect(close);
         break;
@@ -180,13 +158,12 @@ final class PythonLiteral {
   }
 
   private Object braces(int depth) throws NoLiteral {
-    at++;
     Map<String, Object> map = new LinkedHashMap<>();
     var set = new ArrayList<Object>();
     while (!take('}')) {
-      var item = value(depth + 1);
+      var item = value(depth);
       if (set.isEmpty() && take(':')) {
-        map.put(String.valueOf(item), value(depth + 1));
+        map.put(String.valueOf(item), value(depth));
       } else if (map.isEmpty()) {
         set.add(item);
       } else {
@@ -201,12 +178,16 @@ final class PythonLiteral {
   }
 
   private char peek() {
-    return at < text.length() ? text.charAt(at) : '\0';
+    return at < text.length() ? text.charAt(at) : END;
   }
 
   private boolean take(char wanted) {
     space();
-    if (peek() != wanted || at >= text.length()) {
+    if (wanted == END) {
+      // Python's own comments end a literal: in a `:vars` section `size=5 # five` is the number 5.
+      return at >= text.length() || peek() == '#';
+    }
+    if (peek() != wanted) {
       return false;
     }
     at++;
@@ -215,18 +196,6 @@ final class PythonLiteral {
 
   private void expect(char wanted) throws NoLiteral {
     if (!take(wanted)) {
-      throw new NoLiteral();
-    }
-  }
-
-  private boolean ended() {
-    space();
-    // Python's own comments end a literal: in a `:vars` section `size=5 # five` is the number 5.
-    return at >= text.length() || text.charAt(at) == '#';
-  }
-
-  private void end() throws NoLiteral {
-    if (!ended()) {
       throw new NoLiteral();
     }
   }

@@ -9,6 +9,9 @@ import java.util.regex.Pattern;
 record PythonString(String value, boolean bytes, int end) {
   private static final Pattern START = Pattern
       .compile("(?<prefix>[rRuUbB]|[bB][rR]|[rR][bB])?(?<quote>'''|\"\"\"|'|\")");
+  /** A code, or else any one character. */
+  private static final Pattern ESCAPE = Pattern
+      .compile("(?s)\\\\(x\\p{XDigit}{2}|u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4}|[0-7]{1,3}|.)");
 
   static boolean startsAt(String text, int at) {
     return start(text, at).lookingAt();
@@ -22,73 +25,38 @@ record PythonString(String value, boolean bytes, int end) {
     }
     var quote = start.group("quote");
     var prefix = start.group("prefix") == null ? "" : start.group("prefix").toLowerCase(Locale.ROOT);
-    boolean raw = prefix.contains("r");
-    var value = new StringBuilder();
-    int i = start.end();
-    while (i < text.length()) {
-      if (text.startsWith(quote, i)) {
-        return Optional.of(new PythonString(value.toString(), prefix.contains("b"), i + quote.length()));
-      }
-      char c = text.charAt(i);
-      if (c != '\\') {
-        value.append(c);
-        i++;
-      } else if (i + 1 == text.length()) {
-        return Optional.empty();
-      } else if (raw) {
-        value.append(c).append(text.charAt(i + 1));
-        i += 2;
-      } else {
-        i = escape(text, i + 1, value);
-        if (i < 0) {
-          return Optional.empty();
-        }
-      }
+    int end = start.end();
+    while (end < text.length() && !text.startsWith(quote, end)) {
+      end += text.charAt(end) == '\\' ? 2 : 1;
     }
-    return Optional.empty();
+    if (end >= text.length()) {
+      return Optional.empty();
+    }
+    var body = text.substring(start.end(), end);
+    int after = end + quote.length();
+    return (prefix.contains("r") ? Optional.of(body) : unescaped(body))
+        .map(value -> new PythonString(value, prefix.contains("b"), after));
   }
 
   private static Matcher start(String text, int at) {
     return START.matcher(text).region(at, text.length());
   }
 
-  /** Returns the offset after the escape, or -1. */
-  private static int escape(String text, int at, StringBuilder value) {
-    char letter = text.charAt(at);
-    int known = "ntrabfv\\'\"".indexOf(letter);
-    int digits = letter == 'x' ? 2 : letter == 'u' ? 4 : letter == 'U' ? 8 : 0;
-    if (digits > 0) {
-      return code(text, at + 1, digits, value);
-    }
-    if (letter >= '0' && letter <= '7') {
-      return octal(text, at, value);
-    }
-    if (known >= 0) {
-      value.append("\n\t\r\7\b\f\13\\'\"".charAt(known));
-    } else if (letter != '\n') {
-      value.append('\\').append(letter);
-    }
-    return letter == 'N' ? -1 : at + 1;
+  /** Empty for a malformed code, and for a character that is given by its name. */
+  private static Optional<String> unescaped(String body) {
+    var escapes = ESCAPE.matcher(body);
+    return escapes.results().anyMatch(escape -> escape.group(1).matches("[xuUN]"))
+        ? Optional.empty()
+        : Optional.of(escapes.replaceAll(escape -> Matcher.quoteReplacement(character(escape.group(1)))));
   }
 
-  private static int code(String text, int at, int digits, StringBuilder value) {
-    if (at + digits > text.length() || !text.substring(at, at + digits).matches("[0-9a-fA-F]+")) {
-      return -1;
-    }
-    long code = Long.parseLong(text.substring(at, at + digits), 16);
-    if (code > Character.MAX_CODE_POINT) {
-      return -1;
-    }
-    value.appendCodePoint((int) code);
-    return at + digits;
-  }
-
-  private static int octal(String text, int at, StringBuilder value) {
-    int end = at;
-    while (end < text.length() && end < at + 3 && text.charAt(end) >= '0' && text.charAt(end) <= '7') {
-      end++;
-    }
-    value.append((char) Integer.parseInt(text.substring(at, end), 8));
-    return end;
+  private static String character(String escape) {
+    int known = "ntrabfv\\'\"".indexOf(escape);
+    return switch (escape.charAt(0)) {
+      case 'x', 'u', 'U' -> Character.toString(Integer.parseInt(escape.substring(1), 16));
+      case '0', '1', '2', '3', '4', '5', '6', '7' -> Character.toString(Integer.parseInt(escape, 8));
+      case '\n' -> "";
+      default -> known < 0 ? "\\" + escape : "\n\t\r\7\b\f\13\\'\"".substring(known, known + 1);
+    };
   }
 }

@@ -4,11 +4,9 @@ import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.Span;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,7 +126,8 @@ final class Resolver {
       var templates = templates(settings);
       settings.forEach((node, own) -> {
         if (words.stream().filter(own::containsKey)
-            .anyMatch(word -> Vaulted.isIn(templates.result(node, own.get(word)).value().orElse("")))) {
+            .map(word -> templates.result(node, own.get(word)).value().orElse(""))
+            .anyMatch(value -> Values.hasLeaf(value, Vaulted.class::isInstance))) {
           own.computeIfPresent(name,
               (any, plain) -> new Setting(name, plain.value().map(Vaulted::all), plain.origin(), plain.problem()));
         }
@@ -156,19 +155,10 @@ final class Resolver {
 
   /** All groups above a node, the weakest first; {@code all} has depth 0 and so comes first. */
   private List<DraftGroup> groupsOf(DraftNode node) {
-    var found = new LinkedHashSet<DraftGroup>();
+    var found = DraftGroup.reached(node.groups, group -> group.parents);
     found.add(draft.group(Draft.ALL));
-    var open = new ArrayDeque<>(node.groups);
-    while (!open.isEmpty()) {
-      var group = open.pop();
-      if (found.add(group)) {
-        open.addAll(group.parents);
-      }
-    }
-    var sorted = new ArrayList<>(found);
-    sorted.sort(Comparator.<DraftGroup>comparingInt(depths::get).thenComparingLong(group -> group.priority)
-        .thenComparing(group -> group.name));
-    return sorted;
+    return found.stream().sorted(Comparator.<DraftGroup>comparingInt(depths::get)
+        .thenComparingLong(group -> group.priority).thenComparing(group -> group.name)).toList();
   }
 
   /** The longest way from {@code all} to each group; a group is done once all its parents are. */

@@ -3,6 +3,7 @@ package dev.upg.inventory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Splits a host line into words as Ansible does (Python's {@code shlex.split} with comments): quotes and backslashes as in
@@ -19,94 +20,52 @@ record ShellWords(List<Word> words, Optional<Integer> unclosed, Optional<Integer
    */
   record Word(String text, int start, int end, int valueStart) {}
 
+  /** A quoted part of a word, an escaped character, or plain ones. */
+  private static final Pattern PART = Pattern
+      .compile("(?s)'[^']*+'|\"(?:[^\"\\\\]|\\\\.)*+\"|\\\\.|[\\w.-]++|[^'\"\\\\]");
+
   static ShellWords split(String line) {
-    return new Splitter(line, '#').split();
+    return split(line, '#');
   }
 
   /** Of a text without comments. */
   static ShellWords splitAll(String text) {
-    return new Splitter(text, '\0').split();
+    return split(text, '\0');
   }
 
-  private static final class Splitter {
-    private final String line;
-    private final char comment;
-    private final List<Word> words = new ArrayList<>();
-    private int at;
-
-    Splitter(String line, char comment) {
-      this.line = line;
-      this.comment = comment;
-    }
-
-    ShellWords split() {
-      while (at < line.length()) {
-        char c = line.charAt(at);
-        if (c == comment) {
-          break;
-        }
-        if (Character.isWhitespace(c)) {
-          at++;
-          continue;
-        }
-        int start = at;
-        int unclosed = word();
-        if (unclosed >= 0) {
-          return new ShellWords(List.copyOf(words), Optional.of(unclosed), Optional.empty());
-        }
-        if (at < line.length() && line.charAt(at) == comment && at > start) {
-          return new ShellWords(List.copyOf(words), Optional.empty(), Optional.of(at));
-        }
-      }
-      return new ShellWords(List.copyOf(words), Optional.empty(), Optional.empty());
-    }
-
-    /** Reads one word; returns the offset of what isn't closed, or -1. */
-    private int word() {
+  private static ShellWords split(String line, char comment) {
+    var words = new ArrayList<Word>();
+    var part = PART.matcher(line);
+    for (int at = 0; at < line.length() && line.charAt(at) != comment; at++) {
       int start = at;
       int valueStart = -1;
       var text = new StringBuilder();
       while (at < line.length() && !Character.isWhitespace(line.charAt(at)) && line.charAt(at) != comment) {
-        char c = line.charAt(at);
-        int opened = at;
-        at++;
-        if (c == '\'' || c == '"') {
-          if (!quoted(c, text)) {
-            return opened;
-          }
-        } else if (c == '\\') {
-          if (at == line.length()) {
-            return opened;
-          }
-          text.append(line.charAt(at++));
-        } else {
-          text.append(c);
+        if (!part.region(at, line.length()).lookingAt()) {
+          return new ShellWords(words, Optional.of(at), Optional.empty());
         }
-        if (valueStart < 0 && c == '=') {
+        text.append(unquoted(part.group()));
+        at = part.end();
+        if (valueStart < 0 && part.group().equals("=")) {
           valueStart = at;
         }
       }
-      words.add(new Word(text.toString(), start, at, valueStart));
-      return -1;
-    }
-
-    private boolean quoted(char quote, StringBuilder text) {
-      while (at < line.length()) {
-        char c = line.charAt(at++);
-        if (c == quote) {
-          return true;
-        }
-        if (c == '\\' && quote == '"' && at < line.length()) {
-          char next = line.charAt(at++);
-          if (next != '\\' && next != '"') {
-            text.append('\\');
-          }
-          text.append(next);
-        } else {
-          text.append(c);
-        }
+      if (at > start) {
+        words.add(new Word(text.toString(), start, at, valueStart));
       }
-      return false;
+      if (at < line.length() && line.charAt(at) == comment) {
+        return new ShellWords(words, Optional.empty(), Optional.of(at));
+      }
     }
+    return new ShellWords(words, Optional.empty(), Optional.empty());
+  }
+
+  private static String unquoted(String part) {
+    return switch (part.charAt(0)) {
+      case '\'' -> part.substring(1, part.length() - 1);
+      case '"' -> part.substring(1, part.length() - 1).replaceAll("\\\\([\\\\\"])", "$1");
+      case '\\' -> part.substring(1);
+      default -> part;
+    };
   }
 }

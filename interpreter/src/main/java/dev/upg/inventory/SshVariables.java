@@ -18,11 +18,7 @@ import java.util.stream.Stream;
  * because it may name a jump host.
  */
 record SshVariables(Map<String, Variable> variables, Diagnostics diagnostics) {
-  static SshArguments read(Map<String, Variable> variables, Diagnostics diagnostics) {
-    return new SshVariables(variables, diagnostics).arguments();
-  }
-
-  private SshArguments arguments() {
+  SshArguments arguments() {
     var words = new ArrayList<String>();
     if (first("ansible_connection").filter(kind -> value(kind).toString().contains("paramiko")).isPresent()) {
       text("ansible_paramiko_proxy_command").ifPresent(command -> words.add("-oProxyCommand=" + command));
@@ -96,7 +92,7 @@ record SshVariables(Map<String, Variable> variables, Diagnostics diagnostics) {
         .map(Object::toString).filter(text -> !text.isBlank());
   }
 
-  private <T> Optional<T> parsed(Function<Object, Optional<T>> parser, String expected, String... names) {
+  <T> Optional<T> parsed(Function<Object, Optional<T>> parser, String expected, String... names) {
     return first(names).flatMap(variable -> {
       if (value(variable) instanceof Unevaluated template) {
         diagnostics.add(Diagnostic.error(Code.BAD_NODE_VARIABLE, "`" + variable.name() + "` can't be evaluated",
@@ -122,7 +118,7 @@ record SshVariables(Map<String, Variable> variables, Diagnostics diagnostics) {
     return variable.value().orElseThrow();
   }
 
-  private void refuse(Variable variable, String reason, String help) {
+  void refuse(Variable variable, String reason, String help) {
     diagnostics.add(Diagnostic.error(Code.BAD_NODE_VARIABLE,
         "`" + variable.name() + "` can't be " + Values.shown(value(variable)), variable.origin(), reason).help(help));
   }

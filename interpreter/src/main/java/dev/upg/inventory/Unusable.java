@@ -3,9 +3,8 @@ package dev.upg.inventory;
 import dev.upg.inventory.vault.VaultText;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Values that can't be used, or not for all purposes: unknown tags, and what is encrypted. */
@@ -14,17 +13,9 @@ final class Unusable {
 
   /** Looks into lists and maps too. */
   static Optional<Diagnostic> in(String name, Optional<Object> value, Span at) {
-    return value.flatMap(found -> inside(name, found, at));
-  }
-
-  private static Optional<Diagnostic> inside(String name, Object value, Span at) {
-    return switch (value) {
-      case null -> Optional.empty();
-      case String text when text.startsWith(VaultText.HEADER) -> Optional.of(vault(name, at));
-      case List<?> list -> list.stream().flatMap(item -> inside(name, item, at).stream()).findFirst();
-      case Map<?, ?> map -> map.values().stream().flatMap(item -> inside(name, item, at).stream()).findFirst();
-      case Object other -> Optional.empty();
-    };
+    return value
+        .filter(all -> Values.hasLeaf(all, leaf -> leaf instanceof String text && text.startsWith(VaultText.HEADER)))
+        .map(any -> vault(name, at));
   }
 
   /** Why a variable can't say how a node is reached. */
@@ -55,11 +46,11 @@ final class Unusable {
         .help("Store this value in plain text. Passwords can stay in the vault.");
   }
 
-  static Diagnostic secretHosts(Span at) {
+  static Diagnostic secretHosts(SourceFile file) {
     return Diagnostic
         .error(Code.INVENTORY_SYNTAX,
-            "`" + at.file().name() + "` can't be encrypted with Ansible Vault: upg prints and logs host names",
-            at, "encrypted file")
+            "`" + file.name() + "` can't be encrypted with Ansible Vault: upg prints and logs host names",
+            new Span(file, 0, VaultText.HEADER.length()), "encrypted file")
         .help("Keep the hosts in plain text, and encrypt only files in `group_vars` and `host_vars`.");
   }
 

@@ -1,11 +1,13 @@
 package dev.upg.inventory;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads variables' values the way Ansible reads its own: a number or a truth may also come as text. */
@@ -39,6 +41,15 @@ public final class Values {
         yield entries;
       }
       default -> change.apply(value);
+    };
+  }
+
+  /** Whether the test holds for the value, or for anything in its lists and maps. */
+  static boolean hasLeaf(Object value, Predicate<Object> test) {
+    return switch (value) {
+      case Collection<?> items -> items.stream().anyMatch(item -> hasLeaf(item, test));
+      case Map<?, ?> map -> hasLeaf(map.values(), test);
+      case null, default -> test.test(value);
     };
   }
 

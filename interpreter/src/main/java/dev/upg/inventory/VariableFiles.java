@@ -12,7 +12,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.yaml.snakeyaml.nodes.MappingNode;
 
 /**
  * The files in {@code group_vars} and {@code host_vars}. Each is read once and its errors are reported once.
@@ -100,14 +99,8 @@ record VariableFiles(Path folder, VaultKeys keys, Diagnostics diagnostics) {
       return;
     }
     var text = new YamlText(file, diagnostics);
-    text.root().ifPresent(root -> {
-      if (root instanceof MappingNode mapping) {
-        variables.settings().addAll(new YamlValues(text, keys).settings(mapping).values());
-      } else if (!YamlText.isNull(root)) {
-        text.report(text.firstLine(text.span(root)), "A variables file must be a mapping",
-            "found " + YamlReader.kind(root),
-            "Write each variable on its own line as `name: value`.");
-      }
-    });
+    text.root()
+        .flatMap(root -> text.mapping(root, "A variables file", "Write each variable on its own line as `name: value`."))
+        .ifPresent(mapping -> variables.settings().addAll(new YamlValues(text, keys).settings(mapping).values()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.upg.inventory;
 
+import dev.upg.inventory.vault.Once;
 import dev.upg.inventory.vault.VaultFailure;
 import dev.upg.inventory.vault.VaultKeys;
 import dev.upg.inventory.vault.VaultText;
@@ -21,7 +22,7 @@ public final class VaultFile {
   private final VaultKeys keys;
   private Optional<Map<String, Setting>> settings = Optional.empty();
   private String reason = "";
-  private Optional<VaultFailure> failure = Optional.empty();
+  private final Once<Map<String, Setting>> asked = new Once<>(this::open);
 
   VaultFile(SourceFile file, VaultKeys keys) {
     this.file = file;
@@ -35,23 +36,19 @@ public final class VaultFile {
 
   /** A variable of it, if it has that. It asks for the password if need be. */
   public synchronized Optional<Variable> find(String name) throws VaultFailure {
-    if (failure.isPresent()) {
-      throw failure.get();
-    }
-    if (settings.isEmpty()) {
-      try {
-        settings = Optional.of(settings(keys.open(VaultText.parse(file.text()))));
-      } catch (VaultFailure e) {
-        failure = Optional.of(e);
-        throw e;
-      }
-    }
-    return Optional.ofNullable(settings.get().get(name))
+    return Optional.ofNullable(asked.get().get(name))
         .map(setting -> new Variable(setting, () -> new Templates.Result(
             setting.usable().map(value -> Values.mapLeaves(value, leaf -> leaf instanceof Template
                 ? new Unevaluated("a template in an encrypted file needs `--vault-password-file`", Optional.empty())
                 : leaf)),
             Set.of())));
+  }
+
+  private Map<String, Setting> open() throws VaultFailure {
+    if (settings.isEmpty()) {
+      settings = Optional.of(settings(keys.open(VaultText.parse(file.text()))));
+    }
+    return settings.get();
   }
 
   /** Whether a password that was typed after the inventory was read opens it. */

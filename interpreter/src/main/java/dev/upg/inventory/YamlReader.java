@@ -6,15 +6,18 @@ import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
 
 /** Reads one file of Ansible's YAML form, or the JSON that {@code ansible-inventory --list} prints, into a draft. */
 final class YamlReader {
@@ -81,17 +84,13 @@ final class YamlReader {
     }
     var group = draft.group(entry.name());
     parent.ifPresent(above -> draft.nest(above, group, at));
-    if (YamlText.isNull(entry.value())) {
-      return;
+    var body = text.mapping(entry.value(), "The group `" + entry.name() + "`",
+        "Add `hosts:`, `children:` or `vars:` below `" + entry.name() + ":`.");
+    if (body.isPresent()) {
+      open.push(body.get());
+      text.entries(body.get(), false).values().forEach(section -> section(group, section));
+      open.pop();
     }
-    if (!(entry.value() instanceof MappingNode mapping)) {
-      text.report(text.firstLine(text.span(entry.value())), "The group `" + entry.name() + "` must be a mapping",
-          "found " + kind(entry.value()), "Add `hosts:`, `children:` or `vars:` below `" + entry.name() + ":`.");
-      return;
-    }
-    open.push(mapping);
-    text.entries(mapping, false).values().forEach(section -> section(group, section));
-    open.pop();
   }
 
   private void section(DraftGroup group, Entry section) {
@@ -101,52 +100,31 @@ final class YamlReader {
           "Put hosts below `hosts:`, groups below `children:`, variables below `vars:`.");
       return;
     }
-    for (var entry : bodyOf(group, section).values()) {
-      if (section.name().equals("hosts")) {
-        host(group, entry);
-      } else {
-        group(entry, Optional.of(group));
-      }
-    }
-    if (section.name().equals("vars") && section.value() instanceof MappingNode mapping) {
-      values.settings(mapping).values().forEach(setting -> draft.set(group, setting));
+    switch (section.name()) {
+      case "hosts" -> entries(group, section).forEach(entry -> host(group, entry));
+      case "children" -> entries(group, section).forEach(entry -> group(entry, Optional.of(group)));
+      default -> text.mapping(section.value(), "`vars` of `" + group.name + "`", "Write each variable as `name: value`.")
+          .ifPresent(mapping -> values.settings(mapping).values().forEach(setting -> draft.set(group, setting)));
     }
   }
 
   /** The entries of {@code hosts:} or {@code children:}; a single name may stand there as it is. */
-  private Map<String, Entry> bodyOf(DraftGroup group, Entry section) {
+  private Collection<Entry> entries(DraftGroup group, Entry section) {
     var body = section.value();
-    if (body instanceof MappingNode mapping) {
-      return section.name().equals("vars") ? Map.of() : text.entries(mapping, false);
+    if (body instanceof ScalarNode single && !YamlText.isNull(body)) {
+      var nothing = new ScalarNode(Tag.NULL, "", body.getStartMark(), body.getEndMark(), ScalarStyle.PLAIN);
+      return List.of(new Entry(single.getValue(), body, nothing));
     }
-    if (YamlText.isNull(body)) {
-      return Map.of();
-    }
-    var single = YamlText.scalar(body);
-    if (single.isPresent() && !section.name().equals("vars")) {
-      var nothing = new org.yaml.snakeyaml.nodes.ScalarNode(org.yaml.snakeyaml.nodes.Tag.NULL, "", body.getStartMark(),
-          body.getEndMark(), org.yaml.snakeyaml.DumperOptions.ScalarStyle.PLAIN);
-      return Map.of(single.get(), new Entry(single.get(), body, nothing));
-    }
-    text.report(text.firstLine(text.span(body)),
-        "`" + section.name() + "` of `" + group.name + "` must be a mapping",
-        "found " + kind(body), section.name().equals("vars")
-            ? "Write each variable as `name: value`."
-            : "Write each entry as `name:`, without a leading `-`.");
-    return Map.of();
+    return text.mapping(body, "`" + section.name() + "` of `" + group.name + "`",
+        "Write each entry as `name:`, without a leading `-`.").map(mapping -> text.entries(mapping, false).values())
+        .orElse(List.of());
   }
 
   private void host(DraftGroup group, Entry entry) {
     var at = text.span(entry.key());
     var pattern = HostPattern.parse(entry.name(), at, diagnostics);
-    var settings = new LinkedHashMap<String, Setting>();
-    if (entry.value() instanceof MappingNode mapping) {
-      settings.putAll(values.settings(mapping));
-    } else if (!YamlText.isNull(entry.value())) {
-      text.report(text.firstLine(text.span(entry.value())),
-          "The variables of `" + entry.name() + "` must be a mapping",
-          "found " + kind(entry.value()), "Write each variable on its own line as `name: value`.");
-    }
+    var settings = text.mapping(entry.value(), "The variables of `" + entry.name() + "`",
+        "Write each variable on its own line as `name: value`.").map(values::settings).orElse(Map.of());
     pattern.ifPresent(hosts -> draft.hosts(group, hosts, settings, at));
   }
 

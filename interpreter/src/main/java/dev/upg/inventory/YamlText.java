@@ -153,6 +153,17 @@ final class YamlText {
     diagnostics.add(Diagnostic.error(Code.INVENTORY_SYNTAX, title, at, label).help(help));
   }
 
+  /** Empty for YAML's null, and after a report that {@code what} is something else. */
+  Optional<MappingNode> mapping(Node node, String what, String help) {
+    if (node instanceof MappingNode mapping) {
+      return Optional.of(mapping);
+    }
+    if (!isNull(node)) {
+      report(firstLine(span(node)), what + " must be a mapping", "found " + YamlReader.kind(node), help);
+    }
+    return Optional.empty();
+  }
+
   /** The part of a place that is on its first line. */
   Span firstLine(Span at) {
     int line = file.line(at.start());

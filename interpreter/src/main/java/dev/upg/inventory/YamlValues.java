@@ -2,12 +2,12 @@ package dev.upg.inventory;
 
 import dev.upg.inventory.YamlText.Entry;
 import dev.upg.inventory.vault.VaultKeys;
-import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Span;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +15,6 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
-import org.yaml.snakeyaml.nodes.Tag;
 
 /** Turns YAML nodes into variables. */
 final class YamlValues {
@@ -40,12 +39,16 @@ final class YamlValues {
     return settings;
   }
 
+  /** The variable that is being read, and the unknown tags in its value. */
+  private record Reading(String name, Span at, List<String> unknownTags) {}
+
   private Setting setting(Entry entry) {
     var at = text.span(entry);
-    var problem = new Problem(entry.name(), at);
-    var value = Optional.ofNullable(value(entry.value(), problem));
+    var reading = new Reading(entry.name(), at, new ArrayList<>());
+    var value = Optional.ofNullable(value(entry.value(), reading));
+    var tag = reading.unknownTags.stream().findFirst().map(first -> Unusable.unknownTag(entry.name(), first, at));
     return new Setting(entry.name(), value, at,
-        problem.found().or(() -> isUnsafe(entry.value()) ? Optional.empty() : Unusable.in(entry.name(), value, at)));
+        tag.or(() -> isUnsafe(entry.value()) ? Optional.empty() : Unusable.in(entry.name(), value, at)));
   }
 
   private static boolean isUnsafe(Node node) {
@@ -60,32 +63,10 @@ final class YamlValues {
             : node;
   }
 
-  /** The first thing in a value that can't be used. */
-  private static final class Problem {
-    private final String name;
-    private final Span at;
-    private Diagnostic first;
-
-    Problem(String name, Span at) {
-      this.name = name;
-      this.at = at;
-    }
-
-    void tag(Tag tag) {
-      if (first == null) {
-        first = Unusable.unknownTag(name, tag.getValue(), at);
-      }
-    }
-
-    Optional<Diagnostic> found() {
-      return Optional.ofNullable(first);
-    }
-  }
-
   /** Null for YAML's null. */
-  private Object value(Node node, Problem problem) {
+  private Object value(Node node, Reading reading) {
     if (!open.add(node)) {
-      text.report(problem.at, "`" + problem.name + "` contains itself", "an alias inside its own anchor",
+      text.report(reading.at, "`" + reading.name + "` contains itself", "an alias inside its own anchor",
           "Replace the alias with its content.");
       return null;
     }
@@ -95,12 +76,12 @@ final class YamlValues {
       return new Vaulted(scalar.getValue(), keys);
     }
     if (tag.getValue().startsWith("!") && !PLAIN_TAGS.contains(tag.getValue())) {
-      problem.tag(tag);
+      reading.unknownTags.add(tag.getValue());
     }
     var value = switch (withoutUnsafe(node)) {
       case ScalarNode scalar -> scalar(scalar);
-      case SequenceNode list -> list(list, problem);
-      case MappingNode mapping -> map(mapping, problem);
+      case SequenceNode list -> list(list, reading);
+      case MappingNode mapping -> map(mapping, reading);
       default -> null;
     };
     open.remove(node);
@@ -114,15 +95,15 @@ final class YamlValues {
         : Numeral.of(value, scalar.getValue());
   }
 
-  private Object list(SequenceNode list, Problem problem) {
+  private Object list(SequenceNode list, Reading reading) {
     var items = new ArrayList<Object>();
-    list.getValue().forEach(item -> items.add(value(item, problem)));
+    list.getValue().forEach(item -> items.add(value(item, reading)));
     return Collections.unmodifiableList(items);
   }
 
-  private Object map(MappingNode mapping, Problem problem) {
+  private Object map(MappingNode mapping, Reading reading) {
     var map = new LinkedHashMap<String, Object>();
-    text.entries(mapping, true).forEach((name, entry) -> map.put(name, value(entry.value(), problem)));
+    text.entries(mapping, true).forEach((name, entry) -> map.put(name, value(entry.value(), reading)));
     return map.size() == 1 && map.get(VAULT_KEY) instanceof String encrypted
         ? new Vaulted(encrypted, keys)
         : Collections.unmodifiableMap(map);

@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import org.apache.commons.lang3.StringUtils;
 
 /** A file with the password of vaults, or a program that prints it; read or run when it is first needed. */
 final class PasswordFile {
@@ -18,12 +18,12 @@ final class PasswordFile {
 
   private final String id;
   private final Path file;
-  private Optional<byte[]> password = Optional.empty();
-  private Optional<VaultFailure> failure = Optional.empty();
+  private final Once<byte[]> password;
 
   PasswordFile(String id, Path file) {
     this.id = id;
     this.file = file;
+    this.password = new Once<>(() -> Files.isExecutable(file) && !Files.isDirectory(file) ? printed() : written());
   }
 
   String id() {
@@ -37,17 +37,6 @@ final class PasswordFile {
   }
 
   byte[] password() throws VaultFailure {
-    if (failure.isPresent()) {
-      throw failure.get();
-    }
-    if (password.isEmpty()) {
-      try {
-        password = Optional.of(Files.isExecutable(file) && !Files.isDirectory(file) ? printed() : written());
-      } catch (VaultFailure e) {
-        failure = Optional.of(e);
-        throw e;
-      }
-    }
     return password.get();
   }
 
@@ -95,14 +84,6 @@ final class PasswordFile {
   private static byte[] stripped(byte[] bytes, String characters) {
     // One character for each byte, and back.
     var text = new String(bytes, StandardCharsets.ISO_8859_1);
-    int from = 0;
-    int to = text.length();
-    while (from < to && characters.indexOf(text.charAt(from)) >= 0) {
-      from++;
-    }
-    while (to > from && characters.indexOf(text.charAt(to - 1)) >= 0) {
-      to--;
-    }
-    return text.substring(from, to).getBytes(StandardCharsets.ISO_8859_1);
+    return StringUtils.strip(text, characters).getBytes(StandardCharsets.ISO_8859_1);
   }
 }
