@@ -99,8 +99,8 @@ record VariableFiles(Path folder, VaultKeys keys, Diagnostics diagnostics) {
       return;
     }
     var text = new YamlText(file, diagnostics);
-    text.root()
-        .flatMap(root -> text.mapping(root, "A variables file", "Write each variable on its own line as `name: value`."))
+    var help = "Write each variable on its own line as `name: value`.";
+    text.root().flatMap(root -> text.mapping(root, "A variables file", help))
         .ifPresent(mapping -> variables.settings().addAll(new YamlValues(text, keys).settings(mapping).values()));
   }
 }

@@ -103,7 +103,8 @@ final class YamlReader {
     switch (section.name()) {
       case "hosts" -> entries(group, section).forEach(entry -> host(group, entry));
       case "children" -> entries(group, section).forEach(entry -> group(entry, Optional.of(group)));
-      default -> text.mapping(section.value(), "`vars` of `" + group.name + "`", "Write each variable as `name: value`.")
+      default -> text
+          .mapping(section.value(), "`vars` of `" + group.name + "`", "Write each variable as `name: value`.")
           .ifPresent(mapping -> values.settings(mapping).values().forEach(setting -> draft.set(group, setting)));
     }
   }

@@ -8,7 +8,7 @@ import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunSummary;
 import dev.upg.run.journal.StoreException;
-import java.io.ByteArrayInputStream;
+import dev.upg.transport.shell.PieceStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,29 +76,16 @@ final class StoredRun implements RunFiles {
 
   @Override
   public InputStream open(String file) {
-    return new InputStream() {
-      private InputStream page = InputStream.nullInputStream();
+    return new PieceStream() {
       private long last = -1;
 
       @Override
-      public int read() throws IOException {
-        return page().read();
-      }
-
-      @Override
-      public int read(byte[] bytes, int offset, int length) throws IOException {
-        return length == 0 ? 0 : page().read(bytes, offset, length);
-      }
-
-      private InputStream page() throws IOException {
-        if (page.available() == 0) {
-          var chunks = database.query(
-              "SELECT number, data FROM upg.chunks WHERE run = ? AND file = ? AND number > ? ORDER BY number LIMIT ?",
-              row -> new Chunk(file, row.getLong(1), row.getBytes(2)), name, file, last, CHUNKS_PER_QUERY);
-          last = chunks.isEmpty() ? last : chunks.getLast().number();
-          page = new ByteArrayInputStream(join(chunks));
-        }
-        return page;
+      protected byte[] next() throws IOException {
+        var chunks = database.query(
+            "SELECT number, data FROM upg.chunks WHERE run = ? AND file = ? AND number > ? ORDER BY number LIMIT ?",
+            row -> new Chunk(file, row.getLong(1), row.getBytes(2)), name, file, last, CHUNKS_PER_QUERY);
+        last = chunks.isEmpty() ? last : chunks.getLast().number();
+        return join(chunks);
       }
     };
   }

@@ -8,15 +8,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /** The client side of HTTPS to one host, set up from PEM files. */
-public final class Tls {
-  private final SSLContext context;
-  private final String host;
-
-  private Tls(SSLContext context, String host) {
-    this.context = context;
-    this.host = host;
-  }
-
+public record Tls(SSLContext context, String host) {
   /**
    * An empty file name stands for the default: Java's trust store, and no client certificate.
    *

@@ -4,8 +4,6 @@ import java.util.Optional;
 
 /** What {@code ssh} wants of a person while it logs in. Thread-safe. */
 public interface Questions {
-  ;
-
   /** When nobody is, {@code ssh} is told not to ask. */
   boolean isSomebodyThere();
 

@@ -44,7 +44,7 @@ public final class CommandRunner {
       var residents = ResidentShells.connect(machine, threads, nanos);
       var profile = residents.profile();
       return new CommandRunner(new CommandSupervisor(machine, profile, threads,
-          new ShellPool(machine, profile, threads, ResidentShell.MAX_AGE), residents));
+          new ShellPool(machine, profile, threads), residents));
     } catch (IOException e) {
       throw new HostFailure.ConnectionLost(machine.name(),
           "The connection to `" + machine.name() + "` was lost while detecting its shell", e);

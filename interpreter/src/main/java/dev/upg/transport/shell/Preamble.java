@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -27,17 +28,18 @@ final class Preamble {
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private final List<Long> processes = new ArrayList<>();
   private final StringBuilder text = new StringBuilder();
-  private int marks;
+  private final CountDownLatch missingMarks;
   private boolean isCut;
 
   Preamble(int expectedMarks) {
     this.expectedMarks = expectedMarks;
+    this.missingMarks = new CountDownLatch(expectedMarks);
   }
 
   /** @return how many of these bytes belong to the preamble; the others are the command's */
   synchronized int take(byte[] bytes, int length) {
     int i = 0;
-    while (i < length && marks < expectedMarks) {
+    while (i < length && !isOver()) {
       byte b = bytes[i++];
       if (b == '\n') {
         endLine();
@@ -51,15 +53,12 @@ final class Preamble {
   }
 
   /** Waits until it is over, for at most so long: a shell whose process id isn't known can't be ended. */
-  synchronized void awaitEnd(Duration longest) throws InterruptedException {
-    long end = System.nanoTime() + longest.toNanos();
-    for (long left = end - System.nanoTime(); !isOver() && left > 0; left = end - System.nanoTime()) {
-      TimeUnit.NANOSECONDS.timedWait(this, left);
-    }
+  void awaitEnd(Duration longest) throws InterruptedException {
+    missingMarks.await(longest.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   synchronized boolean isOver() {
-    return marks == expectedMarks;
+    return missingMarks.getCount() == 0;
   }
 
   /** Of each shell that has begun, the outer one first. */
@@ -79,10 +78,10 @@ final class Preamble {
    * @return what came since the last mark, which is the command's then; empty when sudo has refused
    */
   synchronized Optional<byte[]> endWithoutMark() {
-    if (isOver() || marks == 0 || REFUSAL.matcher(text()).find()) {
+    if (isOver() || missingMarks.getCount() == expectedMarks || REFUSAL.matcher(text()).find()) {
       return Optional.empty();
     }
-    marks++;
+    missingMarks.countDown();
     return Optional.of((text + line.toString(StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8));
   }
 
@@ -103,9 +102,8 @@ final class Preamble {
       }
       return;
     }
-    marks++;
+    missingMarks.countDown();
     isCut = false;
-    notifyAll();
     text.setLength(0);
     var number = words.substring(mark + Launch.MARK.length()).strip();
     if (!number.isEmpty() && number.chars().allMatch(c -> c >= '0' && c <= '9') && number.length() < 18) {

@@ -117,15 +117,11 @@ final class ReplProcess {
   }
 
   /** The requests as one stream. An empty piece ends it. */
-  private final class Input extends RequestStream {
+  private final class Input extends PieceStream {
     private final BlockingQueue<byte[]> pieces = new LinkedBlockingQueue<>();
 
-    Input() {
-      super(new byte[0]);
-    }
-
     @Override
-    byte[] next() throws InterruptedException {
+    protected byte[] next() throws InterruptedException {
       return isOpen ? Objects.requireNonNullElse(pieces.poll(IDLE_SECONDS, TimeUnit.SECONDS), END) : END;
     }
 

@@ -57,7 +57,11 @@ final class ResidentShell {
     this.startedAt = nanos.getAsLong();
     this.checkedAt = startedAt;
     this.mayStay = mayStay;
-    threads.execute(() -> send(firstInput));
+    // An empty piece would end the input.
+    if (firstInput.length > 0) {
+      lines.add(firstInput);
+    }
+    threads.execute(this::send);
   }
 
   /** Reads what {@code connect.sh} prints, after anything from the login shell, and ends the caller's reservation. */
@@ -189,16 +193,16 @@ final class ResidentShell {
 
   synchronized void retire() {
     state = State.RETIRED;
-    lines.add(RequestStream.END);
+    lines.add(PieceStream.END);
   }
 
   private synchronized boolean needsTick() {
     return !isRetired() && state == State.BUSY;
   }
 
-  private void send(byte[] firstInput) {
+  private void send() {
     try {
-      channel.send(new Input(firstInput));
+      channel.send(new Input());
     } catch (IOException e) {
       // The channel is gone. A request in progress learns that from its streams.
       retire();
@@ -206,13 +210,9 @@ final class ResidentShell {
   }
 
   /** The requests, and a tick for every second that one of them takes. */
-  private final class Input extends RequestStream {
-    Input(byte[] first) {
-      super(first);
-    }
-
+  private final class Input extends PieceStream {
     @Override
-    byte[] next() throws InterruptedException {
+    protected byte[] next() throws InterruptedException {
       while (true) {
         var line = lines.poll(1, TimeUnit.SECONDS);
         if (line != null || needsTick()) {

@@ -29,24 +29,18 @@ final class ResponseStream extends InputStream {
 
   /** What follows the marker's line. Reading it blocks until this stream has been read. */
   InputStream rest() {
-    return new InputStream() {
+    return new PieceStream() {
       @Override
-      public int read() throws IOException {
-        return Streams.readOne(this);
-      }
-
-      @Override
-      public int read(byte[] into, int offset, int length) throws IOException {
+      protected byte[] next() throws IOException {
         if (trailer.join().isEmpty()) {
-          return -1;
+          return END;
         }
         if (start == end) {
-          return source.read(into, offset, length);
+          fill();
         }
-        int count = Math.min(length, end - start);
-        System.arraycopy(buffer, start, into, offset, count);
-        start += count;
-        return count;
+        var piece = Arrays.copyOfRange(buffer, start, end);
+        start = end;
+        return piece;
       }
     };
   }

@@ -24,23 +24,22 @@ final class ShellPool {
   private final Machine machine;
   private final ShellProfile profile;
   private final Executor threads;
-  private final Duration maxAge;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private int starting;
   private long burst;
   private long lastActive = System.nanoTime();
 
   private record Waiting(StartedCommand shell, long since) {
-    boolean isUsable(Duration maxAge) {
-      return System.nanoTime() - since < maxAge.toNanos() && shell.ending().isEmpty() && !shell.ended().isDone();
+    boolean isUsable() {
+      return System.nanoTime() - since < ResidentShell.MAX_AGE.toNanos() && shell.ending().isEmpty()
+          && !shell.ended().isDone();
     }
   }
 
-  ShellPool(Machine machine, ShellProfile profile, Executor threads, Duration maxAge) {
+  ShellPool(Machine machine, ShellProfile profile, Executor threads) {
     this.machine = machine;
     this.profile = profile;
     this.threads = threads;
-    this.maxAge = maxAge;
   }
 
   /** Only where the login shell leaves the words as they are. */
@@ -86,7 +85,7 @@ final class ShellPool {
   synchronized Optional<StartedCommand> take() {
     burst = System.nanoTime() - lastActive < PAUSE.toNanos() ? burst + 1 : 1;
     for (var next = waiting.poll(); next != null; next = waiting.poll()) {
-      if (next.isUsable(maxAge)) {
+      if (next.isUsable()) {
         return Optional.of(next.shell);
       }
       next.shell.close();

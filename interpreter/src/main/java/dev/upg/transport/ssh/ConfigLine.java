@@ -18,10 +18,12 @@ import java.util.regex.Pattern;
  */
 record ConfigLine(String keyword, String spelling, List<String> arguments, String text, String place,
     boolean isComplete) {
+  private static final String BLANK = " \t\r\n\f";
+  private static final String SPACE = "[" + BLANK + "]*+";
+  private static final String KEYWORD = "(?:\"(?<quoted>[^\"]*+)\"?|(?<plain>[^=\"" + BLANK + "]*+))";
   /** One {@code =} may stand between the keyword and its arguments. */
-  private static final Pattern LINE = Pattern.compile(
-      "(?s)[ \t\r\n\f]*+(?!#|\\z)(?:\"(?<quoted>[^\"]*+)\"?|(?<plain>[^ \t\r\n\f=\"]*+))[ \t\r\n\f]*+=?[ \t\r\n\f]*+"
-          + "(?<text>.*[^ \t\r\n\f])?");
+  private static final Pattern LINE = Pattern
+      .compile("(?s)" + SPACE + "(?!#|\\z)" + KEYWORD + SPACE + "=?" + SPACE + "(?<text>.*[^" + BLANK + "])?");
 
   ConfigLine {
     arguments = List.copyOf(arguments);

@@ -3,16 +3,14 @@ package dev.upg.transport.ssh;
 import dev.upg.transport.host.Awake;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.shell.Streams;
-import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -89,19 +87,16 @@ final class ConnectionOpener {
   /** On a thread of its own: sshj's waits end neither by interruption nor, through another host, by time. */
   private void connect(SSHClient client, HostSettings settings, Optional<SshConnection> through, HostKeyCheck check)
       throws HostFailure, InterruptedException {
-    var connected = CompletableFuture.runAsync(() -> {
-      try {
-        if (through.isPresent()) {
-          client.connectVia(through.get().tunnel(settings.hostName(), settings.port()));
-        } else {
-          client.setSocketFactory(
-              new NoDelaySockets(settings.hostName(), settings.port(), settings.connectTimeout()));
-          client.connect(settings.hostName(), settings.port());
-        }
-      } catch (IOException e) {
-        throw new CompletionException(e);
+    var connected = new FutureTask<Void>(() -> {
+      if (through.isPresent()) {
+        client.connectVia(through.get().tunnel(settings.hostName(), settings.port()));
+      } else {
+        client.setSocketFactory(new NoDelaySockets(settings.hostName(), settings.port(), settings.connectTimeout()));
+        client.connect(settings.hostName(), settings.port());
       }
-    }, threads);
+      return null;
+    });
+    threads.execute(connected);
     try {
       Awake.get(connected, settings.connectTimeout().toSeconds() + HANDSHAKE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {

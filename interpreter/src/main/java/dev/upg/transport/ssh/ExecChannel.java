@@ -181,7 +181,11 @@ final class ExecChannel extends SessionChannel {
     @Override
     public void close() {
       if (isOpen()) {
-        Streams.closeQuietly(ExecChannel.this::sendClose);
+        try {
+          sendClose();
+        } catch (TransportException e) {
+          // The connection is gone, and the channel with it.
+        }
         roomMayHaveChanged();
       }
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.security.PrivateKey;
-import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -70,12 +70,12 @@ final class KeyFile {
     var openSsh = openSshHeader(text);
     return openSsh.isPresent()
         ? openSsh.get().publicKey()
-        : new Buffer.PlainBuffer().putPublicKey(opened(text).publicKey()).getCompactData();
+        : new Buffer.PlainBuffer().putPublicKey(opened(text).getPublic()).getCompactData();
   }
 
   private synchronized byte[] sign(String algorithm, byte[] data) throws IOException {
     if (privateKey == null) {
-      privateKey = opened(text()).privateKey();
+      privateKey = opened(text()).getPrivate();
     }
     var signature = Algorithms.signing(OfferedKey.signatureAlgorithm(algorithm)).newSignature();
     signature.initSign(privateKey);
@@ -84,10 +84,8 @@ final class KeyFile {
         .getCompactData();
   }
 
-  private record Opened(PrivateKey privateKey, PublicKey publicKey) {}
-
   /** A passphrase that doesn't open the key is asked for anew. */
-  private Opened opened(String text) throws IOException {
+  private KeyPair  opened(String text) throws IOException {
     if (!isEncrypted(text)) {
       return opened(text, Optional.empty());
     }
@@ -110,9 +108,9 @@ final class KeyFile {
     }
   }
 
-  private Opened opened(String text, Optional<char[]> passphrase) throws IOException {
+  private KeyPair  opened(String text, Optional<char[]> passphrase) throws IOException {
     var provider = provider(text, passphrase);
-    return new Opened(provider.getPrivate(), provider.getPublic());
+    return new KeyPair(provider.getPublic(), provider.getPrivate());
   }
 
   private FileKeyProvider provider(String text, Optional<char[]> passphrase) throws IOException {

@@ -3,14 +3,13 @@ package dev.upg.transport.ssh;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.regex.Pattern;
 
 /** Names and addresses of machines in the one form in which OpenSSH looks them up in known_hosts. */
 final class MachineName {
-  private static final int GROUPS = 8;
+  private static final Pattern ZEROS = Pattern.compile("\\b0(:0)+\\b");
 
   private MachineName() {}
 
@@ -34,26 +33,9 @@ final class MachineName {
 
   /** By RFC 5952: the first of the longest runs of zeros is left out. */
   private static String shortest(Inet6Address address) {
-    var bytes = ByteBuffer.wrap(address.getAddress()).asCharBuffer();
-    int start = GROUPS;
-    int length = 1;
-    for (int from = 0; from < GROUPS; from++) {
-      int to = from;
-      while (to < GROUPS && bytes.get(to) == 0) {
-        to++;
-      }
-      if (to - from > length) {
-        start = from;
-        length = to - from;
-      }
-    }
-    return start == GROUPS
-        ? groups(bytes, 0, GROUPS)
-        : groups(bytes, 0, start) + "::" + groups(bytes, start + length, GROUPS);
-  }
-
-  private static String groups(java.nio.CharBuffer address, int from, int to) {
-    return IntStream.range(from, to).mapToObj(i -> Integer.toHexString(address.get(i)))
-        .collect(Collectors.joining(":"));
+    var full = address.getHostAddress();
+    return ZEROS.matcher(full).results().max(Comparator.comparingInt(run -> run.group().length()))
+        .map(run -> (full.substring(0, run.start()) + "::" + full.substring(run.end())).replaceAll(":{3,}", "::"))
+        .orElse(full);
   }
 }

@@ -34,7 +34,8 @@ abstract class ReplContract {
 
   private CommandResult ask(String program, String input, Duration timeout) throws Exception {
     return host().execute(new Command(program, Optional.empty(), Optional.of(folder.toString()), Map.of(),
-        Optional.of(input), Optional.empty(), timeout, Optional.empty(), Optional.of(MARKS), false), OutputListener.NONE);
+        Optional.of(input), Optional.empty(), timeout, Optional.empty(), Optional.of(MARKS), false),
+        OutputListener.NONE);
   }
 
   private CommandResult ask(String input, Duration timeout) throws Exception {

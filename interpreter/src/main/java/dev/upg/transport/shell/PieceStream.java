@@ -5,18 +5,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 
-/** The stdin of a program that stays open and gets its requests one at a time. */
-abstract class RequestStream extends InputStream {
+/** A stream that asks for its bytes one piece at a time, such as the requests for a program that stays open. */
+public abstract class PieceStream extends InputStream {
   static final byte[] END = {};
 
-  private ByteArrayInputStream current;
+  private ByteArrayInputStream current = new ByteArrayInputStream(END);
 
-  RequestStream(byte[] first) {
-    current = new ByteArrayInputStream(first);
-  }
-
-  /** Waits for the next request, or for {@link #END}. */
-  abstract byte[] next() throws InterruptedException;
+  /** Waits for the next piece. An empty one is the end of the stream. */
+  protected abstract byte[] next() throws IOException, InterruptedException;
 
   @Override
   public int read() throws IOException {
@@ -25,7 +21,7 @@ abstract class RequestStream extends InputStream {
 
   @Override
   public int read(byte[] buffer, int offset, int length) throws IOException {
-    return current().read(buffer, offset, length);
+    return length == 0 ? 0 : current().read(buffer, offset, length);
   }
 
   private InputStream current() throws IOException {
