@@ -78,7 +78,7 @@ record CommandEnding(Machine machine, ShellProfile profile, Executor threads) {
   static String answer(Machine machine, ShellProfile profile, byte[] stdin, Executor threads, Machine.Purpose purpose)
       throws HostFailure, IOException, InterruptedException {
     try (var started = machine.start(profile.waitingCommandLine(), purpose)) {
-      var answer = new FutureTask<>(started.stdout()::readAllBytes);
+      var answer = new FutureTask<>(() -> started.stdout().readAllBytes());
       threads.execute(answer);
       CommandSupervisor.sendNow(started, new ByteArrayInputStream(stdin));
       long longest = purpose == Machine.Purpose.ENDING ? ENDING_SECONDS : ANSWER_SECONDS;
