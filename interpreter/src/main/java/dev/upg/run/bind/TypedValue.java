@@ -69,10 +69,7 @@ final class TypedValue {
       }
       case Type.ListOf(var item) -> list(given, item);
       case Type.MapOf(var key, var value) -> map(given, key, value, type);
-      case Type.NodeWith ignored -> throw unsettable(type);
-      case Type.RecordOf ignored -> throw unsettable(type);
-      case Type.FunctionOf ignored -> throw unsettable(type);
-      case Type.Variable ignored -> throw unsettable(type);
+      default -> throw unsettable(type);
     };
   }
 

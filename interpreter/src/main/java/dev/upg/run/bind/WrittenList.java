@@ -17,14 +17,13 @@ final class WrittenList {
   /** The items' texts, without the quotes around them. */
   static List<String> items(String written) throws TypedValue.NotOfType {
     var text = written.strip();
-    if (!text.startsWith("[")) {
-      return text.isEmpty() ? List.of() : new WrittenList(text).split();
+    if (text.startsWith("[")) {
+      if (!text.endsWith("]")) {
+        throw new TypedValue.NotOfType("the list has no closing `]`");
+      }
+      text = text.substring(1, text.length() - 1).strip();
     }
-    if (!text.endsWith("]")) {
-      throw new TypedValue.NotOfType("the list has no closing `]`");
-    }
-    var inner = text.substring(1, text.length() - 1).strip();
-    return inner.isEmpty() ? List.of() : new WrittenList(inner).split();
+    return text.isEmpty() ? List.of() : new WrittenList(text).split();
   }
 
   private List<String> split() throws TypedValue.NotOfType {

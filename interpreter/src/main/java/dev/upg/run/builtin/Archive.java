@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -28,6 +29,7 @@ import java.util.zip.ZipFile;
 record Archive(Optional<String> damage, Optional<List<String>> contents, List<String> topLevel) {
   static final int BUFFER = 1 << 16;
   private static final int BLOCK = 512;
+  private static final byte[] END = new byte[BLOCK];
   private static final int MAX_EXTENSION = 1 << 20;
   private static final Pattern PAX_PATH = Pattern.compile("(?m)^\\d+ path=(.*)$");
   private static final Pattern OUTER_SLASHES = Pattern.compile("^(?:\\.?/)++|/$");
@@ -103,7 +105,7 @@ record Archive(Optional<String> damage, Optional<List<String>> contents, List<St
       if (header.length < BLOCK) {
         return Optional.of(header.length == 0 ? "the tar end-of-archive marker is missing" : TRUNCATED);
       }
-      if (isZero(header)) {
+      if (Arrays.equals(header, END)) {
         in.transferTo(OutputStream.nullOutputStream());
         return Optional.empty();
       }
@@ -142,15 +144,6 @@ record Archive(Optional<String> damage, Optional<List<String>> contents, List<St
 
   private static String text(byte[] bytes, int from, int length) {
     return new String(bytes, from, length, StandardCharsets.UTF_8).split("\0", 2)[0];
-  }
-
-  private static boolean isZero(byte[] header) {
-    for (var one : header) {
-      if (one != 0) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /** Of all bytes, the sum's own taken as blanks. */

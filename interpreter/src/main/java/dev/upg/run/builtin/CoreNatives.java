@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** Modules {@code core}, {@code number}, {@code time}, {@code map} and {@code report}. */
@@ -20,8 +19,7 @@ final class CoreNatives {
 
   private CoreNatives() {}
 
-  static Map<String, NativeFunction> all() {
-    var natives = new TreeMap<String, NativeFunction>();
+  static void addTo(Map<String, NativeFunction> natives) {
     natives.put("core.version", CoreNatives::version);
     natives.put("core.part", CoreNatives::part);
     natives.put("core.position", call -> {
@@ -57,7 +55,6 @@ final class CoreNatives {
       call.accept(call.text(0), call.optional(1).map(node -> call.node(1).name()), call.text(2), call.text(3));
       return Value.NOTHING;
     });
-    return natives;
   }
 
   private static String line(NativeCall call, int index) {

@@ -12,19 +12,16 @@ import dev.upg.transport.host.HostFailure;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Module {@code dolphindb}. Lambdas, since the vendor's API is to be loaded by the first script only. */
 final class DolphindbNatives {
   private DolphindbNatives() {}
 
-  static Map<String, NativeFunction> all() {
-    var natives = new TreeMap<String, NativeFunction>();
+  static void addTo(Map<String, NativeFunction> natives) {
     natives.put("dolphindb.evaluate", call -> call.look(effect(call)));
-    natives.put("dolphindb.reply", call -> HttpNatives.orNone(() -> call.look(effect(call))));
+    natives.put("dolphindb.reply", call -> HttpNatives.lookOrNone(call, effect(call)));
     natives.put("dolphindb.execute", call -> call.change(effect(call)));
     natives.put("dolphindb.apply", call -> call.change(effect(call)));
-    return natives;
   }
 
   private static NativeEffect effect(NativeCall call) {

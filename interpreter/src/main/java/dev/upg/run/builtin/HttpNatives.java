@@ -20,35 +20,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 
 /** Module {@code http}. */
 final class HttpNatives {
   private HttpNatives() {}
 
-  static Map<String, NativeFunction> all() {
-    var natives = new TreeMap<String, NativeFunction>();
-    natives.put("http.get", call -> orNone(() -> call.look(get(call))));
+  static void addTo(Map<String, NativeFunction> natives) {
+    natives.put("http.get", call -> lookOrNone(call, get(call)));
     natives.put("http.ask", call -> call.look(post(call)));
-    natives.put("http.reply", call -> orNone(() -> call.look(post(call))));
+    natives.put("http.reply", call -> lookOrNone(call, post(call)));
     natives.put("http.tell", call -> call.change(post(call)));
     natives.put("http.tell_once", call -> call.change(post(call)));
-    natives.put("http.query", call -> orNone(() -> call.look(query(call))));
+    natives.put("http.query", call -> lookOrNone(call, query(call)));
     natives.put("http.send", HttpNatives::change);
     natives.put("http.send_once", HttpNatives::change);
     natives.put("http.host_responds", call -> call.look(new NativeEffect(node(call), "connect to " + site(call),
         call.duration(1), (network, limit) -> new Value.Bool(hostResponds(call, network)))));
     natives.put("http.basic", HttpNatives::basic);
     natives.put("http.encode", call -> Value.text(HttpRequest.encode(call.text(0))));
-    return natives;
   }
 
-  interface Asking { Value ask() throws NativeFailure; }
-
-  static Value orNone(Asking asking) throws NativeFailure {
+  /** {@code none} if the server doesn't respond. */
+  static Value lookOrNone(NativeCall call, NativeEffect effect) throws NativeFailure {
     try {
-      return asking.ask();
+      return call.look(effect);
     } catch (NativeFailure e) {
       if (e.isTransport()) {
         return Value.NONE;

@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Module {@code json}. */
@@ -29,8 +28,7 @@ final class JsonNatives {
 
   private JsonNatives() {}
 
-  static Map<String, NativeFunction> all() {
-    var natives = new TreeMap<String, NativeFunction>();
+  static void addTo(Map<String, NativeFunction> natives) {
     natives.put("json.parse", call -> parse(call.text(0)));
     natives.put("json.quote", JsonNatives::write);
     natives.put("json.write", JsonNatives::write);
@@ -47,7 +45,6 @@ final class JsonNatives {
     natives.put("json.bool", JsonNatives::bool);
     natives.put("json.items", JsonNatives::items);
     natives.put("json.entries", JsonNatives::entries);
-    return natives;
   }
 
   private static Value.Json json(NativeCall call) {
@@ -133,7 +130,7 @@ final class JsonNatives {
       throw new NativeFailure("The JSON object at `" + json.path() + "` has no field `" + field + "`",
           "Available fields: " + names(fields) + ".");
     }
-    return new Value.Json(Optional.ofNullable(fields.get(field)), json.path() + step(field));
+    return field(json, field, fields.get(field));
   }
 
   private static String names(Map<?, ?> fields) {
@@ -148,8 +145,7 @@ final class JsonNatives {
       case Long number -> number;
       case BigInteger number -> small(json, number);
       case String digits when digits.matches("-?\\d{1,1000}") -> small(json, new BigInteger(digits));
-      case Object other -> throw notThis(json, "a whole number");
-      case null -> throw notThis(json, "a whole number");
+      case null, default -> throw notThis(json, "a whole number");
     });
   }
 
@@ -174,8 +170,7 @@ final class JsonNatives {
     return Value.bool(switch (json.content().orElse(null)) {
       case Boolean truth -> truth;
       case String word when word.equals("true") || word.equals("false") -> word.equals("true");
-      case Object other -> throw notThis(json, "true or false");
-      case null -> throw notThis(json, "true or false");
+      case null, default -> throw notThis(json, "true or false");
     });
   }
 
@@ -191,17 +186,14 @@ final class JsonNatives {
   private static Value entries(NativeCall call) throws NativeFailure {
     var json = json(call);
     var entries = new LinkedHashMap<Value, Value>();
-    for (var field : narrow(json, Map.class, "an object").entrySet()) {
-      var entry = (Map.Entry<?, ?>) field;
-      entries.put(Value.text(entry.getKey().toString()),
-          new Value.Json(Optional.ofNullable(entry.getValue()), json.path() + step(entry.getKey().toString())));
-    }
+    Map<?, ?> fields = narrow(json, Map.class, "an object");
+    fields.forEach((name, content) -> entries.put(Value.text(name.toString()), field(json, name.toString(), content)));
     return new Value.Entries(entries);
   }
 
-  /** From an object to its field, in a path. */
-  private static String step(String field) {
-    return field.matches("[\\p{L}_][\\p{L}\\p{N}_-]*") ? "." + field : "[\"" + field + "\"]";
+  private static Value field(Value.Json object, String name, Object content) {
+    var step = name.matches("[\\p{L}_][\\p{L}\\p{N}_-]*") ? "." + name : "[\"" + name + "\"]";
+    return new Value.Json(Optional.ofNullable(content), object.path() + step);
   }
 
   private static <T> T narrow(Value.Json json, Class<T> wanted, String described) throws NativeFailure {

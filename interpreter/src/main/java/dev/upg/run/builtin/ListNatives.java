@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Module {@code list}. */
@@ -22,8 +21,7 @@ final class ListNatives {
 
   private ListNatives() {}
 
-  static Map<String, NativeFunction> all() {
-    var natives = new TreeMap<String, NativeFunction>();
+  static void addTo(Map<String, NativeFunction> natives) {
     natives.put("list.map", call -> new Value.Items(call.list(0).stream().map(item -> apply(call, item)).toList()));
     natives.put("list.flat_map", ListNatives::flatMap);
     natives.put("list.where", call -> new Value.Items(call.list(0).stream().filter(item -> test(call, item)).toList()));
@@ -42,7 +40,6 @@ final class ListNatives {
     natives.put("list.distinct", call -> new Value.Items(List.copyOf(new LinkedHashSet<>(call.list(0)))));
     natives.put("list.join", call -> Value
         .text(call.list(0).stream().map(Value::show).collect(Collectors.joining(call.text(1)))));
-    return natives;
   }
 
   private static Value apply(NativeCall call, Value item) {

@@ -12,16 +12,16 @@ public final class Natives {
 
   public static Map<String, NativeFunction> all() {
     var all = new TreeMap<String, NativeFunction>();
-    all.putAll(CoreNatives.all());
-    all.putAll(TextNatives.all());
-    all.putAll(ListNatives.all());
-    all.putAll(JsonNatives.all());
-    all.putAll(TableNatives.all());
-    all.putAll(PackageNatives.all());
-    all.putAll(NoteNatives.all());
-    all.putAll(HttpNatives.all());
-    all.putAll(DolphindbNatives.all());
-    all.putAll(PegasusNatives.all());
+    CoreNatives.addTo(all);
+    TextNatives.addTo(all);
+    ListNatives.addTo(all);
+    JsonNatives.addTo(all);
+    TableNatives.addTo(all);
+    PackageNatives.addTo(all);
+    NoteNatives.addTo(all);
+    HttpNatives.addTo(all);
+    DolphindbNatives.addTo(all);
+    PegasusNatives.addTo(all);
     return Collections.unmodifiableMap(all);
   }
 }

@@ -4,19 +4,22 @@ import dev.upg.language.value.Value;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
 import dev.upg.run.state.Notes;
+import java.util.List;
 import java.util.Map;
 
 /** The {@link Notes} of the modules {@code service}, {@code machine} and {@code openmldb}. */
 final class NoteNatives {
   private NoteNatives() {}
 
-  static Map<String, NativeFunction> all() {
-    return Map.of("service._note", NoteNatives::note, "service._noted", NoteNatives::noted,
-        "service._is_inherited", NoteNatives::isInherited, "service._is_first", NoteNatives::isFirst,
-        "service.is_given_up", call -> Value.bool(call.isGivenUp(call.node(0))), "service.is_selected",
-        call -> Value.bool(call.isSelected(call.node(0))), "machine._note",
-        NoteNatives::note, "machine._noted", NoteNatives::noted, "openmldb._note", NoteNatives::note, "openmldb._noted",
-        NoteNatives::noted);
+  static void addTo(Map<String, NativeFunction> natives) {
+    for (var module : List.of("service", "machine", "openmldb")) {
+      natives.put(module + "._note", NoteNatives::note);
+      natives.put(module + "._noted", NoteNatives::noted);
+    }
+    natives.put("service._is_inherited", NoteNatives::isInherited);
+    natives.put("service._is_first", NoteNatives::isFirst);
+    natives.put("service.is_given_up", call -> Value.bool(call.isGivenUp(call.node(0))));
+    natives.put("service.is_selected", call -> Value.bool(call.isSelected(call.node(0))));
   }
 
   private static Value noted(NativeCall call) {

@@ -21,13 +21,15 @@ import java.util.regex.PatternSyntaxException;
 final class PackageNatives {
   private PackageNatives() {}
 
-  static Map<String, NativeFunction> all() {
-    return Map.of("package.sha256", call -> Value.text(sha256(call, 0)),
-        "package.damage", call -> Value.text(archive(call).damage().orElse("")),
-        "package.contents", call -> archive(call).contents().<Value>map(Value.Items::ofTexts).orElse(Value.NONE),
-        "service._top_level", call -> Value.Items.ofTexts(archive(call).topLevel()),
-        "service._local_matches", PackageNatives::matches, "package.upload", PackageNatives::upload,
-        "pegasus_server._upload", PackageNatives::upload);
+  static void addTo(Map<String, NativeFunction> natives) {
+    natives.put("package.sha256", call -> Value.text(sha256(call, 0)));
+    natives.put("package.damage", call -> Value.text(archive(call).damage().orElse("")));
+    natives.put("package.contents",
+        call -> archive(call).contents().<Value>map(Value.Items::ofTexts).orElse(Value.NONE));
+    natives.put("service._top_level", call -> Value.Items.ofTexts(archive(call).topLevel()));
+    natives.put("service._local_matches", PackageNatives::matches);
+    natives.put("package.upload", PackageNatives::upload);
+    natives.put("pegasus_server._upload", PackageNatives::upload);
   }
 
   private static Path localFile(NativeCall call, int argument) throws NativeFailure {

@@ -24,13 +24,16 @@ final class PegasusNatives {
 
   private PegasusNatives() {}
 
-  static Map<String, NativeFunction> all() {
+  static void addTo(Map<String, NativeFunction> natives) {
     NativeFunction nextNode = call -> Value.text(call.nextNode().orElse(""));
-    // Only stored runs call `_query` and `pegasus_upgrade._next_node`.
-    return Map.of("pegasus._ask", call -> ask(call, call.text(2), Set.of(0, 127)), "pegasus._query",
-        call -> ask(call, "./run.sh shell --cluster " + ShellQuote.word(call.text(2)), Set.of(0)),
-        "pegasus._next_node", nextNode, "pegasus_upgrade._next_node", nextNode, "pegasus._note", NoteNatives::note,
-        "pegasus._first", call -> Value.text(call.first(call.text(0), call.text(1))));
+    natives.put("pegasus._ask", call -> ask(call, call.text(2), Set.of(0, 127)));
+    natives.put("pegasus._next_node", nextNode);
+    natives.put("pegasus._note", NoteNatives::note);
+    natives.put("pegasus._first", call -> Value.text(call.first(call.text(0), call.text(1))));
+    // Only stored runs call these.
+    natives.put("pegasus._query",
+        call -> ask(call, "./run.sh shell --cluster " + ShellQuote.word(call.text(2)), Set.of(0)));
+    natives.put("pegasus_upgrade._next_node", nextNode);
   }
 
   private static Value ask(NativeCall call, String command, Set<Integer> accepted) {

@@ -1,19 +1,15 @@
 package dev.upg.run.builtin;
 
-import dev.upg.language.value.Value;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
  * A table whose columns are told by a ruler of dashes. Columns are counted in bytes, as programs do that pad their cells.
  *
- * @param rows of cells, by column
+ * @param cells of each row, by column
  */
 record RuledTable(List<String> columns, List<List<String>> cells) {
   private static final Pattern RULER = Pattern.compile("( -+)+ *");
@@ -64,17 +60,5 @@ record RuledTable(List<String> columns, List<List<String>> cells) {
   /** Each byte as a character of its own. */
   private static String bytes(String line) {
     return new String(line.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
-  }
-
-  Value.Items rows() {
-    return new Value.Items(cells.stream().map(this::row).map(Value.class::cast).toList());
-  }
-
-  private Value.Entries row(List<String> row) {
-    Map<Value, Value> entries = new LinkedHashMap<>();
-    for (int i = 0; i < columns.size(); i++) {
-      entries.put(Value.text(columns.get(i)), Value.text(row.get(i)));
-    }
-    return new Value.Entries(entries);
   }
 }

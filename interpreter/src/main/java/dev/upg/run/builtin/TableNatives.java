@@ -16,9 +16,11 @@ final class TableNatives {
 
   private TableNatives() {}
 
-  static Map<String, NativeFunction> all() {
-    return Map.of("table.rows", TableNatives::rows, "table.pairs", TableNatives::pairs, "table.ruled",
-        call -> RuledTable.find(call.text(0)).map(RuledTable::rows).map(Value.class::cast).orElse(Value.NONE));
+  static void addTo(Map<String, NativeFunction> natives) {
+    natives.put("table.rows", TableNatives::rows);
+    natives.put("table.pairs", TableNatives::pairs);
+    natives.put("table.ruled",
+        call -> RuledTable.find(call.text(0)).map(table -> rows(table.columns(), table.cells())).orElse(Value.NONE));
   }
 
   private static Value rows(NativeCall call) {
@@ -27,26 +29,23 @@ final class TableNatives {
     for (int i = 0; i < lines.size(); i++) {
       var columns = TextNatives.words(lines.get(i));
       if (columns.containsAll(wanted)) {
-        return new Value.Items(rows(lines.subList(i + 1, lines.size()), columns));
+        var body = lines.stream().skip(i + 1L).takeWhile(line -> !line.isBlank());
+        return rows(columns, body.map(TextNatives::words).toList());
       }
     }
     return Value.NONE;
   }
 
-  private static List<Value> rows(List<String> lines, List<String> columns) {
+  private static Value rows(List<String> columns, List<List<String>> table) {
     var rows = new ArrayList<Value>();
-    for (var line : lines) {
-      if (line.isBlank()) {
-        break;
-      }
-      var cells = TextNatives.words(line);
+    for (var cells : table) {
       var row = new LinkedHashMap<Value, Value>();
       for (int i = 0; i < Math.min(cells.size(), columns.size()); i++) {
         row.put(Value.text(columns.get(i)), Value.text(cells.get(i)));
       }
       rows.add(new Value.Entries(row));
     }
-    return rows;
+    return new Value.Items(rows);
   }
 
   private static Value pairs(NativeCall call) {

@@ -10,19 +10,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import org.apache.commons.lang3.StringUtils;
 
 /** Module {@code text}. */
 final class TextNatives {
   private TextNatives() {}
 
-  static Map<String, NativeFunction> all() {
-    var natives = new TreeMap<String, NativeFunction>();
-    natives.put("text.before", call -> Value.text(before(call.text(0), call.text(1))));
-    natives.put("text.after", call -> Value.text(after(call.text(0), call.text(1))));
+  static void addTo(Map<String, NativeFunction> natives) {
+    natives.put("text.before", call -> Value.text(StringUtils.substringBefore(call.text(0), call.text(1))));
+    natives.put("text.after", call -> Value.text(StringUtils.substringAfter(call.text(0), call.text(1))));
     natives.put("text.trim", call -> Value.text(call.text(0).strip()));
     natives.put("text.lines", call -> Value.Items.ofTexts(call.text(0).lines().toList()));
     natives.put("text.split", call -> Value.Items.ofTexts(split(call.text(0), call.text(1))));
@@ -30,10 +29,7 @@ final class TextNatives {
     natives.put("text.replace", call -> Value.text(call.text(0).replace(call.text(1), call.text(2))));
     natives.put("text.starts_with", call -> Value.bool(call.text(0).startsWith(call.text(1))));
     natives.put("text.ends_with", call -> Value.bool(call.text(0).endsWith(call.text(1))));
-    natives.put("text.find", call -> {
-      var found = findAll(call);
-      return found.isEmpty() ? Value.NONE : Value.text(found.getFirst());
-    });
+    natives.put("text.find", call -> findAll(call).stream().findFirst().map(Value::text).orElse(Value.NONE));
     natives.put("text.find_all", call -> Value.Items.ofTexts(findAll(call)));
     natives.put("text.upper", call -> Value.text(call.text(0).toUpperCase(Locale.ROOT)));
     natives.put("text.lower", call -> Value.text(call.text(0).toLowerCase(Locale.ROOT)));
@@ -42,17 +38,6 @@ final class TextNatives {
     natives.put("text.int", TextNatives::integer);
     natives.put("text.float", TextNatives::number);
     natives.put("text.file_name", call -> Value.text(call.text(0).replaceAll("/+$", "").replaceAll("^.*/", "")));
-    return natives;
-  }
-
-  private static String before(String text, String mark) {
-    int at = text.indexOf(mark);
-    return at < 0 ? text : text.substring(0, at);
-  }
-
-  private static String after(String text, String mark) {
-    int at = text.indexOf(mark);
-    return at < 0 ? "" : text.substring(at + mark.length());
   }
 
   private static List<String> split(String text, String mark) {

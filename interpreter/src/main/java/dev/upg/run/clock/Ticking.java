@@ -1,6 +1,7 @@
 package dev.upg.run.clock;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /** Work that comes again and again, on a thread that sleeps in between. */
 final class Ticking implements Clock.Alarm {
@@ -8,6 +9,7 @@ final class Ticking implements Clock.Alarm {
   private final Duration interval;
   private final Runnable work;
   private final Thread thread;
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean closed;
 
   Ticking(Clock clock, Duration interval, Runnable work) {
@@ -28,6 +30,7 @@ final class Ticking implements Clock.Alarm {
       closed = true;
     } finally {
       clock.atWork(-1);
+      ended.complete(null);
     }
   }
 
@@ -35,17 +38,7 @@ final class Ticking implements Clock.Alarm {
   public void close() {
     closed = true;
     thread.interrupt();
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        // The work ends soon: it was interrupted, too. Whoever waits here is to know of it afterwards.
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    // The work ends soon. An interrupt of this thread doesn't end the wait, and is kept.
+    ended.join();
   }
 }

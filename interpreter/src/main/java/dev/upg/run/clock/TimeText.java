@@ -11,9 +11,6 @@ public final class TimeText {
       return "0s";
     }
     long tenths = (duration.toMillis() + 50) / 100;
-    if (tenths == 0) {
-      return "0s";
-    }
     if (tenths < 100) {
       return tenths % 10 == 0 ? tenths / 10 + "s" : tenths / 10 + "." + tenths % 10 + "s";
     }

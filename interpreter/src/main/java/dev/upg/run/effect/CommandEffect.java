@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -32,21 +31,20 @@ public final class CommandEffect extends Effect<Failure> {
   /** Not a field of the language: of a change that is only planned, what it answers can't be counted. */
   public static final String KNOWN_AFTER = "(known after)";
 
+  /** The lines of a script that only wraps the operator's own command. */
+  private static final int SHORT_SCRIPT = 3;
+
   private final RemoteRequest request;
   private final String uploaded;
   private final BooleanSupplier isOutputRead;
 
   public CommandEffect(RemoteRequest request) {
-    this(request, "");
+    this(request, "", () -> true);
   }
 
   /** @param uploaded the SHA-256 of the request's upload */
-  public CommandEffect(RemoteRequest request, String uploaded) {
-    this(request, uploaded, () -> true);
-  }
-
   public CommandEffect(RemoteRequest request, String uploaded, BooleanSupplier isOutputRead) {
-    super(Failure.class);
+    super(Failure.class, request.node(), request.shown(), request.timeout(), request.stdin(), request.accept());
     this.isOutputRead = isOutputRead;
     this.request = request;
     this.uploaded = uploaded;
@@ -57,33 +55,8 @@ public final class CommandEffect extends Effect<Failure> {
   }
 
   @Override
-  public Value.NodeRef node() {
-    return request.node();
-  }
-
-  @Override
-  public String text() {
-    return request.shown();
-  }
-
-  @Override
-  public Duration timeout() {
-    return request.timeout();
-  }
-
-  @Override
   Object question() {
     return request;
-  }
-
-  @Override
-  Optional<String> input() {
-    return request.stdin();
-  }
-
-  @Override
-  Set<Integer> accept() {
-    return request.accept();
   }
 
   /** All that is known is that it ends with an accepted code. */
@@ -137,7 +110,7 @@ public final class CommandEffect extends Effect<Failure> {
       jobs.reached(machine, true);
       dispatch.exited().accept(result.code());
       if (!request.accept().contains(result.code())) {
-        var failure = Failure.of(CommandErrors.exitCode(request, result, tail, dispatch.site(), dispatch.at()));
+        var failure = badExitCode(result, tail, dispatch);
         dispatch.attempt().filter(attempt -> !Reconnection.mayBeShutdown(result))
             .ifPresent(attempt -> attempt.failed(failure.getMessage() + ": exit status " + result.code()));
         throw failure;
@@ -145,7 +118,7 @@ public final class CommandEffect extends Effect<Failure> {
       return Results.answer(result);
     } catch (HostFailure e) {
       jobs.reached(machine, !e.isNoAnswer());
-      var failure = CommandErrors.noExitCode(request, e, tail, dispatch.site(), dispatch.at());
+      var failure = noExitCode(e, tail, dispatch);
       dispatch.attempt().ifPresent(attempt -> {
         if (e.isBeforehand() && !attempt.hasBegun()) {
           attempt.neverSent();
@@ -210,58 +183,44 @@ public final class CommandEffect extends Effect<Failure> {
     }
   }
 
-  /** The words for commands that went wrong. */
-  private static final class CommandErrors {
-    /** The lines of a script that only wraps the operator's own command. */
-    private static final int SHORT_SCRIPT = 3;
+  private Failure badExitCode(CommandResult result, OutputTail tail, Dispatch dispatch) {
+    var diagnostic = Diagnostic.failed(Code.COMMAND_FAILED, "A command failed on `" + node().name() + "`",
+        dispatch.at(), "exit status " + result.code());
+    return Failure.of(tail.facts(facts(diagnostic, dispatch).with(new Note("took", Show.duration(result.took())))));
+  }
 
-    private CommandErrors() {}
+  private Failure noExitCode(HostFailure failure, OutputTail tail, Dispatch dispatch) {
+    var label = switch (failure) {
+      case HostFailure.TimedOut e -> "exceeded its timeout";
+      case HostFailure.KilledBySignal e -> "received signal " + e.signal();
+      default -> failure.getMessage();
+    };
+    var error = HostError.of(failure, node().name());
+    var told = tail.facts(facts(Diagnostic.failed(error.code(), error.title(), dispatch.at(), label), dispatch)
+        .with(new Note("why", failure.getMessage())).help(failure.remedy()));
+    return switch (failure) {
+      case HostFailure.Unreachable e -> Failure.ofUnreachable(told, node().name());
+      case HostFailure.ConnectionLost e -> Failure.ofTransport(told);
+      case HostFailure.EndUnknown e -> Failure.ofTransport(told);
+      case HostFailure.TimedOut e -> Failure.ofTransport(told);
+      default -> Failure.of(told);
+    };
+  }
 
-    static Diagnostic exitCode(RemoteRequest request, CommandResult result, OutputTail tail, Site site, Span at) {
-      var diagnostic = Diagnostic.failed(Code.COMMAND_FAILED, "A command failed on `" + request.node().name() + "`", at,
-          "exit status " + result.code());
-      return tail.facts(facts(diagnostic, request, site, at).with(new Note("took", Show.duration(result.took()))));
+  private Diagnostic facts(Diagnostic diagnostic, Dispatch dispatch) {
+    var host = node().host();
+    var told = diagnostic.with(new Note("node", node().name() + (host.equals(node().name()) ? "" : " (" + host + ")")));
+    if (dispatch.site().step().isPresent()) {
+      told = told.with(new Note("step", dispatch.site().step().get()));
     }
+    told = told.with(new Note("command", brief(text().strip(), dispatch.at())));
+    return input().isPresent() ? told.with(new Note("stdin", input().get().strip())) : told;
+  }
 
-    static Failure noExitCode(RemoteRequest request, HostFailure failure, OutputTail tail, Site site, Span at) {
-      var told = noExitCode(request, failure, site, at);
-      return told.with(tail.facts(told.bare()));
-    }
-
-    private static Failure noExitCode(RemoteRequest request, HostFailure failure, Site site, Span at) {
-      var label = switch (failure) {
-        case HostFailure.TimedOut e -> "exceeded its timeout";
-        case HostFailure.KilledBySignal e -> "received signal " + e.signal();
-        default -> failure.getMessage();
-      };
-      var error = HostError.of(failure, request.node().name());
-      var told = facts(Diagnostic.failed(error.code(), error.title(), at, label), request, site, at)
-          .with(new Note("why", failure.getMessage())).help(failure.remedy());
-      return switch (failure) {
-        case HostFailure.Unreachable e -> Failure.ofUnreachable(told, request.node().name());
-        case HostFailure.ConnectionLost e -> Failure.ofTransport(told);
-        case HostFailure.EndUnknown e -> Failure.ofTransport(told);
-        case HostFailure.TimedOut e -> Failure.ofTransport(told);
-        default -> Failure.of(told);
-      };
-    }
-
-    private static Diagnostic facts(Diagnostic diagnostic, RemoteRequest request, Site site, Span at) {
-      var host = request.node().host();
-      var told = diagnostic.with(new Note("node", request.node().name()
-          + (host.equals(request.node().name()) ? "" : " (" + host + ")")));
-      if (site.step().isPresent()) {
-        told = told.with(new Note("step", site.step().get()));
-      }
-      told = told.with(new Note("command", brief(request.shown().strip(), at)));
-      return request.stdin().isPresent() ? told.with(new Note("stdin", request.stdin().get().strip())) : told;
-    }
-
-    /** A long script of the library is named by its title. The log has all of it. */
-    private static String brief(String script, Span at) {
-      return Lines.openingComment(script)
-          .filter(title -> at.file().name().startsWith(Library.PREFIX) && script.lines().count() > SHORT_SCRIPT)
-          .map(title -> "# " + title).orElse(script);
-    }
+  /** A long script of the library is named by its title. The log has all of it. */
+  private static String brief(String script, Span at) {
+    return Lines.openingComment(script)
+        .filter(title -> at.file().name().startsWith(Library.PREFIX) && script.lines().count() > SHORT_SCRIPT)
+        .map(title -> "# " + title).orElse(script);
   }
 }

@@ -15,8 +15,12 @@ import java.util.function.IntConsumer;
  * @param exited is told the exit code, if there is one
  */
 record Dispatch(RunServices run, long id, Site site, Span at, Optional<Attempt> attempt, IntConsumer exited) {
+  /** A probe doesn't outlive the wait that it is sent for; a change is never cut short for that. */
   Duration limit(Duration timeout) {
-    return site.limited(timeout, attempt.isPresent(), run.clock().awake());
+    var wanted = Limits.atMostForEver(timeout);
+    return attempt.isPresent() || site.deadline().isEmpty()
+        ? wanted
+        : Limits.within(wanted, Duration.between(run.clock().awake(), site.deadline().get()));
   }
 
   void output(String node, OutputListener.Stream stream, String line) {

@@ -25,17 +25,34 @@ public abstract sealed class Effect<X extends Exception> permits CommandEffect, 
   private static final int CLASSIFIED = 16_384;
 
   private final Class<X> failure;
+  private final Value.NodeRef node;
+  private final String text;
+  private final Duration timeout;
+  private final Optional<String> input;
+  private final Set<Integer> accept;
 
-  Effect(Class<X> failure) {
+  Effect(Class<X> failure, Value.NodeRef node, String text, Duration timeout, Optional<String> input,
+      Set<Integer> accept) {
     this.failure = failure;
+    this.node = node;
+    this.text = text;
+    this.timeout = timeout;
+    this.input = input;
+    this.accept = accept;
   }
 
-  public abstract Value.NodeRef node();
+  public Value.NodeRef node() {
+    return node;
+  }
 
   /** As people see it. */
-  public abstract String text();
+  public String text() {
+    return text;
+  }
 
-  public abstract Duration timeout();
+  public Duration timeout() {
+    return timeout;
+  }
 
   /** Its value in a plan, where it is known only after the change of this name. */
   public abstract Value unknown(String change);
@@ -51,10 +68,14 @@ public abstract sealed class Effect<X extends Exception> permits CommandEffect, 
   abstract List<String> parts();
 
   /** What is typed into it. */
-  abstract Optional<String> input();
+  Optional<String> input() {
+    return input;
+  }
 
   /** The exit codes that count as success. */
-  abstract Set<Integer> accept();
+  Set<Integer> accept() {
+    return accept;
+  }
 
   /** The value of its answer; empty when the journal has an answer of another kind of effect in its place. */
   public abstract Optional<Value> value(Answer answer, Span at);

@@ -15,9 +15,6 @@ import java.util.Set;
 
 /** What a native function sends to a node by other means than a command: HTTP, or a database's own protocol. */
 public final class NativeEffect extends Effect<NativeFailure> {
-  private final Value.NodeRef node;
-  private final String text;
-  private final Duration timeout;
   private final Work work;
   private final List<Value> arguments;
 
@@ -42,32 +39,14 @@ public final class NativeEffect extends Effect<NativeFailure> {
   }
 
   private NativeEffect(Value.NodeRef node, String text, Duration timeout, Work work, List<Value> arguments) {
-    super(NativeFailure.class);
+    super(NativeFailure.class, node, text, timeout, Optional.empty(), Set.of());
     this.arguments = arguments;
-    this.node = node;
-    this.text = text;
-    this.timeout = timeout;
     this.work = work;
   }
 
   /** Two probes are equal only if these are: the text shows neither a login nor a header. */
   public NativeEffect madeOf(List<Value> given) {
-    return new NativeEffect(node, text, timeout, work, given);
-  }
-
-  @Override
-  public Value.NodeRef node() {
-    return node;
-  }
-
-  @Override
-  public String text() {
-    return text;
-  }
-
-  @Override
-  public Duration timeout() {
-    return timeout;
+    return new NativeEffect(node(), text(), timeout(), work, given);
   }
 
   @Override
@@ -77,22 +56,12 @@ public final class NativeEffect extends Effect<NativeFailure> {
 
   @Override
   Object question() {
-    return List.of(node, text, timeout, arguments);
-  }
-
-  @Override
-  Optional<String> input() {
-    return Optional.empty();
-  }
-
-  @Override
-  Set<Integer> accept() {
-    return Set.of();
+    return List.of(node(), text(), timeout(), arguments);
   }
 
   @Override
   List<String> parts() {
-    return List.of(text);
+    return List.of(text());
   }
 
   /** A change that was skipped left no value. */
@@ -107,28 +76,28 @@ public final class NativeEffect extends Effect<NativeFailure> {
   @Override
   Answer send(Dispatch dispatch) throws NativeFailure, InterruptedException {
     var hosts = dispatch.run().hosts();
-    var limit = dispatch.limit(timeout);
+    var limit = dispatch.limit(timeout());
     var network = new Network() {
       @Override
       public Optional<Connector.Reply> scripted() throws HostFailure, NativeFailure, InterruptedException {
         try {
-          return hosts.connector().scripted(node.name(), text, dispatch.attempt().isPresent(), limit);
+          return hosts.connector().scripted(node().name(), text(), dispatch.attempt().isPresent(), limit);
         } catch (HostFailure.TimedOut | HostFailure.ConnectionLost e) {
           throw NativeFailure.endUnknown(
-              text + ": " + (e instanceof HostFailure.TimedOut ? "timed out" : e.getMessage()),
+              text() + ": " + (e instanceof HostFailure.TimedOut ? "timed out" : e.getMessage()),
               "The request may have been applied: check before you continue.");
         }
       }
 
       @Override
       public Way way(boolean tunnel, String host, int port) throws HostFailure, InterruptedException {
-        return hosts.ways().open(tunnel ? hosts.address(node) : HostAddress.ofLocalMachine(), host, port, limit);
+        return hosts.ways().open(tunnel ? hosts.address(node()) : HostAddress.ofLocalMachine(), host, port, limit);
       }
     };
     try {
       var value = work.run(network, limit);
       dispatch.exited().accept(0);
-      dispatch.output(node.name(), OutputListener.Stream.STDOUT, value.show());
+      dispatch.output(node().name(), OutputListener.Stream.STDOUT, value.show());
       return new Answer.OfValue(value);
     } catch (NativeFailure e) {
       if (e.isOver()) {

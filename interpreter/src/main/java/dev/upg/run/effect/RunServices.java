@@ -11,10 +11,6 @@ import dev.upg.run.state.Recording;
 /** What the threads of a run share: its machines and clock, reporting, the journal's state and stopping. None of them knows the evaluator. */
 public record RunServices(Hosts hosts, Clock clock, Reporter reporter, Ledger ledger, Stopping stopping,
     RecentAnswers recent) {
-  public static RunServices of(Hosts hosts, Clock clock, EventListener listener, Recording recording) {
-    return of(hosts, clock, new Reporter(listener, clock), recording);
-  }
-
   public static RunServices of(Hosts hosts, Clock clock, Reporter reporter, Recording recording) {
     hosts.sudo().maskWith(reporter::keepPassword);
     return of(hosts, clock, reporter, recording, false);

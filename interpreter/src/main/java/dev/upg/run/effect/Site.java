@@ -5,7 +5,6 @@ import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.source.Span;
 import dev.upg.run.journal.Place;
 import dev.upg.run.state.Position;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -65,16 +64,4 @@ public interface Site {
 
   /** The cluster may have changed, so no earlier answer is used again. */
   void discardAnswers();
-
-  /** The same, with nothing journaled: what is asked there is asked again on resume. */
-  Site unrecorded();
-
-  /**
-   * The limit of an effect that begins now: a probe doesn't outlive the wait that it is asked for; a change is never cut short
-   * for that.
-   */
-  default Duration limited(Duration timeout, boolean changes, Instant now) {
-    var wanted = Limits.atMostForEver(timeout);
-    return changes || deadline().isEmpty() ? wanted : Limits.within(wanted, Duration.between(now, deadline().get()));
-  }
 }

@@ -11,15 +11,14 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** Operators on values; the checker has seen that the types fit. */
-final class Arithmetic {
+public final class Arithmetic {
   private Arithmetic() {}
 
-  static Value apply(Binary binary, Value left, Value right) {
+  public static Value apply(Binary binary, Value left, Value right) {
     return switch (binary.operator()) {
       case EQUAL -> Value.bool(equal(left, right));
       case NOT_EQUAL -> Value.bool(!equal(left, right));
@@ -30,7 +29,7 @@ final class Arithmetic {
       case IN -> Value.bool(contains(right, left));
       case NOT_IN -> Value.bool(!contains(right, left));
       case MATCHES -> Value.bool(matches(binary, ((Value.Str) left).value(), ((Value.Str) right).value()));
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE -> exact(binary, () -> compute(binary, left, right));
+      case ADD, SUBTRACT, MULTIPLY, DIVIDE -> checked(binary, left, right);
       case AND, OR, OR_ELSE -> throw new IllegalStateException("evaluated by the evaluator");
     };
   }
@@ -92,9 +91,9 @@ final class Arithmetic {
     }
   }
 
-  private static Value exact(Binary binary, Supplier<Value> computation) {
+  private static Value checked(Binary binary, Value left, Value right) {
     try {
-      return computation.get();
+      return compute(binary, left, right);
     } catch (ArithmeticException e) {
       throw tooLarge(binary);
     }
@@ -131,7 +130,7 @@ final class Arithmetic {
     }
     return switch (left) {
       case Value.Int(var a) when right instanceof Value.Int(var b) -> new Value.Int(whole(operator, a, b));
-      case Value.Secret(var a) -> new Value.Secret(a + hiddenText(right));
+      case Value.Secret(var a) -> new Value.Secret(a + Evaluator.revealed(right));
       case Value.Str(var a) when right instanceof Value.Secret(var b) -> new Value.Secret(a + b);
       case Value.Str(var a) -> Value.text(a + ((Value.Str) right).value());
       case Value.Items(var a) -> {
@@ -149,10 +148,6 @@ final class Arithmetic {
         swapped(binary, left, right);
       case Value other -> new Value.Float(fraction(operator, number(left), number(right)));
     };
-  }
-
-  private static String hiddenText(Value value) {
-    return value instanceof Value.Secret(var secret) ? secret : ((Value.Str) value).value();
   }
 
   private static Value swapped(Binary binary, Value left, Value right) {

@@ -32,6 +32,8 @@ public final class AskedAhead implements AutoCloseable {
   private final List<Value> items;
   private final Work work;
   private final Frame frame;
+  /** False where nothing is gained: then everything is evaluated as if this weren't there. */
+  private final boolean isActive;
   /** In a plan: the answers that are shared with others. */
   private final Optional<PlanAnswers> plan;
   private final AtomicBoolean over = new AtomicBoolean();
@@ -43,7 +45,8 @@ public final class AskedAhead implements AutoCloseable {
   /** The item to which a function of a list has come. */
   private int current;
 
-  private AskedAhead(List<Value> items, Work work, Frame frame) {
+  private AskedAhead(List<Value> items, Work work, Frame frame, boolean isActive) {
+    this.isActive = isActive;
     this.plan = frame.asking().flatMap(Asking::plan);
     this.items = items;
     this.work = work;
@@ -51,29 +54,21 @@ public final class AskedAhead implements AutoCloseable {
     this.frame = frame.shieldedIfRestoring();
   }
 
-  /** For a function of a list that is called with a lambda; empty where the lambda asks nothing. */
-  static Optional<AskedAhead> of(Expression.Lambda lambda, List<Value> items, Frame frame) {
-    return isWorthIt(items, lambda.body(), frame)
-        ? Optional
-            .of(new AskedAhead(items, (item, at) -> function(lambda, at).apply(List.of(item)), frame))
-        : Optional.empty();
+  /** For a function of a list that is called with a lambda. */
+  static AskedAhead of(Expression.Lambda lambda, List<Value> items, Frame frame) {
+    return new AskedAhead(items, (item, at) -> function(lambda, at).apply(List.of(item)), frame,
+        isWorthIt(items, lambda.body(), frame));
   }
 
   /** What a clause of a loop is for each item. */
   static List<Value> each(Expression clause, Foreach loop, List<Value> items, Frame header) {
-    return header.observing(frame -> observed(clause, loop, items, frame));
-  }
-
-  private static List<Value> observed(Expression clause, Foreach loop, List<Value> items, Frame frame) {
-    if (!isWorthIt(items, clause, frame)) {
-      return items.stream().map(item -> Evaluator.evaluate(clause, frame.forItem(loop, item)))
-          .toList();
-    }
-    try (
-        var ahead = new AskedAhead(items, (item, at) -> Evaluator.evaluate(clause, at.forItem(loop, item)), frame)) {
-      return IntStream.range(0, items.size())
-          .mapToObj(i -> Evaluator.evaluate(clause, ahead.of(i, frame).forItem(loop, items.get(i)))).toList();
-    }
+    Work work = (item, at) -> Evaluator.evaluate(clause, at.forItem(loop, item));
+    return header.observing(frame -> {
+      try (var ahead = new AskedAhead(items, work, frame, isWorthIt(items, clause, frame))) {
+        return IntStream.range(0, items.size())
+            .mapToObj(i -> Evaluator.evaluate(clause, ahead.of(i, frame).forItem(loop, items.get(i)))).toList();
+      }
+    });
   }
 
   private static boolean isWorthIt(List<Value> items, Expression asked, Frame frame) {
@@ -85,7 +80,7 @@ public final class AskedAhead implements AutoCloseable {
   public static AskedAhead planned(List<Value> items, Work work, Frame frame) {
     var plan = frame.asking().flatMap(Asking::plan)
         .orElseGet(() -> new PlanAnswers(frame.clock(), frame.program().sideBySide().free()));
-    return new AskedAhead(items, work, frame.asking(plan.item()));
+    return new AskedAhead(items, work, frame.asking(plan.item()), true);
   }
 
   /** The same for the thread that goes through the items. */
@@ -99,7 +94,7 @@ public final class AskedAhead implements AutoCloseable {
 
   /** Where everything for an item is evaluated by the thread that goes through them. */
   Frame of(int index, Frame from) {
-    return from.asking(new Item(index, from.asking()));
+    return isActive ? from.asking(new Item(index, from.asking())) : from;
   }
 
   /** The lambda for one item after the other; may be called in several places of which each goes on where the one before ended. */

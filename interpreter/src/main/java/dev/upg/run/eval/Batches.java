@@ -97,16 +97,21 @@ public final class Batches {
 
   static int size(Expression size, String name, int total, Frame frame) {
     var evaluated = Evaluator.evaluate(size, frame);
-    long wanted = switch (evaluated) {
+    long wanted = itemsIn(evaluated, total);
+    if (wanted < 1) {
+      throw Failure.of(Code.BAD_VALUE, name + " must be at least 1", size.span(), "this is " + evaluated.show());
+    }
+    return (int) Math.min(wanted, Integer.MAX_VALUE);
+  }
+
+  /** How many items a size stands for: a number, or a share of the total. Less than 1 if it is invalid. */
+  public static long itemsIn(Value size, long total) {
+    return switch (size) {
       case Value.Int(var number) -> number;
       case Value.Percent(var share) when share.signum() < 0 -> -1;
       case Value.Percent(var share) -> Math.max(1, share.multiply(BigDecimal.valueOf(total)).movePointLeft(2)
           .setScale(0, RoundingMode.DOWN).longValue());
       case Value other -> throw new IllegalStateException("batch of " + other);
     };
-    if (wanted < 1) {
-      throw Failure.of(Code.BAD_VALUE, name + " must be at least 1", size.span(), "this is " + evaluated.show());
-    }
-    return (int) Math.min(wanted, Integer.MAX_VALUE);
   }
 }

@@ -127,16 +127,21 @@ public final class Calls {
     }
   }
 
-  /** The environment of a function's body: its parameters, and for the playbook's own functions its globals. */
+  /** The environment of a function's body, with its parameters. */
   private static Environment environment(CheckedFunction function, Arguments arguments, Frame frame) {
-    var environment = function.module() == frame.program().bound().program().module()
-        ? frame.program().globals().inner()
-        : new Environment();
+    var environment = globals(function, frame);
     var parameters = function.signature().parameters();
     for (int i = 0; i < parameters.size(); i++) {
       environment.set(parameters.get(i).name(), arguments.values().get(i), arguments.since().get(i));
     }
     return environment;
+  }
+
+  /** Only the playbook's own functions see its globals. */
+  private static Environment globals(CheckedFunction function, Frame frame) {
+    return function.module() == frame.program().bound().program().module()
+        ? frame.program().globals().inner()
+        : new Environment();
   }
 
   private static Value record(CheckedFunction function, List<Value> arguments) {
@@ -190,7 +195,7 @@ public final class Calls {
       var at = frame.at(place(function, frame));
       var lambda = lambda(function, call, frame);
       if (lambda.isPresent()) {
-        return overList(function, java, arguments, call, lambda.get(), frame);
+        return overList(function.qualifiedName(), java, (Value.Items) arguments.getFirst(), call, lambda.get(), frame);
       }
       var nativeCall = new NativeCall(arguments, at, call.span(), onResume);
       if (function.signature().kind().effect() == Effect.PURE) {
@@ -221,18 +226,14 @@ public final class Calls {
         : Optional.empty();
   }
 
-  private static Value overList(CheckedFunction function, NativeFunction java, List<Value> arguments,
-      Expression.Call call,
+  private static Value overList(String function, NativeFunction java, Value.Items list, Expression.Call call,
       Expression.Lambda lambda, Frame frame) throws NativeFailure, InterruptedException {
-    var items = ((Value.Items) arguments.getFirst()).values();
-    var ahead = AskedAhead.of(lambda, items, frame);
-    try {
-      var given = ahead.map(asked -> List.of(arguments.getFirst(), asked.inOrder(lambda, frame))).orElse(arguments);
-      return frame.watched().isPresent() && Elements.areAskedBy(function.qualifiedName())
-          ? Elements.ask(function.qualifiedName(), java, given, call, lambda, ahead, frame)
-          : java.call(new NativeCall(given, frame.unrecorded(), call.span(), OnResume.ASK));
-    } finally {
-      ahead.ifPresent(AskedAhead::close);
+    try (var ahead = AskedAhead.of(lambda, list.values(), frame)) {
+      if (frame.watched().isPresent() && Elements.areAskedBy(function)) {
+        return Elements.ask(function, java, list, call, lambda, ahead, frame);
+      }
+      var arguments = List.of(list, ahead.inOrder(lambda, frame));
+      return java.call(new NativeCall(arguments, frame.unrecorded(), call.span(), OnResume.ASK));
     }
   }
 
@@ -245,9 +246,7 @@ public final class Calls {
 
   /** Inside a scope, with the values that it was entered with. */
   public static Frame insideScope(CheckedFunction scope, Map<String, Value> values, Frame frame) {
-    var environment = scope.module() == frame.program().bound().program().module()
-        ? frame.program().globals().inner()
-        : new Environment();
+    var environment = globals(scope, frame);
     values.forEach(environment::set);
     return frame.called(scope.module(), environment);
   }

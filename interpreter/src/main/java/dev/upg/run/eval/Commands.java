@@ -5,13 +5,11 @@ import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.tree.TemplatePart;
-import dev.upg.language.value.Show;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.CommandEffect;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Limits;
 import dev.upg.run.effect.RemoteRequest;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,19 +46,11 @@ final class Commands {
         command.user().map(user -> Evaluator.evaluate(user, frame) instanceof Value.Str(var name) ? name : null),
         command.directory().map(directory -> Evaluator.text(directory, frame)),
         environment(command, frame),
-        command.stdin().map(stdin -> textOrSecret(Evaluator.evaluate(stdin, frame))), Optional.empty(),
-        command.timeout().map(timeout -> timeout(timeout, frame)).orElse(Limits.COMMAND),
+        command.stdin().map(stdin -> Evaluator.revealed(Evaluator.evaluate(stdin, frame))), Optional.empty(),
+        command.timeout().map(timeout -> Evaluator.positiveDuration(timeout, frame, "A command's timeout"))
+            .orElse(Limits.COMMAND),
         command.accept().map(accept -> codes(Evaluator.evaluate(accept, frame), accept.span())).orElse(Set.of(0)),
         Optional.empty());
-  }
-
-  private static Duration timeout(Expression expression, Frame frame) {
-    var timeout = Evaluator.duration(expression, frame);
-    if (!timeout.isPositive()) {
-      throw Failure.of(Code.BAD_VALUE, "A command's timeout must be greater than zero", expression.span(), "this is "
-          + Show.duration(timeout));
-    }
-    return timeout;
   }
 
   private static String text(Expression.Template template, Frame frame) {
@@ -87,13 +77,9 @@ final class Commands {
     var variables = new LinkedHashMap<String, String>();
     for (var expression : Stream.concat(command.inherited().stream(), command.environment().stream()).toList()) {
       ((Value.Entries) Evaluator.evaluate(expression, frame)).values()
-          .forEach((name, value) -> variables.put(name.show(), textOrSecret(value)));
+          .forEach((name, value) -> variables.put(name.show(), Evaluator.revealed(value)));
     }
     return variables;
-  }
-
-  private static String textOrSecret(Value value) {
-    return value instanceof Value.Secret(var secret) ? secret : value.show();
   }
 
   private static Set<Integer> codes(Value accept, Span at) {

@@ -125,20 +125,13 @@ public final class Discovery {
         unknown.add(node);
       }
     }
-    var ahead = AskedAhead.of(lambda, unknown, frame);
-    try {
-      var function = ahead.map(asked -> asked.inOrder(lambda, frame)).orElseGet(this::function);
+    try (var ahead = AskedAhead.of(lambda, unknown, frame)) {
+      var function = ahead.inOrder(lambda, frame);
       unknown.forEach(node -> probe((Value.NodeRef) node, function));
-    } finally {
-      ahead.ifPresent(AskedAhead::close);
     }
     var down = probed.keySet().stream().filter(this::isDown).toList();
     probed.forEach((node, texts) -> keep(node, down.contains(node) ? withoutProcess(node, texts, down) : texts));
     Globals.setGroup(group, node -> found.getOrDefault(node, Map.of()), frame);
-  }
-
-  private Value.Function function() {
-    return (Value.Function) Evaluator.evaluate(lambda, frame);
   }
 
   /** An unreachable node is left to the playbook, unless it lacks a variable. */
@@ -203,7 +196,8 @@ public final class Discovery {
       // With its directory, the function may find the rest in the server's files.
       var located = typed(node, texts);
       located.putAll(node.variables());
-      add.accept(texts(function(), new Value.NodeRef(node.name(), node.host(), node.become(), located)), "its files");
+      var function = (Value.Function) Evaluator.evaluate(lambda, frame);
+      add.accept(texts(function, new Value.NodeRef(node.name(), node.host(), node.become(), located)), "its files");
     }
     add.accept(peers, "its peers");
     return texts;

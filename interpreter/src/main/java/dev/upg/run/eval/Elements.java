@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -72,20 +71,15 @@ public final class Elements {
     return Arrays.stream(named.split(", ")).map(name -> name.replaceFirst(" \\(.*", "")).toList();
   }
 
-  /**
-   * Calls such a function with a list and a lambda.
-   *
-   * @param ahead asks about the elements, if nodes are asked at all
-   */
-  static Value ask(String function, NativeFunction java, List<Value> arguments, Expression.Call call,
-      Expression.Lambda lambda, Optional<AskedAhead> ahead, Frame frame)
-      throws NativeFailure, InterruptedException {
+  /** Calls such a function with a list and a lambda. */
+  static Value ask(String function, NativeFunction java, Value.Items list, Expression.Call call,
+      Expression.Lambda lambda, AskedAhead ahead, Frame frame) throws NativeFailure, InterruptedException {
     var watched = frame.watched().orElseThrow();
     var elements = new Elements(watched, call, lambda);
-    var value = java.call(new NativeCall(List.of(arguments.getFirst(), elements.heard((Value.Function) arguments.get(
-        1), frame)), frame, call.span(), OnResume.ASK));
+    var heard = elements.heard(ahead.inOrder(lambda, frame), frame);
+    var value = java.call(new NativeCall(List.of(list, heard), frame, call.span(), OnResume.ASK));
     if (watched.isAgainst(call, value)) {
-      elements.askRest(((Value.Items) arguments.getFirst()).values(), ahead, frame);
+      elements.askRest(list.values(), ahead, frame);
     }
     watched.tell(call, elements.reason(function, value));
     return value;
@@ -97,16 +91,13 @@ public final class Elements {
   }
 
   /** One that can't be asked is as bad as the one that decided. */
-  private void askRest(List<Value> items, Optional<AskedAhead> ahead, Frame frame) {
+  private void askRest(List<Value> items, AskedAhead ahead, Frame frame) {
     var clock = frame.clock();
     var end = clock.awake().plus(REST);
     var bad = yes.count > 0 && no.count == 0 ? yes : no;
-    var rest = frame.unrecorded().until(end);
-    var heard = heard(ahead.map(asked -> asked.inOrder(lambda, rest))
-        .orElseGet(() -> (Value.Function) Evaluator.evaluate(lambda, rest)), frame);
+    var heard = heard(ahead.inOrder(lambda, frame.unrecorded().until(end)), frame);
     for (var item : items.subList(yes.count + no.count, items.size())) {
-      if (!hasName(item) || !clock.awake().isBefore(end) || ahead.filter(asked -> !asked.isNextKnownBefore(end))
-          .isPresent()) {
+      if (!hasName(item) || !clock.awake().isBefore(end) || !ahead.isNextKnownBefore(end)) {
         return;
       }
       try {

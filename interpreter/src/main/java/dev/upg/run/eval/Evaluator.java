@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TemplatePart;
+import dev.upg.language.value.Show;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.CommandEffect;
 import dev.upg.run.effect.Failure;
@@ -77,6 +78,21 @@ public final class Evaluator {
     return Limits.atMostForEver(((Value.Time) evaluate(expression, frame)).value());
   }
 
+  /** @param subject what it is, for the error */
+  static Duration positiveDuration(Expression expression, Frame frame, String subject) {
+    var duration = duration(expression, frame);
+    if (!duration.isPositive()) {
+      throw Failure.of(Code.BAD_VALUE, subject + " must be greater than zero", expression.span(),
+          "this is " + Show.duration(duration));
+    }
+    return duration;
+  }
+
+  /** The text of a value, also of a secret. */
+  static String revealed(Value value) {
+    return value instanceof Value.Secret(var secret) ? secret : value.show();
+  }
+
   /** A value that doubles on each line would exhaust the memory. */
   private static Value limited(Value value, Expression expression) {
     if (value instanceof Value.Str(var text) && text.length() > LARGEST
@@ -97,7 +113,7 @@ public final class Evaluator {
         case TemplatePart.Hole(var span, var hole, var raw) -> {
           var value = evaluate(hole, frame);
           secret |= value instanceof Value.Secret;
-          text.append(value instanceof Value.Secret(var hidden) ? hidden : value.show());
+          text.append(revealed(value));
         }
       }
     }

@@ -78,7 +78,6 @@ public record Frame(Context context, CheckedModule module, Environment environme
   }
 
   /** In something that is asked again whenever a run goes on. */
-  @Override
   public Frame unrecorded() {
     return at(position.unrecorded());
   }
@@ -93,9 +92,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
   }
 
   public Frame with(Environment inner) {
-    return new Frame(context, module, inner, node, section, shielded, cancelled, watched, deadline, guards, position,
-        attended, looks,
-        probing);
+    return called(module, inner);
   }
 
   /** Inside a function: its module, its names; the node, the step and the shield stay. */

@@ -2,6 +2,7 @@ package dev.upg.run.eval;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.library.Library;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.value.Value;
@@ -18,13 +19,11 @@ import java.util.stream.Stream;
 
 /** Which items a {@code foreach} takes, and in which order: {@code --limit}, {@code where}, {@code order by}. */
 public final class LoopItems {
-  private static final String LIBRARY = "stdlib/";
-
   private LoopItems() {}
 
   /** The library's loops over records aren't limited: they apply a setting or a step to the whole cluster. */
   public static boolean isInLimit(Foreach loop, Value item, Frame frame) {
-    return (!(item instanceof Value.NodeRef) && loop.span().file().name().startsWith(LIBRARY))
+    return (!(item instanceof Value.NodeRef) && loop.span().file().name().startsWith(Library.PREFIX))
         || isInLimit(item, frame);
   }
 

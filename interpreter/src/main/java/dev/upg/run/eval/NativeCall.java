@@ -34,9 +34,15 @@ public final class NativeCall {
     this.onResume = onResume;
   }
 
-  /** For a pure function, which asks nothing of a run. */
-  static NativeCall withoutRun(List<Value> arguments) {
-    return new NativeCall(arguments, null, null, OnResume.ASK);
+  /** Calls a pure function that takes no functions, and so asks nothing of a run. Empty if a run would fail here. */
+  public static Optional<Value> withoutRun(NativeFunction function, List<Value> arguments) {
+    try {
+      return Optional.of(function.call(new NativeCall(arguments, null, null, OnResume.ASK)));
+    } catch (NativeFailure e) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("a pure function doesn't wait", e);
+    }
   }
 
   public Value argument(int index) {
@@ -182,9 +188,9 @@ public final class NativeCall {
    * @param uploaded the SHA-256 of its upload
    */
   public Value change(RemoteRequest request, String uploaded) {
+    var effect = new CommandEffect(request, uploaded, () -> true);
     var context = frame.context();
-    return context.interpreter()
-        .traced(() -> context.effects().change(new CommandEffect(request, uploaded), frame, at, onResume)).value();
+    return context.interpreter().traced(() -> context.effects().change(effect, frame, at, onResume)).value();
   }
 
   /** The run depends on a file of this machine, which must not change unnoticed. */

@@ -6,7 +6,7 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.SourceUnit;
 import java.util.ArrayList;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -15,11 +15,20 @@ final class OutputUse {
   private OutputUse() {}
 
   static boolean isUnread(Expression.RemoteCommand command, SourceUnit unit) {
-    return Children.any(unit, node -> (node instanceof Statement.Evaluate alone && alone.expression().equals(command))
-        || isCodeOf(node, command::equals))
-        || Stream.<Node>concat(unit.declarations().stream(), Stream.of(unit)).flatMap(
-            owner -> variable(command, owner).map(name -> isOnlyCodeRead(name, owner)).stream()).findFirst()
-            .orElse(false);
+    if (Children.any(unit, node -> (node instanceof Statement.Evaluate alone && alone.expression().equals(command))
+        || isCodeOf(node, command::equals))) {
+      return true;
+    }
+    for (var owner : Stream.<Node>concat(unit.declarations().stream(), Stream.of(unit)).toList()) {
+      var nodes = new ArrayList<Node>();
+      Children.walk(owner, nodes::add);
+      for (var node : nodes) {
+        if (node instanceof Statement.Let let && let.value().equals(command)) {
+          return isOnlyCodeRead(let.name().text(), nodes);
+        }
+      }
+    }
+    return false;
   }
 
   private static boolean isCodeOf(Node node, Predicate<Expression> result) {
@@ -27,20 +36,8 @@ final class OutputUse {
         && result.test(member.target());
   }
 
-  private static Optional<String> variable(Expression.RemoteCommand command, Node owner) {
-    var names = new ArrayList<String>();
-    Children.walk(owner, node -> {
-      if (node instanceof Statement.Let let && let.value().equals(command)) {
-        names.add(let.name().text());
-      }
-    });
-    return names.stream().findFirst();
-  }
-
-  private static boolean isOnlyCodeRead(String name, Node owner) {
+  private static boolean isOnlyCodeRead(String name, List<Node> nodes) {
     Predicate<Node> isUse = node -> node instanceof Expression.NameUse use && use.name().equals(name);
-    var nodes = new ArrayList<Node>();
-    Children.walk(owner, nodes::add);
     return nodes.stream().filter(isUse).count() == nodes.stream().filter(node -> isCodeOf(node, isUse::test)).count();
   }
 }

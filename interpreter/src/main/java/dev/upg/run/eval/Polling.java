@@ -61,17 +61,8 @@ public final class Polling {
   }
 
   private Duration duration(Optional<Expression> expression, Duration otherwise) {
-    return expression
-        .map(given -> positive(given, Evaluator.duration(given, frame)))
+    return expression.map(given -> Evaluator.positiveDuration(given, frame, "A wait's timeout and interval"))
         .orElse(otherwise);
-  }
-
-  private static Duration positive(Expression written, Duration value) {
-    if (!value.isPositive()) {
-      throw Failure.of(Code.BAD_VALUE, "A wait's timeout and interval must be greater than zero", written.span(),
-          "this is " + Show.duration(value));
-    }
-    return value;
   }
 
   /** Looks once, beforehand. */

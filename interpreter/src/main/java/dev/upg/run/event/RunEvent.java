@@ -102,8 +102,8 @@ public sealed interface RunEvent {
       Duration took, @JsonField(written = Written.IF_SET) boolean unchanged,
       @JsonField(written = Written.IF_SET) boolean helper,
       @JsonField(written = Written.IF_SET) boolean waiting) implements RunEvent {
-    public NodeEnded(Instant at, String node, boolean succeeded, boolean stopped, Duration took) {
-      this(at, node, succeeded, stopped, took, false, false, false);
+    public NodeEnded(Instant at, String node, boolean succeeded, Duration took) {
+      this(at, node, succeeded, false, took, false, false, false);
     }
 
     /** Whether this loop has done the node's own work. */
@@ -116,10 +116,6 @@ public sealed interface RunEvent {
         return waiting ? "waiting" : stopped ? "unfinished" : "failed";
       }
       return unchanged ? "checked only" : helper ? "changed" : "done";
-    }
-
-    public NodeEnded(Instant at, String node, boolean succeeded, Duration took) {
-      this(at, node, succeeded, false, took);
     }
   }
 

@@ -21,18 +21,13 @@ final class Secrets {
   }
 
   private void collect(Value value) {
-    switch (value) {
-      case Value.Secret(var secret) -> collect(secret);
-      case Value.Items(var items) -> items.forEach(this::collect);
-      case Value.Entries(var entries) -> entries.forEach((key, secret) -> {
-        collect(key);
+    value.parts().forEach(part -> {
+      if (part instanceof Value.Secret(var secret)) {
         collect(secret);
-      });
-      case Value.Fields fields -> fields.values().values().forEach(this::collect);
-      case Value.NodeRef node -> node.variables().values().forEach(this::collect);
-      case Value other -> {
+      } else if (part instanceof Value.NodeRef node) {
+        node.variables().values().forEach(this::collect);
       }
-    }
+    });
   }
 
   private void collect(String secret) {

@@ -216,14 +216,11 @@ final class Planner implements Interpreter {
       return Optional.empty();
     }
     var since = holds.since().or(foresight::way);
-    if (since.isPresent() && frame.looks()) {
-      throw new NotKnown(since.get());
+    if (since.isEmpty()) {
+      throw Failures.notMet(require, watched, frame);
     }
-    if (since.isPresent()) {
-      check(shown(require.condition().span()), since, frame);
-      return Optional.empty();
-    }
-    throw Failures.notMet(require, watched, frame);
+    // The run decides; `unknown` lists it as a check.
+    throw new NotKnown(since.get());
   }
 
   /** The library's own checks say nothing to who reads the playbook. */
@@ -265,14 +262,9 @@ final class Planner implements Interpreter {
 
   private Optional<Value> branch(Statement.If branch, Frame frame) {
     var holds = truth(branch.condition(), frame);
-    var taken = holds.value()
-        ? Optional.of(branch.then())
-        : branch.otherwise();
-    if (holds.since().isEmpty()) {
-      return taken.flatMap(block -> frame.run(block));
-    }
-    if (taken.isEmpty()) {
-      return Optional.empty();
+    var taken = holds.value() ? Optional.of(branch.then()) : branch.otherwise();
+    if (holds.since().isEmpty() || taken.isEmpty()) {
+      return taken.flatMap(frame::run);
     }
     try {
       return foresight.onWay(holds.since(), () -> frame.run(taken.get()));
@@ -325,7 +317,7 @@ final class Planner implements Interpreter {
     if (frame.module().called(call).orElseThrow().isAbsentScope()) {
       return with(with, index + 1, frame);
     }
-    var shown = reporter.hideSecrets(Lines.oneLine(call.span().text()));
+    var shown = shown(call.span());
     var scope = (Declaration.Scope) frame.module().resolution(call).function().orElseThrow().declaration();
     Frame inside;
     try {

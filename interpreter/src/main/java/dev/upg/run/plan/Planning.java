@@ -13,6 +13,7 @@ import dev.upg.run.eval.Discovery;
 import dev.upg.run.eval.Globals;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.EventListener;
+import dev.upg.run.event.Reporter;
 import dev.upg.run.state.Recording;
 import dev.upg.transport.host.Connector;
 import java.util.List;
@@ -29,8 +30,7 @@ public final class Planning implements Stoppable {
   public Planning(Program program, Connector connector, Clock clock, EventListener listener) {
     this.program = program;
     this.run = RunServices.of(new Hosts(connector, program.bound().addresses(), program.bound().sudo(), false), clock,
-        listener,
-        Recording.none());
+        new Reporter(listener, clock), Recording.none());
   }
 
   /** Masks a secret that isn't among the playbook's inputs. */

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** What is known of a value before the run. */
 sealed interface AbstractValue {
@@ -23,11 +24,6 @@ sealed interface AbstractValue {
   record Known(Map<Object, Value> possible) implements AbstractValue {
     public Known {
       possible = Collections.unmodifiableMap(new LinkedHashMap<>(possible));
-    }
-
-    /** The only one, when there is one. */
-    Optional<Value> only() {
-      return possible.size() == 1 ? Optional.of(possible.values().iterator().next()) : Optional.empty();
     }
   }
 
@@ -48,6 +44,52 @@ sealed interface AbstractValue {
 
   /** Only the run can tell. */
   record Unknown(String why) implements AbstractValue {}
+
+  /** The value, if there can be only one. */
+  default Optional<Value> only() {
+    return this instanceof Known(var possible) && possible.size() == 1
+        ? possible.values().stream().findFirst()
+        : Optional.empty();
+  }
+
+  /** Whether it is true or false, when that is known. */
+  default Optional<Boolean> truth() {
+    return only().map(value -> ((Value.Bool) value).value());
+  }
+
+  /** The text of a single value, or of one that has a name. */
+  default Optional<String> shown() {
+    return this instanceof Named(var text) ? Optional.of(text) : only().map(Value::show);
+  }
+
+  /** The longest time that a duration stands for. */
+  default TimeBound asTime() {
+    return switch (this) {
+      case Known(var possible) -> possible.values().stream()
+          .map(value -> value instanceof Value.Time(var time) ? TimeBound.of(time) : TimeBound.ZERO)
+          .reduce(TimeBound.ZERO, TimeBound::max);
+      case Named(var text) -> TimeBound.of(new TimeBound.Named(text));
+      case Unknown(var why) -> TimeBound.of(new TimeBound.Unknown(why));
+      default -> throw new IllegalStateException("not a duration: " + getClass());
+    };
+  }
+
+  /** @param wanted which items of a list count, where they are known */
+  default Listed asList(Predicate<Value> wanted) {
+    return switch (this) {
+      case Known(var possible) -> {
+        var lists = possible.values().stream()
+            .map(value -> value instanceof Value.Items(var items) ? items : List.<Value>of())
+            .map(items -> items.stream().filter(wanted).toList()).toList();
+        yield new Listed(new Count.AtMost(lists.stream().mapToInt(List::size).max().orElse(0)),
+            oneOf(lists.stream().flatMap(List::stream).toList()));
+      }
+      case Listed listed -> listed;
+      case Named(var text) -> new Listed(new Count.Named(text), new Named(text + "[…]"));
+      case Unknown unknown -> new Listed(new Count.Named("the items of " + unknown.why()), unknown);
+      default -> throw new IllegalStateException("not a list: " + getClass());
+    };
+  }
 
   static AbstractValue of(Value value) {
     return new Known(Map.of(identity(value), value));

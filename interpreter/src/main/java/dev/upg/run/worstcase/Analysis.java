@@ -14,15 +14,15 @@ import java.util.Set;
 
 /** The parts of one analysis, which know each other through it, and what they found. */
 final class Analysis {
-  private final CheckedProgram program;
-  private final Map<String, NativeFunction> natives;
-  private final Map<String, AbstractValue> globals;
+  final CheckedProgram program;
+  final Map<String, NativeFunction> natives;
+  final Map<String, AbstractValue> globals;
+  final Expressions expressions = new Expressions(this);
+  final Calls calls = new Calls(this);
+  final Statements statements = new Statements(this);
   private final Optional<Set<String>> limit;
   private final Map<Statement, TimeBound> found = new IdentityHashMap<>();
   private long failures;
-  private final Expressions expressions = new Expressions(this);
-  private final Calls calls = new Calls(this);
-  private final Statements statements = new Statements(this);
 
   Analysis(CheckedProgram program, Map<String, NativeFunction> natives, Map<String, AbstractValue> globals,
       Optional<Set<String>> limit) {
@@ -30,30 +30,6 @@ final class Analysis {
     this.natives = natives;
     this.globals = globals;
     this.limit = limit;
-  }
-
-  CheckedProgram program() {
-    return program;
-  }
-
-  Map<String, NativeFunction> natives() {
-    return natives;
-  }
-
-  Map<String, AbstractValue> globals() {
-    return globals;
-  }
-
-  Expressions expressions() {
-    return expressions;
-  }
-
-  Calls calls() {
-    return calls;
-  }
-
-  Statements statements() {
-    return statements;
   }
 
   /** Whether loops take it. */
@@ -68,10 +44,7 @@ final class Analysis {
 
   /** @param stopAfter with how many a loop ends */
   void mayFail(AbstractValue stopAfter) {
-    long number = stopAfter instanceof AbstractValue.Known known
-        && known.only().orElse(null) instanceof Value.Int(var one)
-            ? one
-            : Integer.MAX_VALUE;
+    long number = stopAfter.only().orElse(null) instanceof Value.Int(var one) ? one : Integer.MAX_VALUE;
     failures = Math.max(failures, number - 1);
   }
 

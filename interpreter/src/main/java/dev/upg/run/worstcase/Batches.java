@@ -1,10 +1,9 @@
 package dev.upg.run.worstcase;
 
+import static dev.upg.run.eval.Batches.itemsIn;
+
 import dev.upg.language.value.Value;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.util.ArrayList;
 import java.util.List;
 
 /** How many batches a loop can have. */
@@ -17,12 +16,7 @@ final class Batches {
    * @param failures the same before the others
    */
   static Count count(Count items, List<Evaluated> sizes, long before, long failures) {
-    var known = new ArrayList<Value>();
-    sizes.forEach(size -> {
-      if (size.value() instanceof AbstractValue.Known one) {
-        one.only().ifPresent(known::add);
-      }
-    });
+    var known = sizes.stream().flatMap(size -> size.value().only().stream()).toList();
     return switch (items) {
       case Count.AtMost(var most) when known.size() == sizes.size() ->
         new Count.AtMost(count(most, known, before, failures));
@@ -44,20 +38,11 @@ final class Batches {
     for (long items = shares ? 0 : most; items <= most; items++) {
       long batches = 0;
       for (long next = 0; next < items; batches++) {
-        next += Math.max(1, size(sizes.get((int) Math.min(batches, sizes.size() - 1)), items)
-            - (batches == 0 ? before : failures));
+        long size = Math.max(1, itemsIn(sizes.get((int) Math.min(batches, sizes.size() - 1)), items));
+        next += Math.max(1, size - (batches == 0 ? before : failures));
       }
       largest = Math.max(largest, batches);
     }
     return largest;
-  }
-
-  private static long size(Value size, long items) {
-    return Math.max(1, switch (size) {
-      case Value.Int(var count) -> count;
-      case Value.Percent(var share) -> share.multiply(BigDecimal.valueOf(items)).movePointLeft(2)
-          .setScale(0, RoundingMode.DOWN).longValue();
-      case Value other -> throw new IllegalStateException("batch of " + other);
-    });
   }
 }

@@ -3,11 +3,10 @@ package dev.upg.run.worstcase;
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Declaration;
-import dev.upg.language.tree.Expression;
 import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
 import dev.upg.language.value.Value;
-import dev.upg.run.eval.Computation;
+import dev.upg.run.eval.NativeCall;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,11 +30,10 @@ final class Calls {
     this.analysis = analysis;
   }
 
-  Evaluated call(CheckedFunction function, List<AbstractValue> arguments, Expression.Call call, Place.Around around) {
+  Evaluated call(CheckedFunction function, List<AbstractValue> arguments, Span at, Place.Around around) {
     return switch (function.declaration()) {
       case Declaration.RecordDeclaration record -> Evaluated.at(new AbstractValue.Fields(named(function, arguments)));
-      case Declaration.Function declared when declared.isNative() ->
-        nativeCall(function, arguments, call.span(), around);
+      case Declaration.Function declared when declared.isNative() -> nativeCall(function, arguments, at, around);
       case Declaration.Function declared -> {
         var key = new Key(function, arguments, around);
         var found = known.get(key);
@@ -52,7 +50,7 @@ final class Calls {
   private Evaluated body(CheckedFunction function, Declaration.Function declared, List<AbstractValue> arguments,
       Place.Around around) {
     var place = inside(function, arguments, around);
-    var time = analysis.statements().run(declared.body().orElseThrow().statements(), place);
+    var time = analysis.statements.run(declared.body().orElseThrow().statements(), place);
     return new Evaluated(place.returned().isEmpty()
         ? AbstractValue.of(Value.NOTHING)
         : AbstractValue.either(place.returned()), time);
@@ -61,8 +59,8 @@ final class Calls {
   /** Where the body of a function or scope begins. */
   Place inside(CheckedFunction function, List<AbstractValue> arguments, Place.Around around) {
     var names = new HashMap<String, AbstractValue>();
-    if (function.module() == analysis.program().module()) {
-      names.putAll(analysis.globals());
+    if (function.module() == analysis.program.module()) {
+      names.putAll(analysis.globals);
     }
     names.putAll(named(function, arguments));
     return Place.of(function.module(), names, around);
@@ -85,7 +83,7 @@ final class Calls {
         for (int i = 0; i < lambda.parameters().size(); i++) {
           names.put(lambda.parameters().get(i).text(), arguments.get(i));
         }
-        yield analysis.expressions().evaluate(lambda.body(), Place.of(place.module(), names, around));
+        yield analysis.expressions.evaluate(lambda.body(), Place.of(place.module(), names, around));
       }
       case AbstractValue.Named(var text) -> new Evaluated(Texts.unknown(at),
           TimeBound.of(new TimeBound.Named("the time of " + text)));
@@ -95,15 +93,15 @@ final class Calls {
   }
 
   /** Each function of the library that takes a list and a function calls it once for each item at most. */
-  Evaluated nativeCall(CheckedFunction function, List<AbstractValue> arguments, Span at, Place.Around around) {
+  private Evaluated nativeCall(CheckedFunction function, List<AbstractValue> arguments, Span at, Place.Around around) {
     var parameters = function.signature().parameters();
     var time = function.signature().kind().effect() == Effect.ACTION ? around.guards() : TimeBound.ZERO;
     for (int i = 0; i < parameters.size(); i++) {
       if (parameters.get(i).type() instanceof Type.FunctionOf) {
-        return withEachItem(function, Lists.of(arguments.getFirst()), arguments.get(i), at, around);
+        return withEachItem(function, arguments.getFirst().asList(item -> true), arguments.get(i), at, around);
       }
       if (parameters.get(i).name().equals(TIMEOUT)) {
-        var limit = Durations.of(arguments.get(i));
+        var limit = arguments.get(i).asTime();
         time = time.plus(function.signature().isOneProbe() ? around.probe(limit) : limit);
       }
     }
@@ -122,16 +120,14 @@ final class Calls {
   }
 
   private Optional<AbstractValue> computed(CheckedFunction function, List<AbstractValue> arguments) {
-    var java = analysis.natives().get(function.qualifiedName());
+    var java = analysis.natives.get(function.qualifiedName());
     var values = new ArrayList<Value>();
     for (int i = 0; i < arguments.size(); i++) {
       boolean mayBeNone = function.signature().parameters().get(i).type() instanceof Type.OptionalOf;
-      if (arguments.get(i) instanceof AbstractValue.Known one) {
-        one.only().filter(value -> mayBeNone || !(value instanceof Value.None)).ifPresent(values::add);
-      }
+      arguments.get(i).only().filter(value -> mayBeNone || !(value instanceof Value.None)).ifPresent(values::add);
     }
     return function.signature().kind().effect() != Effect.PURE || java == null || values.size() < arguments.size()
         ? Optional.empty()
-        : Computation.pure(java, values).map(AbstractValue::of);
+        : NativeCall.withoutRun(java, values).map(AbstractValue::of);
   }
 }

@@ -1,12 +1,14 @@
 package dev.upg.run.worstcase;
 
+import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Resolution;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.TemplatePart;
 import dev.upg.language.value.Value;
+import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Limits;
-import dev.upg.run.eval.Computation;
+import dev.upg.run.eval.Arithmetic;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +27,9 @@ record Expressions(Analysis analysis) {
       case Expression.SizeLiteral(var span, var bytes) -> constant(new Value.Size(bytes));
       case Expression.PercentLiteral(var span, var share) -> constant(new Value.Percent(share));
       case Expression.NoneLiteral ignored -> constant(Value.NONE);
-      case Expression.Template template -> new Evaluated(template.constant().<AbstractValue>map(text -> AbstractValue
-          .of(Value.text(text))).orElseGet(() -> Texts.unknown(template.span())), template(template, place));
+      case Expression.Template template -> new Evaluated(
+          template.constant().map(Value::text).map(AbstractValue::of).orElseGet(() -> Texts.unknown(template.span())),
+          template(template, place));
       case Expression.NameUse(var span, var name) -> Evaluated.at(place.names().get(name));
       case Expression.Member(var span, var target, var name, var optional) -> {
         var from = evaluate(target, place);
@@ -39,8 +42,8 @@ record Expressions(Analysis analysis) {
       case Expression.Binary binary -> binary(binary, place);
       case Expression.Conditional conditional -> conditional(conditional, place);
       case Expression.ListLiteral list -> list(list, place);
-      case Expression.MapLiteral map -> new Evaluated(Texts.unknown(map.span()), TimeBound.sum(map.entries().stream()
-          .flatMap(entry -> Stream.of(entry.key(), entry.value())).map(part -> time(part, place)).toList()));
+      case Expression.MapLiteral map -> new Evaluated(Texts.unknown(map.span()),
+          time(map.entries().stream().flatMap(entry -> Stream.of(entry.key(), entry.value())), place));
       case Expression.Lambda lambda -> Evaluated.at(new AbstractValue.Function(lambda, place.forLambda()));
       case Expression.RemoteCommand command -> new Evaluated(Texts.unknown(command.span()), command(command, place));
     };
@@ -54,10 +57,19 @@ record Expressions(Analysis analysis) {
     return expression.map(given -> time(given, place)).orElse(TimeBound.ZERO);
   }
 
+  private TimeBound time(Stream<Expression> expressions, Place place) {
+    return Evaluated.total(expressions.map(expression -> evaluate(expression, place)).toList());
+  }
+
+  /** A default value, which sees no names. */
+  Evaluated defaultValue(Expression expression, CheckedModule module) {
+    return evaluate(expression, Place.of(module, Map.of(), Place.Around.NOTHING));
+  }
+
   /** The longest time that a duration stands for. Computing it takes its own time. */
   TimeBound duration(Expression expression, Place place) {
     var duration = evaluate(expression, place);
-    return duration.time().plus(Durations.of(duration.value()));
+    return duration.time().plus(duration.value().asTime());
   }
 
   private static Evaluated constant(Value value) {
@@ -65,14 +77,8 @@ record Expressions(Analysis analysis) {
   }
 
   private TimeBound template(Expression.Template template, Place place) {
-    var time = TimeBound.ZERO;
-    for (var part : template.parts()) {
-      time = time.plus(switch (part) {
-        case TemplatePart.Text ignored -> TimeBound.ZERO;
-        case TemplatePart.Hole(var span, var hole, var raw) -> time(hole, place);
-      });
-    }
-    return time;
+    return time(template.parts().stream().filter(TemplatePart.Hole.class::isInstance)
+        .map(hole -> ((TemplatePart.Hole) hole).expression()), place);
   }
 
   private static AbstractValue member(AbstractValue target, String name) {
@@ -87,8 +93,7 @@ record Expressions(Analysis analysis) {
       case AbstractValue.Fields(var values) -> values.get(name);
       case AbstractValue.Named(var text) -> new AbstractValue.Named(text + "." + name);
       case AbstractValue.Unknown unknown -> unknown;
-      case AbstractValue.Listed ignored -> throw new IllegalStateException("no field " + name + " of a list");
-      case AbstractValue.Function ignored -> throw new IllegalStateException("no field " + name + " of a function");
+      default -> throw new IllegalStateException("no field " + name + " in " + target.getClass());
     };
   }
 
@@ -140,18 +145,14 @@ record Expressions(Analysis analysis) {
 
   private Evaluated call(Expression.Call call, List<Evaluated> arguments, Place place) {
     var resolution = place.module().resolution(call);
+    var values = Evaluated.values(arguments);
     var called = resolution.function()
-        .map(function -> analysis.calls().call(function, values(arguments), call, place.around()))
+        .map(function -> analysis.calls.call(function, values, call.span(), place.around()))
         .orElseGet(() -> {
           var function = evaluate(call.callee(), place);
-          return analysis.calls().apply(function.value(), values(arguments), call.span(), place.around())
-              .after(function.time());
+          return analysis.calls.apply(function.value(), values, call.span(), place.around()).after(function.time());
         });
-    return called.after(TimeBound.sum(arguments.stream().map(Evaluated::time).toList()));
-  }
-
-  static List<AbstractValue> values(List<Evaluated> arguments) {
-    return arguments.stream().map(Evaluated::value).toList();
+    return called.after(Evaluated.total(arguments));
   }
 
   /** In the order of the parameters, defaults filled in. */
@@ -163,8 +164,7 @@ record Expressions(Analysis analysis) {
         values.add(evaluate(given.get(), place));
       } else {
         var function = resolution.function().orElseThrow();
-        values.add(evaluate(function.parameters().get(i).defaultValue().orElseThrow(),
-            Place.of(function.module(), Map.of(), Place.Around.NOTHING)));
+        values.add(defaultValue(function.parameters().get(i).defaultValue().orElseThrow(), function.module()));
       }
     }
     return values;
@@ -181,15 +181,13 @@ record Expressions(Analysis analysis) {
         item(possible.values().stream().map(Value.Items.class::cast).toList(), at.value());
       case AbstractValue.Known ignored -> Texts.unknown(index.span());
       case AbstractValue.Unknown unknown -> unknown;
-      case AbstractValue.Fields ignored -> throw new IllegalStateException("no places in a record");
-      case AbstractValue.Function ignored -> throw new IllegalStateException("no places in a function");
+      default -> throw new IllegalStateException("no places in " + target.value().getClass());
     };
     return new Evaluated(value, target.time().plus(at.time()));
   }
 
   private static AbstractValue item(List<Value.Items> lists, AbstractValue at) {
-    var known = at instanceof AbstractValue.Known found ? found.only() : Optional.<Value>empty();
-    return AbstractValue.oneOf(lists.stream().flatMap(list -> known
+    return AbstractValue.oneOf(lists.stream().flatMap(list -> at.only()
         .map(place -> place instanceof Value.Int(var number) && number >= 0
             ? list.values().stream().skip(number).limit(1)
             : Stream.<Value>empty())
@@ -219,9 +217,7 @@ record Expressions(Analysis analysis) {
       case AND -> logical(binary, left.value(), right.value(), false);
       case OR -> logical(binary, left.value(), right.value(), true);
       case OR_ELSE -> orElse(left.value(), right.value());
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE, EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, IN,
-          NOT_IN, MATCHES ->
-        computed(binary, left.value(), right.value());
+      default -> computed(binary, left.value(), right.value());
     };
     return new Evaluated(value, left.time().plus(right.time()));
   }
@@ -229,13 +225,11 @@ record Expressions(Analysis analysis) {
   /** Whether the right side isn't asked. */
   private static boolean decides(BinaryOperator operator, AbstractValue left) {
     return switch (operator) {
-      case AND -> Texts.truth(left).equals(Optional.of(false));
-      case OR -> Texts.truth(left).equals(Optional.of(true));
+      case AND -> left.truth().equals(Optional.of(false));
+      case OR -> left.truth().equals(Optional.of(true));
       case OR_ELSE -> left instanceof AbstractValue.Known(var possible)
           && present(possible).size() == possible.size();
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE, EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, IN,
-          NOT_IN, MATCHES ->
-        false;
+      default -> false;
     };
   }
 
@@ -268,15 +262,23 @@ record Expressions(Analysis analysis) {
       boolean compares = binary.operator() == BinaryOperator.EQUAL || binary.operator() == BinaryOperator.NOT_EQUAL
           || binary.operator() == BinaryOperator.IN || binary.operator() == BinaryOperator.NOT_IN;
       var others = compares ? rights.values() : present(rights);
-      // Where computing it fails, the run ends there.
       return AbstractValue.oneOf((compares ? lefts.values() : present(lefts)).stream().flatMap(one -> others.stream()
-          .flatMap(other -> Computation.operator(binary, one, other).stream())).toList());
+          .flatMap(other -> result(binary, one, other))).toList());
     }
-    var leftText = Texts.of(left);
-    var rightText = Texts.of(right);
+    var leftText = left.shown();
+    var rightText = right.shown();
     return leftText.isPresent() && rightText.isPresent() && isArithmetic(binary.operator())
         ? new AbstractValue.Named("(" + leftText.get() + " " + binary.operator().symbol() + " " + rightText.get() + ")")
         : Texts.unknown(binary.span());
+  }
+
+  /** Empty where computing it fails: the run ends there. */
+  private static Stream<Value> result(Expression.Binary binary, Value left, Value right) {
+    try {
+      return Stream.of(Arithmetic.apply(binary, left, right));
+    } catch (Failure failure) {
+      return Stream.empty();
+    }
   }
 
   /** A value or formula that doubles on each line isn't followed. */
@@ -289,14 +291,13 @@ record Expressions(Analysis analysis) {
   private static boolean isArithmetic(BinaryOperator operator) {
     return switch (operator) {
       case ADD, SUBTRACT, MULTIPLY, DIVIDE -> true;
-      case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, AND, OR, IN, NOT_IN, MATCHES, OR_ELSE ->
-        false;
+      default -> false;
     };
   }
 
   private Evaluated conditional(Expression.Conditional conditional, Place place) {
     var condition = evaluate(conditional.condition(), place);
-    var decided = Texts.truth(condition.value());
+    var decided = condition.value().truth();
     if (decided.isPresent()) {
       return evaluate(decided.get() ? conditional.then() : conditional.otherwise(), place).after(condition.time());
     }
@@ -308,23 +309,22 @@ record Expressions(Analysis analysis) {
 
   private Evaluated list(Expression.ListLiteral list, Place place) {
     var items = list.items().stream().map(item -> evaluate(item, place)).toList();
-    var time = TimeBound.sum(items.stream().map(Evaluated::time).toList());
-    var known = items.stream().flatMap(item -> item.value() instanceof AbstractValue.Known found
-        ? found.only().stream()
-        : Stream.empty()).toList();
-    return new Evaluated(known.size() == items.size()
+    var values = Evaluated.values(items);
+    var known = values.stream().flatMap(value -> value.only().stream()).toList();
+    var whole = known.size() == items.size()
         ? AbstractValue.of(new Value.Items(known))
-        : new AbstractValue.Listed(new Count.AtMost(items.size()), AbstractValue.either(values(items))), time);
+        : new AbstractValue.Listed(new Count.AtMost(items.size()), AbstractValue.either(values));
+    return new Evaluated(whole, Evaluated.total(items));
   }
 
   private TimeBound command(Expression.RemoteCommand command, Place place) {
-    var parts = TimeBound.sum(Stream.of(command.user(), command.directory(), command.environment(), command.stdin(),
-        command.accept()).map(part -> time(part, place)).toList());
-    parts = parts.plus(time(command.node(), place)).plus(template(command.command(), place));
+    var clauses = Stream.of(command.user(), command.directory(), command.environment(), command.stdin(),
+        command.accept()).flatMap(Optional::stream);
+    var parts = time(clauses, place).plus(time(command.node(), place)).plus(template(command.command(), place));
     var limit = command.timeout().map(timeout -> evaluate(timeout, place))
         .orElseGet(() -> constant(new Value.Time(Limits.COMMAND)));
-    var longest = Durations.of(limit.value());
-    var within = command.changes() ? longest : place.around().probe(longest);
-    return parts.plus(limit.time()).plus(command.changes() ? place.around().guards() : TimeBound.ZERO).plus(within);
+    var longest = limit.value().asTime();
+    return parts.plus(limit.time())
+        .plus(command.changes() ? place.around().guards().plus(longest) : place.around().probe(longest));
   }
 }

@@ -37,7 +37,7 @@ record Place(CheckedModule module, Map<String, AbstractValue> names, List<Abstra
   }
 
   Place inner() {
-    return new Place(module, new HashMap<>(names), returned, around);
+    return in(around);
   }
 
   Place with(String name, AbstractValue value) {

@@ -35,7 +35,7 @@ record Statements(Analysis analysis) {
   }
 
   private TimeBound run(Statement statement, Place place) {
-    var expressions = analysis.expressions();
+    var expressions = analysis.expressions;
     return switch (statement) {
       case Statement.Let let -> {
         var value = expressions.evaluate(let.value(), place);
@@ -69,9 +69,9 @@ record Statements(Analysis analysis) {
   }
 
   private TimeBound loop(Foreach loop, Place place) {
-    var expressions = analysis.expressions();
+    var expressions = analysis.expressions;
     var items = expressions.evaluate(loop.items(), place);
-    var list = Lists.of(items.value(), analysis::isInLimit);
+    var list = items.value().asList(analysis::isInLimit);
     var one = place.with(loop.variable().text(), list.item());
     var each = expressions.time(loop.where(), one).plus(expressions.time(loop.orderBy(), one))
         .plus(expressions.time(loop.spreadBy(), one)).plus(expressions.time(loop.groupBy(), one))
@@ -96,8 +96,7 @@ record Statements(Analysis analysis) {
     var batches = loop.spreadBy().isPresent()
         ? list.count()
         : Batches.count(list.count(), sizes, before, analysis.failures());
-    var choosing = TimeBound.sum(sizes.stream().map(Evaluated::time).toList()).times(batches);
-    return asked.plus(choosing).plus(body.times(batches));
+    return asked.plus(Evaluated.total(sizes).times(batches)).plus(body.times(batches));
   }
 
   /**
@@ -105,7 +104,7 @@ record Statements(Analysis analysis) {
    * before that, no probe in it goes on for more than the last look's time after it.
    */
   private TimeBound wait(WaitUntil wait, Place place) {
-    var expressions = analysis.expressions();
+    var expressions = analysis.expressions;
     var settings = expressions.time(wait.times(), place).plus(expressions.time(wait.every(), place))
         .plus(expressions.time(wait.repeating().flatMap(WaitUntil.Repeating::every), place));
     var timeout = wait.timeout().map(given -> expressions.duration(given, place)).orElse(TimeBound.ZERO);
@@ -119,7 +118,7 @@ record Statements(Analysis analysis) {
   }
 
   private TimeBound ensure(Statement.Ensure ensure, Place place) {
-    var expressions = analysis.expressions();
+    var expressions = analysis.expressions;
     var look = expressions.time(ensure.condition(), place);
     var timeout = ensure.timeout().map(given -> expressions.duration(given, place)).orElse(TimeBound.ZERO);
     return look.plus(run(ensure.body(), place)).plus(timeout).plus(look);
@@ -127,7 +126,7 @@ record Statements(Analysis analysis) {
 
   /** Asked at first, again before each change, and at the end; what asks in the background meanwhile adds nothing. */
   private TimeBound guard(Statement.Guard guard, Place place) {
-    var expressions = analysis.expressions();
+    var expressions = analysis.expressions;
     var check = expressions.time(guard.condition(), place);
     return check.plus(check).plus(expressions.time(guard.every(), place)).plus(expressions.time(guard.message(), place))
         .plus(run(guard.body(), place.guarded(check)));
@@ -140,10 +139,9 @@ record Statements(Analysis analysis) {
     var call = (Expression.Call) with.scopes().get(index);
     var resolution = place.module().resolution(call);
     var function = resolution.function().orElseThrow();
-    var arguments = analysis.expressions().arguments(resolution, place);
-    var inside = analysis.calls().inside(function, Expressions.values(arguments), place.around());
-    return TimeBound.sum(arguments.stream().map(Evaluated::time).toList())
-        .plus(scope((Declaration.Scope) function.declaration(), inside))
+    var arguments = analysis.expressions.arguments(resolution, place);
+    var inside = analysis.calls.inside(function, Evaluated.values(arguments), place.around());
+    return Evaluated.total(arguments).plus(scope((Declaration.Scope) function.declaration(), inside))
         .plus(with(with, index + 1, place));
   }
 
@@ -152,7 +150,7 @@ record Statements(Analysis analysis) {
     var before = run(scope.before(), inside);
     EnterNames.of(scope).forEach(name -> inside.names().put(name, new AbstractValue.Unknown(name)));
     // A resumed run knows what was looked up before, and asks this instead.
-    var held = analysis.expressions().time(scope.reentry().flatMap(Declaration.Reentry::unless), inside);
+    var held = analysis.expressions.time(scope.reentry().flatMap(Declaration.Reentry::unless), inside);
     return before.max(held).plus(run(scope.enter(), inside)).plus(run(scope.leave(), inside.shielded()));
   }
 
@@ -163,8 +161,8 @@ record Statements(Analysis analysis) {
   }
 
   private TimeBound branch(Statement.If branch, Place place) {
-    var condition = analysis.expressions().evaluate(branch.condition(), place);
-    var decided = Texts.truth(condition.value());
+    var condition = analysis.expressions.evaluate(branch.condition(), place);
+    var decided = condition.value().truth();
     if (decided.isPresent()) {
       return condition.time().plus(decided.get() ? run(branch.then(), place) : run(branch.otherwise(), place));
     }

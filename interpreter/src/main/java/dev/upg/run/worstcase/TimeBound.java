@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -77,9 +76,7 @@ public record TimeBound(Duration fixed, Map<Term, Long> terms) {
           TimeBound.of(time.atLeast(counts)).times(counts.getOrDefault(count, 1L)).fixed;
         case Longest(var of) -> of.stream().map(time -> time.atLeast(counts)).max(Duration::compareTo)
             .orElse(Duration.ZERO);
-        case Named ignored -> Duration.ZERO;
-        case Unknown ignored -> Duration.ZERO;
-        case Answer ignored -> Duration.ZERO;
+        default -> Duration.ZERO;
       };
       sum = sum.plus(TimeBound.of(one).times(term.getValue()).fixed);
     }
@@ -199,9 +196,5 @@ public record TimeBound(Duration fixed, Map<Term, Long> terms) {
 
   private String inBrackets() {
     return terms.size() + (fixed.isZero() ? 0 : 1) > 1 ? "(" + this + ")" : toString();
-  }
-
-  static TimeBound sum(List<TimeBound> times) {
-    return times.stream().reduce(ZERO, TimeBound::plus);
   }
 }

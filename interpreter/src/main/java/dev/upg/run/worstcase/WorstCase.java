@@ -3,7 +3,6 @@ package dev.upg.run.worstcase;
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.tree.Declaration;
-import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
@@ -24,9 +23,9 @@ public final class WorstCase {
 
   private WorstCase(Analysis analysis) {
     this.analysis = analysis;
-    var program = analysis.program();
-    this.whole = analysis.statements().run(program.unit().statements(),
-        Place.of(program.module(), analysis.globals(), Place.Around.NOTHING));
+    var program = analysis.program;
+    this.whole = analysis.statements.run(program.unit().statements(),
+        Place.of(program.module(), analysis.globals, Place.Around.NOTHING));
   }
 
   public static WorstCase of(CheckedProgram program, Map<String, NativeFunction> natives) {
@@ -81,25 +80,20 @@ public final class WorstCase {
   }
 
   private Analysis fresh() {
-    return new Analysis(analysis.program(), analysis.natives(), analysis.globals(), Optional.empty());
+    return new Analysis(analysis.program, analysis.natives, analysis.globals, Optional.empty());
   }
 
   private static TimeBound call(CheckedFunction function, Analysis alone) {
     var arguments = function.signature().parameters().stream()
         .<AbstractValue>map(parameter -> new AbstractValue.Named(parameter.name())).toList();
-    var inside = alone.calls().inside(function, arguments, Place.Around.NOTHING);
-    return switch (function.declaration()) {
-      case Declaration.Function declared when declared.isNative() -> alone.calls()
-          .nativeCall(function, arguments, function.declaration().span(), Place.Around.NOTHING).time();
-      case Declaration.Function declared -> alone.statements().run(declared.body().orElseThrow().statements(), inside);
-      case Declaration.Scope scope -> alone.statements().scope(scope, inside);
-      default -> TimeBound.ZERO;
-    };
+    return function.declaration() instanceof Declaration.Scope scope
+        ? alone.statements.scope(scope, alone.calls.inside(function, arguments, Place.Around.NOTHING))
+        : alone.calls.call(function, arguments, function.declaration().span(), Place.Around.NOTHING).time();
   }
 
   private static Optional<AbstractValue> byDefault(CheckedProgram.Parameter parameter, Analysis unbound) {
-    return parameter.defaultValue().map(value -> unbound.expressions().evaluate(value,
-        Place.of(parameter.source().orElse(unbound.program().module()), Map.of(), Place.Around.NOTHING)).value());
+    var module = parameter.source().orElse(unbound.program.module());
+    return parameter.defaultValue().map(value -> unbound.expressions.defaultValue(value, module).value());
   }
 
   /** Groups, and parameters without a known value, stand for themselves. */
@@ -116,16 +110,11 @@ public final class WorstCase {
   private static Value.NodeRef complete(Value.NodeRef node, CheckedProgram.Group group, Analysis analysis) {
     var variables = new LinkedHashMap<String, Value>();
     for (var name : group.type().variables().keySet()) {
-      var given = Optional.ofNullable(node.variables().get(name));
-      given.or(() -> group.defaultOf(name).flatMap(value -> constant(value, analysis)))
+      Optional.ofNullable(node.variables().get(name))
+          .or(() -> group.defaultOf(name)
+              .flatMap(value -> analysis.expressions.defaultValue(value, analysis.program.module()).value().only()))
           .ifPresent(value -> variables.put(name, value));
     }
     return new Value.NodeRef(node.name(), node.host(), node.become(), variables);
-  }
-
-  private static Optional<Value> constant(Expression defaultValue, Analysis analysis) {
-    var value = analysis.expressions().evaluate(defaultValue,
-        Place.of(analysis.program().module(), Map.of(), Place.Around.NOTHING)).value();
-    return value instanceof AbstractValue.Known known ? known.only() : Optional.empty();
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.upg.run.clock.Clock;
+import dev.upg.run.event.Reporter;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.state.Recording;
@@ -63,8 +64,7 @@ final class OtherLoginTest {
     };
     var address = new HostAddress("n1", Optional.empty(), Optional.empty(), Optional.empty(), false);
     var run = RunServices.of(new Hosts(connector, Map.of("n1", address), new SudoPasswords(Map.of()), true), clock,
-        event -> {},
-        Recording.none());
+        new Reporter(event -> {}, clock), Recording.none());
     run.stopping().entered(Thread.currentThread(), false);
     return new Reconnection(run, "n1", run.stopping()::sleep).attach(
         new Entry.Intent(Instant.EPOCH, Place.parse("0#0"), Optional.of("n1"), "stop", "a.upg:1",
