@@ -54,7 +54,7 @@ sealed interface AbstractValue {
 
   /** Whether it is true or false, when that is known. */
   default Optional<Boolean> truth() {
-    return only().map(value -> ((Value.Bool) value).value());
+    return only().orElse(null) instanceof Value.Bool(var truth) ? Optional.of(truth) : Optional.empty();
   }
 
   /** The text of a single value, or of one that has a name. */

@@ -174,6 +174,19 @@ final class WorstCaseTest {
         unlimited);
   }
 
+  @Test
+  void aConditionThatIsNoneCountsTheLongerBranch() {
+    var program = checked("""
+        playbook "x"
+        param flag: bool? = none
+        require flag != none
+        if flag {
+          pause 1s
+        }
+        """, FOLDER.resolve("none.upg"));
+    assertEquals("1s", WorstCase.usual(program, Natives.all()).whole().toString());
+  }
+
   private static CheckedProgram checked(String text, Path file) {
     var compilation = Programs.compile(text, file);
     assertEquals("", Programs.rendered(compilation.diagnostics()), text);
