@@ -11,7 +11,6 @@ import dev.upg.transport.shell.Machine;
 import dev.upg.transport.shell.ShellProfile;
 import dev.upg.transport.shell.StartedCommand;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,6 @@ import java.util.stream.Stream;
 public final class DirectHost implements AutoCloseable {
   /** Like sshd, it doesn't pass on the caller's environment, which may hold credentials for real systems. */
   private static final Pattern INHERITED = Pattern.compile("PATH|USER|LOGNAME|TZ|LANG|LC_\\w+|JAVA_HOME");
-  private static final Path SETSID = Path.of("/usr/bin/setsid");
   private static final ExecutorService THREADS = Executors
       .newCachedThreadPool(Thread.ofPlatform().daemon().name("practice-channel-", 0).factory());
 
@@ -164,9 +162,7 @@ public final class DirectHost implements AutoCloseable {
       if (cut) {
         throw new HostFailure.ConnectionLost(name(), "The connection to `" + name() + "` was lost", null);
       }
-      var builder = new ProcessBuilder(Files.isExecutable(SETSID) ? SETSID.toString() : "env", "/bin/sh", "-c",
-          commandLine)
-          .directory(home().toFile());
+      var builder = HostProcesses.inOwnSession(List.of("/bin/sh", "-c", commandLine)).directory(home().toFile());
       var environment = builder.environment();
       environment.keySet().removeIf(INHERITED.asMatchPredicate().negate());
       if (probeFiles.isPresent()) {

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Finds and kills the processes of a practice host through Linux's {@code /proc} (proc_pid_stat(5), proc_pid_cwd(5)). */
 public final class HostProcesses {
+  private static final String SETSID = "/usr/bin/setsid";
+  public static final boolean HAS_SESSIONS = Files.isExecutable(Path.of(SETSID));
   private static final Path PROC = Path.of("/proc");
   private static final boolean SUPPORTED = Files.isDirectory(PROC.resolve("self"));
   private static final int PASSES = 100;
@@ -24,6 +26,11 @@ public final class HostProcesses {
 
   public static boolean isSupported() {
     return SUPPORTED;
+  }
+
+  /** A command that leads a session of its own where the machine can do that, so that Ctrl-C doesn't reach it. */
+  public static ProcessBuilder inOwnSession(List<String> words) {
+    return new ProcessBuilder(Stream.concat(Stream.of(HAS_SESSIONS ? SETSID : "env"), words.stream()).toList());
   }
 
   /** Kills the servers and abandoned jobs that run in a directory. It spares upg's own children, and a person's shell. */

@@ -1,7 +1,6 @@
 package dev.upg.clusters.dolphindb;
 
 import com.google.auto.service.AutoService;
-import dev.upg.clusters.hosted.ActiveFaults;
 import dev.upg.practice.PracticeDatabase;
 import dev.upg.practice.PracticeFault;
 import dev.upg.practice.PracticeOptions;
@@ -18,13 +17,13 @@ public final class DolphindbDatabase implements PracticeDatabase {
 
   @Override
   public List<PracticeFault> faults() {
-    return ActiveFaults.told(Fault.class);
+    return Fault.ALL.help();
   }
 
   @Override
   public PracticePlan plan(PracticeOptions options) {
     var layout = DolphindbLayout.of(options.shape());
-    new DolphindbFaults(options.faults(), layout);
+    Fault.ALL.parse(options.faults(), layout);
     return () -> new DolphindbPractice(layout, options);
   }
 }

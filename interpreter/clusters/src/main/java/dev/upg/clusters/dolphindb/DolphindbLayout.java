@@ -4,6 +4,7 @@ import dev.upg.clusters.dolphindb.model.DolphindbModel;
 import dev.upg.clusters.dolphindb.model.Member;
 import dev.upg.clusters.dolphindb.model.Mode;
 import dev.upg.clusters.dolphindb.model.Storage;
+import dev.upg.clusters.hosted.Layout;
 import dev.upg.practice.FreePorts;
 import dev.upg.practice.PracticeShape;
 import java.io.IOException;
@@ -14,7 +15,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Which nodes there are. All are on loopback, so they stand apart by port. */
-public record DolphindbLayout(Release from, Release to, Form form) {
+public record DolphindbLayout(Release from, Release to, Form form) implements Layout {
+  static final String TITLE = "the practice DolphinDB cluster";
   /** The controller that leads at first, as in the documentation. */
   private static final String LEADER = "HActl44";
   /** The documentation's nodes have the last part of their addresses in their names. */
@@ -31,56 +33,39 @@ public record DolphindbLayout(Release from, Release to, Form form) {
       throw new IllegalArgumentException(
           "`--practice-tools` doesn't apply to DolphinDB: it has no separate tools package");
     }
-    var step = Release.ALL.asked(shape, Release.V2_00_7_4);
+    var step = Release.ALL.asked(shape, Release.ALL.all().getFirst());
     return new DolphindbLayout(step.from(), step.to(), Form.of(shape));
   }
 
-  /** Names of the hosts. */
-  List<String> hosts() {
-    var name = form.isCluster() ? "host-" : "single-";
-    return numbers().mapToObj(number -> name + (number + 1)).toList();
+  @Override
+  public List<String> hosts() {
+    return numbered(form.isCluster() ? "host-" : "single-", 1);
   }
 
-  private IntStream numbers() {
-    return IntStream.range(0, form.hosts());
+  /** A name for each host. */
+  private List<String> numbered(String prefix, int first) {
+    return IntStream.range(first, first + form.hosts()).mapToObj(number -> prefix + number).toList();
   }
 
-  /** Aliases of the controllers; none of a single node. */
+  /** Aliases of the nodes that each host of a cluster has; none of a single node. */
+  private List<String> aliases(String prefix) {
+    return form.isCluster() ? numbered(prefix, form == Form.HIGH_AVAILABILITY ? FIRST_ADDRESS : 1) : List.of();
+  }
+
   List<String> controllers() {
-    return switch (form) {
-      case HIGH_AVAILABILITY -> numbers().mapToObj(number -> "HActl" + (FIRST_ADDRESS + number)).toList();
-      case ONE_CONTROLLER -> List.of("controller1");
-      case SINGLE -> List.of();
-    };
-  }
-
-  private List<String> agents() {
-    return switch (form) {
-      case HIGH_AVAILABILITY -> numbers().mapToObj(number -> "agent" + (FIRST_ADDRESS + number)).toList();
-      case ONE_CONTROLLER -> numbers().mapToObj(number -> "agent" + (number + 1)).toList();
-      case SINGLE -> List.of();
-    };
-  }
-
-  /** Aliases of the data nodes; none of a single node. */
-  List<String> dataNodes() {
-    return switch (form) {
-      case HIGH_AVAILABILITY -> numbers().mapToObj(number -> "node" + (FIRST_ADDRESS + number)).toList();
-      case ONE_CONTROLLER -> numbers().mapToObj(number -> "node" + (number + 1)).toList();
-      case SINGLE -> List.of();
-    };
+    return form == Form.ONE_CONTROLLER ? List.of("controller1") : aliases("HActl");
   }
 
   /** Aliases of all nodes that have data. */
   List<String> stores() {
-    return form == Form.SINGLE ? List.of("local8848") : dataNodes();
+    return form == Form.SINGLE ? List.of("local8848") : aliases("node");
   }
 
-  /** Each with a port that is free now. */
+  /** Each with a port that is free now, in the order in which they can be started. */
   List<Member> members() throws IOException {
     var members = new ArrayList<Member>();
     add(members, controllers(), Mode.CONTROLLER);
-    add(members, agents(), Mode.AGENT);
+    add(members, aliases("agent"), Mode.AGENT);
     add(members, stores(), form == Form.SINGLE ? Mode.SINGLE : Mode.DATANODE);
     return members;
   }
@@ -93,10 +78,11 @@ public record DolphindbLayout(Release from, Release to, Form form) {
 
   DolphindbModel model(List<Member> members, Instant now) {
     var leader = form == Form.HIGH_AVAILABILITY ? Optional.of(LEADER) : controllers().stream().findFirst();
-    return new DolphindbModel(members, leader, new Storage(dataNodes(), 5, now), now);
+    return new DolphindbModel(members, leader, new Storage(aliases("node"), 5, now), now);
   }
 
-  String description() {
+  @Override
+  public String description() {
     var running = "practice DolphinDB " + from.number() + ": ";
     return running + switch (form) {
       case HIGH_AVAILABILITY -> "3 hosts with a controller, an agent and a data node each";

@@ -1,88 +1,52 @@
 package dev.upg.clusters.dolphindb;
 
 import dev.upg.clusters.hosted.FaultArgument;
+import dev.upg.clusters.hosted.FaultCatalog;
+import dev.upg.clusters.hosted.FaultCatalog.Takes;
 import dev.upg.clusters.hosted.FaultKind;
-import dev.upg.practice.PracticeFault;
+import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What can be made to go wrong. Where a fault takes a node, it's the first one that it can take when none is named. */
-enum Fault implements FaultKind {
-  NEVER_STARTS("never-starts", Takes.NODE, "on the new version, this node exits at startup"), STAYS_OUT(
-      "stays-out", Takes.CONTROLLER,
-      "on the new version, this controller never becomes ready"), SLOW_DATA_NODE("slow-data-node", Takes.STORE,
-          "after a restart, this node replays its redo log for 5 minutes"), STUCK_CHUNK("stuck-chunk", Takes.NOTHING,
-              "a chunk is stuck in RECOVERING after the first data node restarts"), RECOVERY_FAILS("recovery-fails",
-                  Takes.NOTHING,
-                  "after the first data node restarts, a chunk's recovery fails five times and is aborted"), CORRUPT_PACKAGE(
-                      "corrupt-package", Takes.NOTHING, "the package is truncated"), OLD_PLUGINS("old-plugins",
-                          Takes.NOTHING,
-                          "the plugin archive contains the old version's plugins"), OLD_LICENSE("old-license",
-                              Takes.NOTHING, "the license only covers versions up to 2.00.7"), RESTARTS_DATA_NODES(
-                                  "restarts-data-nodes", Takes.NOTHING,
-                                  "the leader restarts any data node that is down for 2 s, even one stopped on purpose"), ELECTION(
-                                      "election",
-                                      Takes.NOTHING,
-                                      "the leader steps down while the first data node is stopped"), CONTROLLER_BEHIND(
-                                          "controller-behind", Takes.NOTHING,
-                                          "after the first data node restarts, all replicas of a chunk are ahead of the controller");
+final class Fault {
+  static final FaultCatalog<DolphindbLayout> ALL = new FaultCatalog<>(DolphindbLayout.TITLE);
 
-  private enum Takes {
-    NOTHING, NODE, CONTROLLER, STORE
-  }
+  private static final String NOT_UPGRADED = "its node was never started with the new version";
+  private static final String NO_RESTART = "no data node was restarted";
+  private static final Takes<DolphindbLayout> IN_CLUSTER = Takes.nothing(layout -> layout.form().isCluster());
+  private static final Takes<DolphindbLayout> CONTROLLER = new Takes<>("NODE (the first controller)",
+      IN_CLUSTER.applies(),
+      layout -> FaultArgument.of("one of ", layout.controllers().getFirst(), layout.controllers()));
 
-  private final String word;
-  private final Takes takes;
-  private final String description;
+  static final FaultKind NEVER_STARTS = ALL.add("never-starts",
+      node(layout -> Stream.concat(layout.controllers().stream(), layout.stores().stream()).toList()),
+      "on the new version, this node exits at startup", NOT_UPGRADED);
+  static final FaultKind STAYS_OUT = ALL.add("stays-out", CONTROLLER,
+      "on the new version, this controller never becomes ready", NOT_UPGRADED);
+  static final FaultKind SLOW_DATA_NODE = ALL.add("slow-data-node", node(DolphindbLayout::stores),
+      "after a restart, this node replays its redo log for 5 minutes", "its node was never restarted");
+  static final FaultKind STUCK_CHUNK = ALL.add("stuck-chunk", IN_CLUSTER,
+      "a chunk is stuck in RECOVERING after the first data node restarts", NO_RESTART);
+  static final FaultKind RECOVERY_FAILS = ALL.add("recovery-fails", IN_CLUSTER,
+      "after the first data node restarts, a chunk's recovery fails five times and is aborted", NO_RESTART);
+  static final FaultKind CORRUPT_PACKAGE = ALL.add("corrupt-package", "the package is truncated", "");
+  static final FaultKind OLD_PLUGINS = ALL.add("old-plugins", "the plugin archive contains the old version's plugins",
+      "");
+  static final FaultKind OLD_LICENSE = ALL.add("old-license", "the license only covers versions up to 2.00.7",
+      "the license was never checked");
+  static final FaultKind RESTARTS_DATA_NODES = ALL.add("restarts-data-nodes", IN_CLUSTER,
+      "the leader restarts any data node that is down for 2 s, even one stopped on purpose", "");
+  static final FaultKind ELECTION = ALL.add("election",
+      Takes.nothing(layout -> layout.form() == Form.HIGH_AVAILABILITY),
+      "the leader steps down while the first data node is stopped", "no data node was stopped while there was a leader");
+  static final FaultKind CONTROLLER_BEHIND = ALL.add("controller-behind", IN_CLUSTER,
+      "after the first data node restarts, all replicas of a chunk are ahead of the controller", NO_RESTART);
 
-  Fault(String word, Takes takes, String description) {
-    this.word = word;
-    this.takes = takes;
-    this.description = description;
-  }
+  private Fault() {}
 
-  @Override
-  public PracticeFault told() {
-    var usual = switch (takes) {
-      case NOTHING -> "";
-      case NODE, STORE -> "NODE (the first data node)";
-      case CONTROLLER -> "NODE (the first controller)";
-    };
-    return new PracticeFault(word, usual, description);
-  }
-
-  @Override
-  public String occasion() {
-    return switch (this) {
-      case NEVER_STARTS, STAYS_OUT -> "its node was never started with the new version";
-      case SLOW_DATA_NODE -> "its node was never restarted";
-      case STUCK_CHUNK, RECOVERY_FAILS, CONTROLLER_BEHIND -> "no data node was restarted";
-      case ELECTION -> "no data node was stopped while there was a leader";
-      case OLD_LICENSE -> "the license was never checked";
-      case CORRUPT_PACKAGE, OLD_PLUGINS, RESTARTS_DATA_NODES -> "";
-    };
-  }
-
-  /** @throws IllegalArgumentException when the fault has no meaning for such a cluster; the message is for the user */
-  FaultArgument argument(DolphindbLayout layout) {
-    if (!suits(layout.form())) {
-      throw new IllegalArgumentException(
-          "The fault `" + word + "` doesn't apply to the " + layout.description());
-    }
-    var stores = layout.stores();
-    return switch (takes) {
-      case NOTHING -> FaultArgument.NOTHING;
-      case CONTROLLER -> FaultArgument.of("one of ", layout.controllers().getFirst(), layout.controllers());
-      case STORE -> FaultArgument.of("one of ", stores.getFirst(), stores);
-      case NODE -> FaultArgument.of("one of ", stores.getFirst(),
-          Stream.concat(layout.controllers().stream(), stores.stream()).toList());
-    };
-  }
-
-  private boolean suits(Form form) {
-    return switch (this) {
-      case ELECTION -> form == Form.HIGH_AVAILABILITY;
-      case STAYS_OUT, STUCK_CHUNK, RECOVERY_FAILS, CONTROLLER_BEHIND, RESTARTS_DATA_NODES -> form.isCluster();
-      default -> true;
-    };
+  private static Takes<DolphindbLayout> node(Function<DolphindbLayout, List<String>> known) {
+    return new Takes<>("NODE (the first data node)",
+        layout -> FaultArgument.of("one of ", layout.stores().getFirst(), known.apply(layout)));
   }
 }

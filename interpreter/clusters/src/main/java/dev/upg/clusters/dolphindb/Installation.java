@@ -2,6 +2,7 @@ package dev.upg.clusters.dolphindb;
 
 import dev.upg.clusters.dolphindb.model.Member;
 import dev.upg.clusters.dolphindb.model.Mode;
+import dev.upg.clusters.dolphindb.script.Site;
 import dev.upg.clusters.dolphindb.script.Versions;
 import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
@@ -18,11 +19,6 @@ import java.util.zip.ZipOutputStream;
 final class Installation {
   private static final List<String> CLUSTER_SCRIPTS = List.of("upgrade.sh", "stopAllNode.sh", "startController.sh",
       "startAgent.sh");
-
-  /** Below {@code plugins}, where a plug-in says what it is. */
-  static final String DESCRIPTOR = "mysql/PluginMySQL.txt";
-
-  static final String LICENSE = "practice\n";
 
   private Installation() {}
 
@@ -48,7 +44,7 @@ final class Installation {
     }
     Files.writeString(server.resolve("startSingle.sh"), resource("startSingle.sh"));
     Files.createDirectories(demo.resolve("log"));
-    ScriptFiles.line(server.resolve("plugins").resolve(DESCRIPTOR), descriptor(release));
+    ScriptFiles.line(server.resolve("plugins").resolve(Site.DESCRIPTOR), descriptor(release));
   }
 
   /** What a plug-in says of itself, in its first line; the version was added in 2.00.9. The second line tells the builds apart. */
@@ -59,7 +55,7 @@ final class Installation {
 
   /** A zip with the plug-in of a release. */
   static Path packPlugins(Path folder, Release release) throws IOException {
-    return zip(folder.resolve("plugins.zip"), "", Map.of(DESCRIPTOR, descriptor(release) + "\n"));
+    return zip(folder.resolve("plugins.zip"), "", Map.of(Site.DESCRIPTOR, descriptor(release) + "\n"));
   }
 
   private static Path zip(Path archive, String prefix, Map<String, String> entries) throws IOException {
@@ -73,11 +69,19 @@ final class Installation {
     return archive;
   }
 
-  /** Settings and metadata of the cluster's nodes on one host. */
-  static void configure(Path server, String host, List<Member> members) throws IOException {
+  /**
+   * Settings and metadata of the nodes on one host.
+   *
+   * @param controllerSettings more lines for a controller's file
+   */
+  static void configure(Path server, String host, List<Member> members, String controllerSettings) throws IOException {
+    if (members.getFirst().role() == Mode.SINGLE) {
+      configureSingle(server, members.getFirst());
+      return;
+    }
     var config = Files.createDirectories(server.resolve("clusterDemo/config"));
     Files.writeString(config.resolve("cluster.nodes"), members.stream()
-        .map(member -> member.site() + "," + member.mode().word() + "\n")
+        .map(member -> member.site() + "," + member.role().word() + "\n")
         .collect(Collectors.joining("", "localSite,mode\n", "")));
     Files.writeString(config.resolve("cluster.cfg"), """
         maxMemSize=32
@@ -87,18 +91,20 @@ final class Installation {
         preloadModules=plugins::mysql
         lanCluster=0
         """);
-    var controllers = members.stream().filter(member -> member.mode() == Mode.CONTROLLER).toList();
+    var controllers = members.stream().filter(member -> member.role() == Mode.CONTROLLER).toList();
     for (var member : members) {
       if (member.host().equals(host)) {
-        configure(server, config, member, controllers);
+        configure(server, member, controllers, controllerSettings);
       }
     }
   }
 
-  private static void configure(Path server, Path config, Member member, List<Member> controllers) throws IOException {
-    var home = server.resolve("clusterDemo/data").resolve(member.alias());
-    switch (member.mode()) {
-      case CONTROLLER -> configureController(config, home, member, controllers.size() > 1);
+  private static void configure(Path server, Member member, List<Member> controllers, String controllerSettings)
+      throws IOException {
+    var config = server.resolve("clusterDemo/config");
+    var home = server.resolve("clusterDemo/data").resolve(member.name());
+    switch (member.role()) {
+      case CONTROLLER -> configureController(config, home, member, controllers.size() > 1, controllerSettings);
       case AGENT -> Files.writeString(config.resolve("agent.cfg"), """
           mode=agent
           localSite=%s
@@ -109,13 +115,13 @@ final class Installation {
           lanCluster=0
           """.formatted(member.site(), controllers.getFirst().site(), member.site(),
           controllers.stream().map(controller -> controller.site() + ":controller").collect(Collectors.joining(","))));
-      default -> ScriptFiles.line(home.resolve("storage/CHUNK_METADATA/editlog.0"), member.alias());
+      default -> ScriptFiles.line(home.resolve("storage/CHUNK_METADATA/editlog.0"), member.name());
     }
   }
 
   /** Without high availability there is no {@code raft}, and the metadata is in the home itself. */
-  private static void configureController(Path config, Path home, Member member, boolean highAvailability)
-      throws IOException {
+  private static void configureController(Path config, Path home, Member member, boolean highAvailability,
+      String settings) throws IOException {
     Files.writeString(config.resolve("controller.cfg"), """
         mode=controller
         localSite=%s
@@ -127,16 +133,16 @@ final class Installation {
         maxMemSize=8
         lanCluster=0
         dfsRecoveryWaitTime=30000
-        %s""".formatted(member.site(), highAvailability ? "dfsHAMode=Raft\n" : ""));
+        %s""".formatted(member.site(), highAvailability ? "dfsHAMode=Raft\n" : "") + settings);
     if (highAvailability) {
-      ScriptFiles.line(home.resolve("raft/raftWAL0"), member.alias());
+      ScriptFiles.line(home.resolve("raft/raftWAL0"), member.name());
     }
-    ScriptFiles.line((highAvailability ? home.resolve("dfsMeta") : home).resolve("DFSMetaLog.0"), member.alias());
-    ScriptFiles.line(home.resolve("sysmgmt/aclEditlog.meta"), member.alias());
+    ScriptFiles.line((highAvailability ? home.resolve("dfsMeta") : home).resolve("DFSMetaLog.0"), member.name());
+    ScriptFiles.line(home.resolve("sysmgmt/aclEditlog.meta"), member.name());
   }
 
   /** The same of a single node. */
-  static void configureSingle(Path server, Member single) throws IOException {
+  private static void configureSingle(Path server, Member single) throws IOException {
     Files.writeString(server.resolve("dolphindb.cfg"),
         "mode=single\nlocalSite=" + single.site() + "\nmaxMemSize=8\npreloadModules=plugins::mysql\n");
     ScriptFiles.line(server.resolve("local8848/dfsMeta/DFSMetaLog.0"), "single");
@@ -144,15 +150,11 @@ final class Installation {
   }
 
   /** The vendor's package; its entries have no exec bit, as can happen there. */
-  static Path pack(Path folder, Release release, boolean corrupt) throws IOException {
-    var archive = zip(folder.resolve(release.archive()), "server/",
+  static Path pack(Path folder, Release release) throws IOException {
+    return zip(folder.resolve(release.archive()), "server/",
         Map.of("dolphindb", program(release), "libDolphinDB.so", release.told(), "web/index.html",
             release.told(), "dolphindb.cfg", "mode=single\n", "dolphindb.lic", "community\n", "clusterDemo/upgrade.sh",
             resource("upgrade.sh"), "startSingle.sh", resource("startSingle.sh")));
-    if (corrupt) {
-      ScriptFiles.halve(archive);
-    }
-    return archive;
   }
 
   /** Starts a script of the host as an operator would. */

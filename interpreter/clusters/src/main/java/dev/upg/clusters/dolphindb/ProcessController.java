@@ -25,12 +25,12 @@ final class ProcessController extends ScriptServer {
   private final Set<String> ready = new HashSet<>();
   private final Set<String> restarting = new HashSet<>();
 
-  ProcessController(DolphindbModel model, Clock clock, DolphindbFaults faults, Spool spool, Machines machines) {
-    super(model, clock, spool, model.members().size());
+  ProcessController(DolphindbModel model, Clock clock, DolphindbFaults faults, Spool spool, Site site) {
+    super(model, clock, spool);
     this.model = model;
     this.faults = faults;
-    this.site = machines.with(this);
-    this.functions = new Functions(model, site);
+    this.site = site;
+    this.functions = new Functions(model, site, this::startDataNode, node -> serving.terminate(node.name()));
     begin();
   }
 
@@ -42,7 +42,7 @@ final class ProcessController extends ScriptServer {
     synchronized (model) {
       catchUp();
       restarting.remove(alias);
-      var member = model.find(alias).filter(one -> one.mode().word().equals(words.get(1)));
+      var member = model.find(alias).filter(one -> one.role().word().equals(words.get(1)));
       if (member.isEmpty()) {
         request.answer("fail There is no " + words.get(1) + " " + words.get(2) + " in this cluster");
         return;
@@ -63,7 +63,7 @@ final class ProcessController extends ScriptServer {
       }
       started(member.get(), words.get(3), again);
       request.answer("serve");
-      if (!again && member.get().mode() == Mode.AGENT) {
+      if (!again && member.get().role() == Mode.AGENT) {
         model.of(Mode.DATANODE).stream().filter(node -> node.host().equals(member.get().host()))
             .forEach(this::startDataNode);
       }
@@ -76,19 +76,20 @@ final class ProcessController extends ScriptServer {
     } else {
       countStart();
     }
-    model.started(member.alias(), version);
-    if (member.mode() == Mode.CONTROLLER) {
+    model.started(member.name(), version);
+    if (member.role() == Mode.CONTROLLER) {
       member.restartInterval(site.setting(member, "datanodeRestartInterval").map(Integer::parseInt).orElse(0));
     }
   }
 
   /** Has the agent start a data node of its host; nothing happens while there is no agent. */
   void startDataNode(Member node) {
-    agentOf(node).ifPresent(agent -> tell(agent.alias(), "start " + node.site()));
+    agentOf(node).ifPresent(agent -> tell(agent.name(), "start " + node.site()));
   }
 
   private Optional<Member> agentOf(Member node) {
-    return model.of(Mode.AGENT).stream().filter(agent -> agent.host().equals(node.host()) && agent.isUp()).findFirst();
+    return model.of(Mode.AGENT).stream().filter(agent -> agent.host().equals(node.host()) && agent.serves())
+        .findFirst();
   }
 
   /** As the leader does with {@code datanodeRestartLevel=OFFLINE}; before 2.00.9.4 {@code datanodeRestartInterval} has 100 seconds too many. */
@@ -96,8 +97,8 @@ final class ProcessController extends ScriptServer {
     int interval = model.leader().map(Member::restartInterval).orElse(0);
     for (var node : model.of(Mode.DATANODE)) {
       boolean isMissed = interval > 0 && node.starts() > 0 && !node.isAlive()
-          && !node.since().plusSeconds(interval % 100).isAfter(model.now());
-      if (isMissed && agentOf(node).isPresent() && restarting.add(node.alias())) {
+          && !node.stateSince().plusSeconds(interval % 100).isAfter(model.now());
+      if (isMissed && agentOf(node).isPresent() && restarting.add(node.name())) {
         startDataNode(node);
       }
     }
@@ -114,25 +115,20 @@ final class ProcessController extends ScriptServer {
 
   @Override
   protected void look() {
-    catchUp();
     noticeChanges();
     restartDataNodes();
   }
 
-  /** Brings the model to the present: its time, and the processes that have ended. */
-  void catchUp() {
-    model.advanceTo(clock.now());
-    serving.reap((alias, process) -> {
-      stopping.remove(alias);
-      ready.remove(alias);
-      process.discard();
-      model.gone(alias);
-    });
+  @Override
+  protected void cleanUp(String alias, Request process) {
+    stopping.remove(alias);
+    ready.remove(alias);
+    process.discard();
   }
 
   private void noticeChanges() {
     for (var alias : serving.names()) {
-      var member = model.member(alias);
+      var member = model.server(alias);
       if (serving.get(alias).has("stopping") && stopping.add(alias)) {
         faults.stops(member, model);
         model.stopping(alias);
@@ -140,7 +136,7 @@ final class ProcessController extends ScriptServer {
       if (model.hasWorkedOff(alias)) {
         tell(alias, "bye");
       }
-      if (member.isUp() && ready.add(alias)) {
+      if (member.serves() && ready.add(alias)) {
         tell(alias, "log Job scheduler initialization completed.");
       }
     }

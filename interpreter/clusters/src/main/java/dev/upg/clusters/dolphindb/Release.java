@@ -3,28 +3,17 @@ package dev.upg.clusters.dolphindb;
 import dev.upg.clusters.hosted.Releases;
 import java.util.List;
 
-/** The releases that the practice cluster can run: those of the documentation's example, a patch of the later one, and two recent ones. */
-enum Release {
-  V2_00_7_4("2.00.7.4", "2022.12.08"), V2_00_8_12("2.00.8.12", "2023.01.10"),
-  /** Its date isn't known here. */
-  V2_00_8_13("2.00.8.13", "2023.02.01"),
-  /** These two report their release dates. */
-  V3_00_4("3.00.4", "2025.09.05"), V3_00_5("3.00.5", "2026.02.11");
-
-  static final Releases<Release> ALL = new Releases<>("the practice DolphinDB cluster", List.of(values()),
+/** A release that the practice cluster can run. */
+record Release(String number, String date) {
+  /**
+   * Those of the documentation's example; a patch of the later one, whose date isn't known here; and two recent ones, which report their
+   * release dates.
+   */
+  static final Releases<Release> ALL = new Releases<>(DolphindbLayout.TITLE,
+      List.of(new Release("2.00.7.4", "2022.12.08"), new Release("2.00.8.12", "2023.01.10"),
+          new Release("2.00.8.13", "2023.02.01"), new Release("3.00.4", "2025.09.05"),
+          new Release("3.00.5", "2026.02.11")),
       release -> List.of(release.number));
-
-  private final String number;
-  private final String date;
-
-  Release(String number, String date) {
-    this.number = number;
-    this.date = date;
-  }
-
-  String number() {
-    return number;
-  }
 
   /** Its first three parts, by which plug-ins are told apart. */
   String feature() {

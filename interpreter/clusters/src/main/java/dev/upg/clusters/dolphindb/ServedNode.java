@@ -18,7 +18,7 @@ record ServedNode(DolphindbModel model, Member member, Functions functions, Cloc
   /** Logging in to an agent is documented only from 3.00.2, and only without high availability. The model never accepts it. */
   @Override
   public boolean knows(String user, String password) {
-    return member.mode() != Mode.AGENT && user.equals(USER) && password.equals(PASSWORD);
+    return member.role() != Mode.AGENT && user.equals(USER) && password.equals(PASSWORD);
   }
 
   @Override

@@ -53,7 +53,7 @@ public final class ScriptedCluster implements PracticeCluster {
       if (!options.rehearsal()) {
         folder.context().progress().accept("Starting a practice cluster on this machine…");
       }
-      ssh = parts.keep(SshHosts.of(specs, workspace.path(), options.watcher(), options.rehearsal()));
+      ssh = parts.keep(new SshHosts(specs, workspace.path(), options.watcher(), options.rehearsal()));
       Files.writeString(inventory(), Topology.inventory(file, specs, ssh));
       hosts = specs.stream().map(spec -> new ScriptHost(spec.name(), ssh.host(spec.name()).folder(), spec.environment(),
           workspace, file.timeout())).toList();

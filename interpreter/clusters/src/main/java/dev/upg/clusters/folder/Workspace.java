@@ -6,6 +6,7 @@ import dev.upg.language.diagnostic.Cells;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
+import dev.upg.practice.HostProcesses;
 import dev.upg.practice.PracticeException;
 import dev.upg.run.clock.TimeText;
 import java.io.BufferedInputStream;
@@ -33,7 +34,6 @@ import java.util.stream.Stream;
 final class Workspace implements AutoCloseable {
   /** The user {@code nobody}. */
   static final int NOBODY = 65_534;
-  private static final Path SETSID = Path.of("/usr/bin/setsid");
   private static final int TAIL = 15;
 
   private final Path path;
@@ -71,7 +71,7 @@ final class Workspace implements AutoCloseable {
     variables.put("AS_USER", dropsRoot ? "setpriv --reuid=" + NOBODY + " --regid=" + NOBODY + " --clear-groups" : "");
     variables.put("PRACTICE", script("").toString());
     variables.put("SHARED", directory("shared").toString());
-    watchdog = detached(resource("watchdog", List.of(path.toString(), variables.get("AS_USER"))))
+    watchdog = HostProcesses.inOwnSession(resource("watchdog", List.of(path.toString(), variables.get("AS_USER"))))
         .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
   }
 
@@ -128,7 +128,9 @@ final class Workspace implements AutoCloseable {
   }
 
   ProcessBuilder command(List<String> words, Path directory, Map<String, String> more) {
-    var builder = detached(words).directory(directory.toFile()).redirectInput(Path.of("/dev/null").toFile());
+    // Ctrl-C must not reach it: the run still needs its servers to restore settings.
+    var builder = HostProcesses.inOwnSession(words).directory(directory.toFile())
+        .redirectInput(Path.of("/dev/null").toFile());
     builder.environment().putAll(variables);
     builder.environment().putAll(more);
     return builder;
@@ -174,12 +176,6 @@ final class Workspace implements AutoCloseable {
     var lines = text.strip().lines().toList();
     return lines.stream().skip(Math.max(0, lines.size() - TAIL)).map(line -> Cells.cut(line, 400, "..."))
         .collect(Collectors.joining("\n"));
-  }
-
-  /** In its own session, Ctrl-C doesn't reach it: the run still needs its servers to restore settings. */
-  private static ProcessBuilder detached(List<String> words) {
-    return new ProcessBuilder(
-        Stream.concat(Stream.of(Files.isExecutable(SETSID) ? SETSID.toString() : "env"), words.stream()).toList());
   }
 
   @Override

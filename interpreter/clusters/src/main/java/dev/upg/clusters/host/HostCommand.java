@@ -2,87 +2,48 @@ package dev.upg.clusters.host;
 
 import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.CommandWatcher.Moment;
+import dev.upg.practice.HostProcesses;
 import dev.upg.practice.SshHost;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.apache.sshd.common.util.threads.CloseableExecutorService;
 import org.apache.sshd.server.Environment;
-import org.apache.sshd.server.ExitCallback;
 import org.apache.sshd.server.channel.ChannelSession;
-import org.apache.sshd.server.command.Command;
-import org.apache.sshd.server.session.ServerSession;
-import org.apache.sshd.server.session.ServerSessionAware;
+import org.apache.sshd.server.command.AbstractCommandSupport;
 
 /**
  * A command in a real shell, in the folder of its host. As with a real server it is the leader of a session of its own where
  * the machine can do that; unlike there, all of that session is ended when the channel is. Who has made a session of his
  * own lives on, as there, and is ended with the server.
  */
-final class HostCommand implements Command, ServerSessionAware {
+final class HostCommand extends AbstractCommandSupport {
   private static final int BUFFER = 32 * 1024;
 
   private final SshHost host;
   private final Map<String, String> variables;
   private final List<String> shell;
   private final CommandWatcher watcher;
-  private final ExecutorService threads;
   private final Consumer<List<ProcessHandle>> leftBehind;
-  private final boolean ownSession = Files.isExecutable(Path.of("/usr/bin/setsid"));
 
-  private InputStream in;
-  private OutputStream out;
-  private OutputStream err;
-  private ExitCallback exit;
-  private ServerSession session;
   private volatile Process process;
   private final AtomicBoolean hasPrinted = new AtomicBoolean();
 
   /** @param leftBehind is told who might live on when the channel is closed before the command has ended */
   HostCommand(SshHost host, Map<String, String> variables, List<String> shell, CommandWatcher watcher,
-      ExecutorService threads,
-      Consumer<List<ProcessHandle>> leftBehind) {
+      CloseableExecutorService threads, Consumer<List<ProcessHandle>> leftBehind) {
+    super(shell.getLast(), threads);
     this.host = host;
     this.variables = variables;
     this.shell = shell;
     this.watcher = watcher;
-    this.threads = threads;
     this.leftBehind = leftBehind;
-  }
-
-  @Override
-  public void setInputStream(InputStream stream) {
-    in = stream;
-  }
-
-  @Override
-  public void setOutputStream(OutputStream stream) {
-    out = stream;
-  }
-
-  @Override
-  public void setErrorStream(OutputStream stream) {
-    err = stream;
-  }
-
-  @Override
-  public void setExitCallback(ExitCallback callback) {
-    exit = callback;
-  }
-
-  @Override
-  public void setSession(ServerSession value) {
-    session = value;
   }
 
   @Override
@@ -90,31 +51,27 @@ final class HostCommand implements Command, ServerSessionAware {
     if (isCut(Moment.ARRIVED)) {
       return;
     }
-    var words = new ArrayList<String>();
-    if (ownSession) {
-      words.add("/usr/bin/setsid");
-    }
-    words.addAll(shell);
-    var builder = new ProcessBuilder(words).directory(host.folder().toFile());
+    var builder = HostProcesses.inOwnSession(shell).directory(host.folder().toFile());
     builder.environment().putAll(host.environment());
     builder.environment().putAll(variables);
     builder.environment().putAll(environment.getEnv());
     process = builder.start();
     environment.addSignalListener((source, signal) -> signalAll(signal.name()));
-    threads.execute(() -> pump(in, process.getOutputStream(), true));
-    var output = threads.submit(() -> pump(process.getInputStream(), out, false));
-    var errors = threads.submit(() -> pump(process.getErrorStream(), err, false));
-    threads.execute(() -> finish(output, errors));
+    executorService.execute(this);
   }
 
   /** Waits for the output as well, like a real server: a process in the background that keeps it open holds the channel. */
-  private void finish(Future<?> output, Future<?> errors) {
+  @Override
+  public void run() {
+    executorService.execute(() -> pump(getInputStream(), process.getOutputStream(), true));
+    var output = executorService.submit(() -> pump(process.getInputStream(), getOutputStream(), false));
+    var errors = executorService.submit(() -> pump(process.getErrorStream(), getErrorStream(), false));
     try {
       var code = process.waitFor();
       output.get();
       errors.get();
       if (!isCut(Moment.ENDED)) {
-        exit.onExit(code);
+        getExitCallback().onExit(code);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -125,18 +82,18 @@ final class HostCommand implements Command, ServerSessionAware {
   }
 
   private boolean isCut(Moment moment) {
-    boolean cut = watcher.cutsConnection(host, shell.getLast(), moment);
+    boolean cut = watcher.cutsConnection(host, getCommand(), moment);
     if (cut) {
-      session.close(true);
+      getServerSession().close(true);
     }
     return cut;
   }
 
   /** upg's {@code resident.sh} runs many commands on one channel. Each of them has the same moments as a command on its own channel. */
   private boolean isCutAt(String piece, OutputStream to) {
-    if (to == out || to == err) {
+    if (to == getOutputStream() || to == getErrorStream()) {
       return !hasPrinted.getAndSet(true) && isCut(Moment.RUNS)
-          || to == out && piece.contains("\u0001upg-end ") && isCut(Moment.ENDED);
+          || to == getOutputStream() && piece.contains("\u0001upg-end ") && isCut(Moment.ENDED);
     }
     // The first request arrived with the channel, before anything was printed.
     return piece.stripLeading().startsWith("upg-request ") && hasPrinted.getAndSet(false) && isCut(Moment.ARRIVED);
@@ -162,7 +119,7 @@ final class HostCommand implements Command, ServerSessionAware {
   }
 
   private void signalAll(String name) {
-    var target = ownSession ? "-" + process.pid() : String.valueOf(process.pid());
+    var target = HostProcesses.HAS_SESSIONS ? "-" + process.pid() : String.valueOf(process.pid());
     try {
       new ProcessBuilder("kill", "-s", name, "--", target).redirectErrorStream(true)
           .redirectOutput(ProcessBuilder.Redirect.DISCARD)

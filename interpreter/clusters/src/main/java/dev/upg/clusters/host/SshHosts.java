@@ -18,8 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.sshd.common.NamedFactory;
@@ -29,6 +27,8 @@ import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.PublicKeyEntry;
 import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
+import org.apache.sshd.common.util.threads.CloseableExecutorService;
+import org.apache.sshd.common.util.threads.ThreadUtils;
 import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.ServerBuilder;
 import org.apache.sshd.server.SshServer;
@@ -46,8 +46,7 @@ public final class SshHosts implements AutoCloseable {
   private final List<SshServer> servers = new ArrayList<>();
   private final Collection<ProcessHandle> leftBehind = new ConcurrentLinkedQueue<>();
   private final List<DirectHost> direct = new ArrayList<>();
-  private final ExecutorService threads = Executors
-      .newCachedThreadPool(Thread.ofPlatform().daemon().name("practice-command-", 1).factory());
+  private final CloseableExecutorService threads = ThreadUtils.newCachedThreadPool("practice-command");
   private final Map<String, CompletableFuture<Void>> hanging = new ConcurrentHashMap<>();
   private final Path config;
 
@@ -60,25 +59,35 @@ public final class SshHosts implements AutoCloseable {
 
   /** Starts hosts that all listen on 127.0.0.1. */
   public SshHosts(Path work, List<String> names, CommandWatcher watcher) throws IOException {
-    this(names.stream().map(Spec::new).toList(), work, watcher);
+    this(names.stream().map(Spec::new).toList(), work, watcher, false);
   }
 
   /**
    * Starts them. {@code work} gets a folder for each host, the client key, {@code known_hosts} and {@code ssh_config}.
    *
+   * @param isDirect whether the hosts are reached through {@link #direct}; then no server starts, and the ports only tell them apart
    * @throws IOException when a port can't be opened or a file can't be written; nothing is left running then
    */
-  public SshHosts(List<Spec> specs, Path work, CommandWatcher watcher) throws IOException {
+  public SshHosts(List<Spec> specs, Path work, CommandWatcher watcher, boolean isDirect) throws IOException {
     config = work.resolve("ssh_config");
+    if (isDirect) {
+      for (var spec : specs) {
+        hosts.add(new SshHost(spec.name(), folder(work, spec), spec.address(), hosts.size() + 1));
+        direct.add(new DirectHost(hosts.getLast(), spec.environment()));
+      }
+      return;
+    }
     try {
       var client = SshKeys.generate();
-      var keys = specs.stream().map(spec -> SshKeys.generate()).toList();
-      for (var i = 0; i < specs.size(); i++) {
-        var folder = Files.createDirectories(work.resolve("hosts").resolve(specs.get(i).name()));
-        hosts.add(start(specs.get(i), folder, keys.get(i), client, watcher));
+      var known = new ArrayList<String>();
+      for (var spec : specs) {
+        var key = SshKeys.generate();
+        var host = start(spec, folder(work, spec), key, client, watcher);
+        hosts.add(host);
+        known.add("[" + host.address() + "]:" + host.port() + " " + PublicKeyEntry.toString(key.getPublic()));
       }
       SshKeys.writePrivate(client, work.resolve("client_key"));
-      writeKnownHosts(hosts, keys, work.resolve("known_hosts"));
+      Files.write(work.resolve("known_hosts"), known);
       writeConfig(hosts, work, config);
     } catch (IOException e) {
       close();
@@ -86,19 +95,8 @@ public final class SshHosts implements AutoCloseable {
     }
   }
 
-  /** Starts no server. The ports only tell the hosts apart in the inventory. */
-  private SshHosts(List<Spec> specs, Path work) throws IOException {
-    config = work.resolve("ssh_config");
-    for (var spec : specs) {
-      var folder = Files.createDirectories(work.resolve("hosts").resolve(spec.name()));
-      hosts.add(new SshHost(spec.name(), folder, spec.address(), hosts.size() + 1));
-      direct.add(new DirectHost(hosts.getLast(), spec.environment()));
-    }
-  }
-
-  /** @param direct whether the hosts are reached through {@link #direct} instead of SSH */
-  public static SshHosts of(List<Spec> specs, Path work, CommandWatcher watcher, boolean direct) throws IOException {
-    return direct ? new SshHosts(specs, work) : new SshHosts(specs, work, watcher);
+  private static Path folder(Path work, Spec spec) throws IOException {
+    return Files.createDirectories(work.resolve("hosts").resolve(spec.name()));
   }
 
   public List<DirectHost> direct() {
@@ -189,16 +187,6 @@ public final class SshHosts implements AutoCloseable {
           .forEach(ProcessHandle::destroyForcibly);
       threads.shutdownNow();
     }
-  }
-
-  private static void writeKnownHosts(List<SshHost> hosts, List<KeyPair> keys, Path file) throws IOException {
-    var text = new StringBuilder();
-    for (var i = 0; i < hosts.size(); i++) {
-      text.append('[').append(hosts.get(i).address()).append("]:").append(hosts.get(i).port()).append(' ')
-          .append(PublicKeyEntry.toString(keys.get(i).getPublic()))
-          .append('\n');
-    }
-    Files.writeString(file, text);
   }
 
   /** The address stands among the patterns for those who connect by it and the port, as Ansible does. */

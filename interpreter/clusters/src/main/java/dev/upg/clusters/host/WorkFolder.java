@@ -2,12 +2,11 @@ package dev.upg.clusters.host;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 
 /** The temporary folder of a practice cluster, readable by its owner only; removed on closing. */
 public final class WorkFolder implements AutoCloseable {
@@ -64,29 +63,17 @@ public final class WorkFolder implements AutoCloseable {
 
   /** Removes a directory with its contents, if it exists. */
   public static void remove(Path folder) throws IOException {
-    Files.walkFileTree(folder, new SimpleFileVisitor<>() {
-      @Override
-      public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-        Files.deleteIfExists(file);
-        return FileVisitResult.CONTINUE;
-      }
-
-      @Override
-      public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
-        if (failure instanceof NoSuchFileException) {
-          return FileVisitResult.CONTINUE;
+    if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+      try (var entries = Files.newDirectoryStream(folder)) {
+        for (var entry : entries) {
+          remove(entry);
         }
-        throw failure;
+      } catch (NoSuchFileException removedMeanwhile) {
+        return;
+      } catch (DirectoryIteratorException e) {
+        throw e.getCause();
       }
-
-      @Override
-      public FileVisitResult postVisitDirectory(Path directory, IOException failure) throws IOException {
-        if (failure != null) {
-          throw failure;
-        }
-        Files.deleteIfExists(directory);
-        return FileVisitResult.CONTINUE;
-      }
-    });
+    }
+    Files.deleteIfExists(folder);
   }
 }

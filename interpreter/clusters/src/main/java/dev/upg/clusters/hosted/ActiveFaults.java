@@ -1,96 +1,79 @@
 package dev.upg.clusters.hosted;
 
-import dev.upg.practice.PracticeFault;
-import java.util.Arrays;
-import java.util.EnumMap;
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** The faults that one practice cluster was asked for, and which of them have struck. Not thread-safe. */
-public final class ActiveFaults<F extends Enum<F> & FaultKind> {
-  private final Map<F, String> active;
-  private final Set<F> struck;
+/** The faults that one practice cluster was asked for, and which of them have struck. Guarded by the model's monitor. */
+public final class ActiveFaults {
+  private final List<FaultKind> kinds;
+  private final Map<FaultKind, String> active = new ConcurrentHashMap<>();
+  private final Set<FaultKind> struck = new HashSet<>();
 
-  private ActiveFaults(Class<F> kinds) {
-    active = new EnumMap<>(kinds);
-    struck = EnumSet.noneOf(kinds);
+  ActiveFaults(List<FaultKind> kinds) {
+    this.kinds = kinds;
   }
 
-  /**
-   * Looks at faults as given on the command line, {@code name} or {@code name=argument}.
-   *
-   * @param cluster for messages: {@code the practice Pegasus cluster}
-   * @param takes what each takes in this cluster; may refuse one that has no meaning for it
-   * @throws IllegalArgumentException for an unknown fault or argument; the message is for the user
-   */
-  public static <F extends Enum<F> & FaultKind> ActiveFaults<F> parse(String cluster, Class<F> kinds,
-      List<String> given, Function<F, FaultArgument> takes) {
-    var all = new ActiveFaults<>(kinds);
-    for (var text : given) {
-      var words = text.split("=", 2);
-      var fault = Arrays.stream(kinds.getEnumConstants()).filter(kind -> kind.told().name().equals(words[0]))
-          .findFirst().orElseThrow(() -> new IllegalArgumentException("Unknown fault `" + words[0] + "`; " + cluster
-              + " has: " + told(kinds).stream().map(PracticeFault::name).collect(Collectors.joining(", "))));
-      var argument = takes.apply(fault);
-      if (words.length > 1) {
-        argument.check(words[0], words[1]);
-      }
-      all.active.put(fault, words.length > 1 ? words[1] : argument.usual());
-    }
-    return all;
+  /** One of the faults that every database has. */
+  FaultKind named(String name) {
+    return kinds.stream().filter(kind -> kind.name().equals(name)).findFirst().orElseThrow();
   }
 
-  /** All that there are, for the help. */
-  public static <F extends Enum<F> & FaultKind> List<PracticeFault> told(Class<F> kinds) {
-    return Arrays.stream(kinds.getEnumConstants()).map(FaultKind::told).toList();
-  }
-
-  void add(F fault, String argument) {
+  void add(FaultKind fault, String argument) {
     active.put(fault, argument);
   }
 
-  void remove(F fault) {
+  void remove(FaultKind fault) {
     active.remove(fault);
   }
 
-  public boolean has(F fault) {
+  public boolean has(FaultKind fault) {
     return active.containsKey(fault);
   }
 
   /** Of a fault that was asked for; empty text where it takes none. */
-  public Optional<String> argument(F fault) {
+  public Optional<String> argument(FaultKind fault) {
     return Optional.ofNullable(active.get(fault));
   }
 
   /** Whether the fault was asked for with this node, partition or whatever it takes. */
-  public boolean concerns(F fault, String name) {
+  public boolean concerns(FaultKind fault, String name) {
     return name.equals(active.get(fault));
   }
 
-  /** Notes that the fault strikes when it does. */
-  public boolean strikes(F fault, boolean now) {
-    if (now) {
+  /** To be called when the fault's moment has come. Returns whether it was asked for, and then records that it has struck. */
+  public boolean strikes(FaultKind fault) {
+    if (has(fault)) {
       struck.add(fault);
     }
-    return now;
+    return has(fault);
   }
 
-  public boolean hasStruck(F fault) {
+  /** The same, if it was asked for with this server. */
+  public boolean strikes(FaultKind fault, String server) {
+    return concerns(fault, server) && strikes(fault);
+  }
+
+  public boolean strikesOnce(FaultKind fault) {
+    return has(fault) && struck.add(fault);
+  }
+
+  public boolean strikesOnce(FaultKind fault, String server) {
+    return concerns(fault, server) && struck.add(fault);
+  }
+
+  boolean hasStruck(FaultKind fault) {
     return struck.contains(fault);
   }
 
   /** A line for each fault that was asked for and hasn't struck, with why. */
   public List<String> idle() {
-    return active.entrySet().stream()
-        .filter(entry -> !struck.contains(entry.getKey()) && !entry.getKey().occasion().isEmpty())
-        .map(entry -> "the fault `" + entry.getKey().told().name()
-            + (entry.getValue().isEmpty() ? "" : "=" + entry.getValue()) + "` was not triggered: "
-            + entry.getKey().occasion())
+    return kinds.stream().filter(kind -> has(kind) && !hasStruck(kind) && !kind.occasion().isEmpty())
+        .map(kind -> "the fault `" + kind.name() + (active.get(kind).isEmpty() ? "" : "=" + active.get(kind))
+            + "` was not triggered: " + kind.occasion())
         .toList();
   }
 }

@@ -13,23 +13,23 @@ import java.util.List;
 public record FaultArgument(String usual, String wanted, List<String> known) {
   public static final FaultArgument NOTHING = new FaultArgument("", "no value", List.of());
 
-  public FaultArgument {
-    known = List.copyOf(known);
-  }
-
   /** @param what before the names, in a message */
   public static FaultArgument of(String what, String usual, List<String> known) {
     return new FaultArgument(usual, what + String.join(", ", known), known);
   }
 
-  void check(String fault, String given) {
+  String checked(String fault, String given) {
     if (!known.contains(given)) {
-      // A number is wrong, not misspelt.
-      var near = given.chars().anyMatch(Character::isLetter)
-          ? Spelling.nearest(given, known).map(name -> "; did you mean `" + name + "`?").orElse("")
-          : "";
       throw new IllegalArgumentException(
-          "Invalid value `" + given + "` for the fault `" + fault + "`: expected " + wanted + near);
+          "Invalid value `" + given + "` for the fault `" + fault + "`: expected " + wanted + suggestion(given, known));
     }
+    return given;
+  }
+
+  /** The end of a message about an unknown name. A number is wrong, not misspelt. */
+  static String suggestion(String given, List<String> known) {
+    return given.chars().anyMatch(Character::isLetter)
+        ? Spelling.nearest(given, known).map(name -> "; did you mean `" + name + "`?").orElse("")
+        : "";
   }
 }

@@ -4,31 +4,69 @@ import dev.upg.clusters.host.OpenParts;
 import dev.upg.clusters.host.SshHosts;
 import dev.upg.clusters.host.WorkFolder;
 import dev.upg.clusters.script.ScriptFiles;
+import dev.upg.clusters.script.ScriptServer;
 import dev.upg.clusters.script.Spool;
+import dev.upg.practice.ClusterControl;
 import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.PracticeCluster;
+import dev.upg.practice.PracticeState;
+import dev.upg.practice.SshHost;
+import dev.upg.run.clock.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A practice cluster on SSH hosts of this machine. Should this process die without closing it, a small process of its own ends the
  * servers and removes the folder; closing must not be done in a shutdown hook, as a run may still have settings to put back then.
  */
 public abstract class HostedCluster implements PracticeCluster {
+  /**
+   * Where a server is, and its node in the inventory. Several servers may share a node.
+   *
+   * @param home where its package is unpacked
+   * @param variables more of the node's, as {@code name=value}
+   */
+  public record Placement(String server, String node, String group, SshHost host, Path home, List<String> variables) {}
+
+  protected final Clock clock;
+  protected final ActiveFaults active;
   private final OpenParts parts = new OpenParts();
-  private final String description;
+  private final Layout layout;
+  private final Map<String, Placement> placements = new LinkedHashMap<>();
   private SshHosts hosts;
   private Spool spool;
   private Path work;
-  private Path inventory;
+  private Path archive;
 
-  /** @param description one line for people, as {@link PracticeCluster#description} wants it */
-  protected HostedCluster(String description) {
-    this.description = description;
+  protected HostedCluster(Layout layout, Clock clock, ActiveFaults active) {
+    this.layout = layout;
+    this.clock = clock;
+    this.active = active;
   }
+
+  protected abstract ScriptServer processes();
+
+  /** Starts a server's process in the background. */
+  protected abstract void launch(String server) throws IOException;
+
+  /** The server that leads now, if others could take over. The caller holds the model's monitor. */
+  protected abstract Optional<String> leader();
+
+  /** The database's fault for {@link ClusterControl#SLOW}, if it applies to this server. */
+  protected abstract Optional<FaultKind> slowFault(String server);
+
+  /** Undoes what a fault has left in the model. The caller holds its monitor. */
+  protected void healed(String server) {}
+
+  /** As {@link ClusterControl#repairData}. */
+  protected void repairData() throws IOException {}
 
   /** Closes this part with the cluster, before those that were kept earlier. */
   protected final <T extends AutoCloseable> T keep(T part) {
@@ -36,10 +74,10 @@ public abstract class HostedCluster implements PracticeCluster {
   }
 
   /** Starts the hosts; nothing of the database is on them yet. */
-  protected final SshHosts bringUpHosts(List<String> names, CommandWatcher watcher, boolean direct) throws IOException {
+  protected final SshHosts bringUpHosts(CommandWatcher watcher, boolean direct) throws IOException {
     work = keep(new WorkFolder(direct)).path();
     keep(ScriptFiles.reaper(work));
-    hosts = keep(SshHosts.of(names.stream().map(SshHosts.Spec::new).toList(), work, watcher, direct));
+    hosts = keep(new SshHosts(layout.hosts().stream().map(SshHosts.Spec::new).toList(), work, watcher, direct));
     spool = new Spool(work.resolve("spool"));
     return hosts;
   }
@@ -58,23 +96,74 @@ public abstract class HostedCluster implements PracticeCluster {
     ScriptFiles.writeIdentity(hosts.host(host).folder(), words, spool.folder());
   }
 
+  /**
+   * Writes the inventory, in Ansible's INI format.
+   *
+   * @param servers in the order in which they can be started, group by group
+   */
+  protected final void place(List<Placement> servers) throws IOException {
+    var lines = new LinkedHashSet<>(List.of("# " + description()));
+    for (var server : servers) {
+      placements.put(server.server(), server);
+      var words = new ArrayList<>(List.of(server.node(), "ansible_host=127.0.0.1",
+          "ansible_port=" + server.host().port(), "home=\"" + server.home() + "\""));
+      words.addAll(server.variables());
+      lines.add("\n[" + server.group() + "]");
+      lines.add(String.join(" ", words));
+    }
+    Files.write(inventory(), lines);
+  }
+
+  /** By server. */
+  protected final Map<String, Placement> placements() {
+    return placements;
+  }
+
   /** The folder for packages, on no host. */
   protected final Path packages() throws IOException {
     return Files.createDirectories(work.resolve("packages"));
   }
 
-  protected final void inventory(InventoryText text) throws IOException {
-    inventory = Files.writeString(work.resolve("inventory.ini"), text.toString());
+  /** Makes this the package to upgrade to, and truncates it if that fault was asked for. */
+  protected final void offer(Path file) throws IOException {
+    archive = file;
+    if (active.has(active.named("corrupt-package"))) {
+      ScriptFiles.halve(file);
+    }
+  }
+
+  protected final Path archive() {
+    return archive;
+  }
+
+  /** The state of the model as it is; the caller holds its monitor. */
+  protected final PracticeState state(Map<String, String> settings, boolean healthy) {
+    var model = processes().model();
+    var servers = model.servers().stream()
+        .map(one -> new PracticeState.Server(one.name(), one.versionNumber(), one.serves(), one.starts())).toList();
+    return new PracticeState(servers, settings, healthy, model.mostDown());
+  }
+
+  @Override
+  public List<String> remarks() {
+    synchronized (processes().model()) {
+      return active.idle();
+    }
+  }
+
+  @Override
+  public final ClusterControl control() throws IOException {
+    return new SimulationControl(this);
   }
 
   @Override
   public final String description() {
-    return description;
+    return layout.description();
   }
 
   @Override
   public final Path inventory() {
-    return inventory;
+    return work.resolve("inventory.ini");
   }
 
   @Override

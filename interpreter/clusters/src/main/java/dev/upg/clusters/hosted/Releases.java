@@ -1,6 +1,5 @@
 package dev.upg.clusters.hosted;
 
-import dev.upg.language.diagnostic.Spelling;
 import dev.upg.practice.PracticeShape;
 import java.util.List;
 import java.util.function.Function;
@@ -16,10 +15,6 @@ public record Releases<R>(String cluster, List<R> all, Function<R, List<String>>
   /** The release that the servers run, and the one of the package. */
   public record Step<R>(R from, R to) {}
 
-  public Releases {
-    all = List.copyOf(all);
-  }
-
   /**
    * The release of that name, which may begin with {@code v}.
    *
@@ -30,11 +25,8 @@ public record Releases<R>(String cluster, List<R> all, Function<R, List<String>>
     var name = text.startsWith("v") ? text.substring(1) : text;
     return all.stream().filter(release -> names.apply(release).contains(name)).findFirst().orElseThrow(() -> {
       var shown = all.stream().map(release -> names.apply(release).getFirst()).toList();
-      var near = name.chars().anyMatch(Character::isLetter)
-          ? Spelling.nearest(name, shown).map(one -> "; did you mean `" + one + "`?").orElse("")
-          : "";
       return new IllegalArgumentException("Unknown version `" + text + "` for `" + option + "`; " + cluster + " runs: "
-          + String.join(", ", shown) + near);
+          + String.join(", ", shown) + FaultArgument.suggestion(name, shown));
     });
   }
 

@@ -1,13 +1,11 @@
 package dev.upg.clusters.hosted;
 
-import dev.upg.clusters.script.ProcessTable;
 import dev.upg.clusters.script.ScriptServer;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.DirectHost;
 import dev.upg.practice.HostProcesses;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeState;
-import dev.upg.run.clock.Clock;
 import dev.upg.run.clock.TimeText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,11 +21,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
-/** Controls a simulated cluster. Each database says how its servers are started, and which of its faults a rehearsal uses. */
-public abstract class SimulationControl<F extends Enum<F> & FaultKind>
-    implements
-      ClusterControl,
-      ScriptServer.Launcher {
+/** Controls a simulated cluster. */
+final class SimulationControl implements ClusterControl {
   private static final Duration POLL = Duration.ofMillis(10);
   /** How often to look for a process that was just started or killed. */
   private static final int POLLS = 1000;
@@ -35,48 +30,24 @@ public abstract class SimulationControl<F extends Enum<F> & FaultKind>
   private static final int STARTUP_SECONDS = 600;
   private static final int ELECTION_SECONDS = 120;
 
-  /** @param home where its package is unpacked */
-  public record Placement(String node, Path home) {}
-
   private final HostedCluster cluster;
-  private final Clock clock;
-  private final Object model;
-  private final ProcessTable processes;
-  private final ActiveFaults<F> active;
-  private final Map<String, F> injected = new ConcurrentHashMap<>();
-  private final Map<String, Placement> servers;
+  private final ScriptServer processes;
+  private final Map<String, FaultKind> injected = new ConcurrentHashMap<>();
+  private final Map<String, HostedCluster.Placement> servers;
   private final ProgramFiles files;
   private final boolean hasClient;
 
-  /**
-   * @param model its monitor guards the processes and the faults
-   * @param servers in the order in which they can be started
-   */
-  protected SimulationControl(HostedCluster cluster, Clock clock, Object model, ProcessTable processes,
-      ActiveFaults<F> active,
-      Map<String, Placement> servers) throws IOException {
+  SimulationControl(HostedCluster cluster) throws IOException {
     this.cluster = cluster;
-    this.clock = clock;
-    this.model = model;
-    this.processes = processes;
-    this.active = active;
-    this.servers = servers;
+    this.processes = cluster.processes();
+    this.servers = cluster.placements();
     this.hasClient = loss().isPresent();
-    this.files = new ProgramFiles(Path.of(cluster.parameters().get("archive")), cluster.packages().resolve("unpacked"),
-        servers.values().stream().map(Placement::home).toList());
+    this.files = new ProgramFiles(cluster.archive(), cluster.packages().resolve("unpacked"),
+        servers.values().stream().map(HostedCluster.Placement::home).toList());
   }
 
-  /** The database's faults for {@link #NEVER_STARTS} and {@link #SLOW}, as far as they apply to this server. */
-  protected abstract Map<String, F> faultsOf(String server);
-
-  /** The server that leads now, if others could take over. The caller holds the model's monitor. */
-  protected abstract Optional<String> leader();
-
   private Optional<String> currentLeader() {
-    state();
-    synchronized (model) {
-      return leader();
-    }
+    return processes.read(cluster::leader);
   }
 
   @Override
@@ -138,37 +109,36 @@ public abstract class SimulationControl<F extends Enum<F> & FaultKind>
 
   @Override
   public List<String> faults(String server) {
-    return faultsOf(server).keySet().stream().sorted().toList();
+    return cluster.slowFault(server).isPresent() ? List.of(NEVER_STARTS, SLOW) : List.of(NEVER_STARTS);
   }
 
   @Override
   public void inject(String fault, String server) {
-    synchronized (model) {
-      injected.put(fault, faultsOf(server).get(fault));
-      active.add(injected.get(fault), server);
+    injected.put(fault, fault.equals(SLOW) ? cluster.slowFault(server).orElseThrow() : cluster.active.named(fault));
+    synchronized (processes.model()) {
+      cluster.active.add(injected.get(fault), server);
     }
   }
 
   @Override
   public boolean hasStruck(String fault) {
-    synchronized (model) {
-      return active.hasStruck(injected.get(fault));
+    synchronized (processes.model()) {
+      return cluster.active.hasStruck(injected.get(fault));
     }
   }
 
   @Override
   public void heal(String fault, String server) {
-    synchronized (model) {
-      active.remove(injected.get(fault));
+    synchronized (processes.model()) {
+      cluster.active.remove(injected.get(fault));
+      cluster.healed(server);
     }
   }
 
   @Override
   public void crash(String server) {
-    synchronized (model) {
-      if (processes.has(server)) {
-        processes.kill(server);
-      }
+    synchronized (processes.model()) {
+      processes.table().kill(server);
     }
     awaitProcess(server, false);
   }
@@ -177,11 +147,11 @@ public abstract class SimulationControl<F extends Enum<F> & FaultKind>
   public void start(Collection<String> wanted) throws IOException, InterruptedException {
     for (var server : servers.keySet().stream().filter(wanted::contains).toList()) {
       if (!hasProcess(server)) {
-        launch(server);
+        cluster.launch(server);
         awaitProcess(server, true);
       }
       for (int second = 0; second < STARTUP_SECONDS && hasProcess(server) && !server(server).running(); second++) {
-        clock.sleepAtWork(Duration.ofSeconds(1));
+        cluster.clock.sleepAtWork(Duration.ofSeconds(1));
       }
     }
   }
@@ -204,7 +174,7 @@ public abstract class SimulationControl<F extends Enum<F> & FaultKind>
       if (!currentLeader().orElse(old).equals(old)) {
         return true;
       }
-      clock.sleepAtWork(Duration.ofSeconds(1));
+      cluster.clock.sleepAtWork(Duration.ofSeconds(1));
     }
     return false;
   }
@@ -216,15 +186,16 @@ public abstract class SimulationControl<F extends Enum<F> & FaultKind>
   }
 
   private boolean hasProcess(String server) {
-    // Asking for the state makes the model notice the processes that have exited.
-    state();
-    synchronized (model) {
-      return processes.has(server);
-    }
+    return processes.read(() -> processes.table().has(server));
   }
 
   @Override
   public void install(String server, boolean newVersion) throws IOException {
     files.install(servers.get(server).home(), newVersion);
+  }
+
+  @Override
+  public void repairData() throws IOException {
+    cluster.repairData();
   }
 }

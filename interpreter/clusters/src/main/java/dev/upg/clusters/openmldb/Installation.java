@@ -1,6 +1,7 @@
 package dev.upg.clusters.openmldb;
 
 import dev.upg.clusters.host.SshHosts;
+import dev.upg.clusters.hosted.ActiveFaults;
 import dev.upg.clusters.openmldb.OpenmldbLayout.Place;
 import dev.upg.clusters.openmldb.model.Build;
 import dev.upg.clusters.openmldb.model.Component;
@@ -17,10 +18,11 @@ import java.util.List;
  *
  * @param zookeeper {@code HOST:PORT}
  */
-record Installation(SshHosts hosts, String zookeeper, OpenmldbFaults faults) {
+record Installation(SshHosts hosts, String zookeeper, ActiveFaults faults) {
   /** Above what Linux gives. */
   private static final String LONG_GONE = "4194305";
-  private static final List<String> PROGRAMS = List.of("openmldb", "start.sh", "mon");
+  private static final List<String> PROGRAMS = List.of("bin/openmldb", "bin/start.sh", "bin/mon",
+      "tools/openmldb_ops.py", "tools/openmldb_ops.sh", "taskmanager/bin/taskmanager.sh");
 
   private Path host(Place place) {
     return hosts.host(place.host()).folder();
@@ -39,31 +41,18 @@ record Installation(SshHosts hosts, String zookeeper, OpenmldbFaults faults) {
 
   /** A release's files. */
   private static void unpack(Path home, Build build) throws IOException {
-    var bin = Files.createDirectories(home.resolve("bin"));
-    for (var name : PROGRAMS) {
-      ScriptFiles.executable(bin.resolve(name), resource(name, build));
+    for (var program : PROGRAMS) {
+      var text = ScriptFiles.resource("openmldb/" + Path.of(program).getFileName());
+      ScriptFiles.executable(home.resolve(program), text.replace("@VERSION@", build.toString()));
     }
-    var tools = Files.createDirectories(home.resolve("tools"));
-    for (var name : List.of("openmldb_ops.py", "openmldb_ops.sh")) {
-      ScriptFiles.executable(tools.resolve(name), resource(name, build));
+    ScriptFiles.line(home.resolve("taskmanager/lib/openmldb-taskmanager-" + build.number() + ".jar"), build.toString());
+    for (var empty : List.of("taskmanager/conf", "conf", "udf")) {
+      Files.createDirectories(home.resolve(empty));
     }
-    var taskmanager = Files.createDirectories(home.resolve("taskmanager"));
-    Files.createDirectories(taskmanager.resolve("bin"));
-    Files.createDirectories(taskmanager.resolve("conf"));
-    Files.createDirectories(taskmanager.resolve("lib"));
-    Files.writeString(taskmanager.resolve("lib/openmldb-taskmanager-" + build.number() + ".jar"), build + "\n");
-    ScriptFiles.executable(taskmanager.resolve("bin/taskmanager.sh"), resource("taskmanager.sh", build));
-    Files.createDirectories(home.resolve("conf"));
-    Files.createDirectories(home.resolve("udf"));
-  }
-
-  private static String resource(String name, Build build) {
-    return ScriptFiles.resource("openmldb/" + name).replace("@VERSION@", build.toString());
   }
 
   private static void writeSpark(Path folder, Build build) throws IOException {
-    var jars = Files.createDirectories(folder.resolve("jars"));
-    Files.writeString(jars.resolve("openmldb-batch.version"), build + "\n");
+    ScriptFiles.line(folder.resolve("jars/openmldb-batch.version"), build.toString());
   }
 
   /** A component as it is installed on its host. */
@@ -71,10 +60,10 @@ record Installation(SshHosts hosts, String zookeeper, OpenmldbFaults faults) {
     var place = OpenmldbLayout.place(component.name());
     var host = host(place);
     var home = home(place);
-    unpack(home, component.build());
+    unpack(home, component.version());
     Files.createDirectories(home.resolve("logs"));
     if (component.role() == Role.TASKMANAGER) {
-      writeSpark(spark(host), component.build());
+      writeSpark(spark(host), component.version());
       var words = component.endpoint().split(":");
       Files.writeString(home.resolve("conf/taskmanager.properties"), """
           server.host=%s
@@ -129,34 +118,26 @@ record Installation(SshHosts hosts, String zookeeper, OpenmldbFaults faults) {
   }
 
   /** The package of a release as it is published, and beside it the Spark distribution that belongs to it. */
-  static Path pack(Path folder, Build build, boolean corrupt) throws IOException {
-    var name = "openmldb-" + build.number() + "-linux";
-    var content = Files.createDirectories(folder).resolve(name);
+  static Path pack(Path folder, Build build) throws IOException {
+    var content = folder.resolve("openmldb-" + build.number() + "-linux");
     unpack(content, build);
     for (var role : List.of(Role.NAMESERVER, Role.TABLET, Role.APISERVER)) {
       ScriptFiles.line(content.resolve("conf/" + role.word() + ".flags.template"), "--role=" + role.word());
     }
     ScriptFiles.line(content.resolve("conf/taskmanager.properties.template"), "server.port=9902");
-    var archive = folder.resolve("openmldb-" + build.number() + "-linux.tar.gz");
-    ScriptFiles.run("tar", "-czf", archive.toString(), "-C", folder.toString(), name);
-    if (corrupt) {
-      ScriptFiles.halve(archive);
-    }
-    return archive;
+    return ScriptFiles.tar(content, ".tar.gz");
   }
 
   static Path packSpark(Path folder, Build build) throws IOException {
-    var name = "spark-3.2.1-bin-openmldbspark";
-    writeSpark(Files.createDirectories(folder).resolve(name), build);
-    var archive = folder.resolve(name + ".tgz");
-    ScriptFiles.run("tar", "-czf", archive.toString(), "-C", folder.toString(), name);
-    return archive;
+    var content = folder.resolve("spark-3.2.1-bin-openmldbspark");
+    writeSpark(content, build);
+    return ScriptFiles.tar(content, ".tgz");
   }
 
   /** Starts a component as {@code start.sh} does, without its waits. */
   void start(Place place, boolean monitored) throws IOException {
     var command = place.role() == Role.TASKMANAGER
-        ? "SPARK_HOME=" + quoted(spark(host(place))) + " nohup $s %s./taskmanager/bin/taskmanager.sh"
+        ? "SPARK_HOME='" + spark(host(place)) + "' nohup $s %s./taskmanager/bin/taskmanager.sh"
         : "nohup $s %s./bin/openmldb --flagfile=./conf/" + place.role().word()
             + ".flags --enable_status_service=true";
     var pids = "./bin/" + place.role().word() + ".pid";
@@ -178,9 +159,5 @@ record Installation(SshHosts hosts, String zookeeper, OpenmldbFaults faults) {
         Files.move(pids.resolveSibling(pids.getFileName() + ".child"), pids, StandardCopyOption.REPLACE_EXISTING);
       }
     }
-  }
-
-  private static String quoted(Path path) {
-    return "'" + path + "'";
   }
 }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The faults of one practice cluster, each with the moment it strikes. Its state is guarded by the model's monitor. */
-public final class OpenmldbFaults {
+final class OpenmldbFaults {
   private static final Duration LONG_LOADING = Duration.ofMinutes(20);
   private static final Duration LONG_JOB = Duration.ofMinutes(30);
   private static final Duration SNAPSHOTS = Duration.ofMinutes(3);
@@ -23,18 +23,13 @@ public final class OpenmldbFaults {
 
   private final OpenmldbModel model;
   private final Build old;
-  private final ActiveFaults<Fault> faults;
-
-  /** @throws IllegalArgumentException for an unknown fault or argument; the message is for the user */
-  static ActiveFaults<Fault> parse(List<String> given) {
-    return ActiveFaults.parse("the practice OpenMLDB cluster", Fault.class, given, Fault::argument);
-  }
+  private final ActiveFaults faults;
 
   /** Those that are there from the beginning are, from now on. */
-  OpenmldbFaults(List<String> given, Build old, OpenmldbModel model) {
+  OpenmldbFaults(ActiveFaults faults, Build old, OpenmldbModel model) {
     this.model = model;
     this.old = old;
-    this.faults = parse(given);
+    this.faults = faults;
     begin();
   }
 
@@ -43,18 +38,18 @@ public final class OpenmldbFaults {
     faults.argument(Fault.OPS_FAIL).flatMap(OpType::of)
         .ifPresent(type -> List.of(type, type, type).forEach(model.queue()::failNext));
     faults.argument(Fault.OP_HANGS).flatMap(OpType::of).ifPresent(model.queue()::hangNext);
-    faults.argument(Fault.TIGHT_MEMORY).ifPresent(name -> tablet(model.component(name)).fill());
-    if (has(Fault.WRITES_PAUSED)) {
+    faults.argument(Fault.TIGHT_MEMORY).ifPresent(name -> tablet(model.server(name)).fill());
+    if (faults.has(Fault.WRITES_PAUSED)) {
       model.pauseWrites();
     }
-    if (has(Fault.RUNNING_JOB)) {
+    if (faults.has(Fault.RUNNING_JOB)) {
       model.runJob(model.now(), model.now().plus(LONG_JOB));
     }
     try {
-      if (has(Fault.AUTO_FAILOVER_OFF)) {
+      if (faults.has(Fault.AUTO_FAILOVER_OFF)) {
         model.calls().set("auto_failover", "false");
       }
-      if (has(Fault.OLD_FAILURE)) {
+      if (faults.has(Fault.OLD_FAILURE)) {
         var longAgo = model.now().minus(Duration.ofDays(400));
         model.remember(OLD_OP, OpType.READD, model.calls().table("demo_db", "trans"), 0, OpStatus.FAILED, longAgo,
             longAgo.plusSeconds(31));
@@ -64,72 +59,58 @@ public final class OpenmldbFaults {
     }
   }
 
-  boolean has(Fault fault) {
-    return faults.has(fault);
-  }
-
-  boolean concerns(Fault fault, String component) {
-    return faults.concerns(fault, component);
-  }
-
   /** Why a process ends as soon as it is started again. */
   Optional<String> startFails(Component component, Build build) {
-    return faults.strikes(Fault.NEVER_STARTS, concerns(Fault.NEVER_STARTS, component.name()) && !build.equals(old))
+    return !build.equals(old) && faults.strikes(Fault.NEVER_STARTS, component.name())
         ? Optional.of("fault never-starts of the practice cluster")
         : Optional.empty();
   }
 
   /** The version that a component comes up with when it is started again from files of {@code build}. */
   Build buildOf(Component component, Build build) {
-    return faults.strikes(Fault.OLD_VERSION, concerns(Fault.OLD_VERSION, component.name()) && !build.equals(old))
-        ? old
-        : build;
+    return !build.equals(old) && faults.strikes(Fault.OLD_VERSION, component.name()) ? old : build;
   }
 
   /** Before a component starts again. */
   void restarts(Component component, Build build, boolean monitored) {
     var name = component.name();
-    if (faults.strikes(Fault.NEVER_REGISTERS, concerns(Fault.NEVER_REGISTERS, name) && !build.equals(old))) {
+    if (!build.equals(old) && faults.strikes(Fault.NEVER_REGISTERS, name)) {
       model.neverRegisters(name);
     }
-    if (faults.strikes(Fault.RETURNS_EMPTY,
-        concerns(Fault.RETURNS_EMPTY, name) && !faults.hasStruck(Fault.RETURNS_EMPTY))) {
+    if (faults.strikesOnce(Fault.RETURNS_EMPTY, name)) {
       tablet(component).loseDisk();
     }
-    if (faults.strikes(Fault.SLOW_LOAD, concerns(Fault.SLOW_LOAD, name))) {
+    if (faults.strikes(Fault.SLOW_LOAD, name)) {
       tablet(component).loadSlowly(LONG_LOADING);
     }
-    if (faults.strikes(Fault.LAGS, concerns(Fault.LAGS, name))) {
+    if (faults.strikes(Fault.LAGS, name)) {
       tablet(component).lag();
     }
-    if (faults.strikes(Fault.MAKES_SNAPSHOTS,
-        concerns(Fault.MAKES_SNAPSHOTS, name) && !faults.hasStruck(Fault.MAKES_SNAPSHOTS))) {
+    if (faults.strikesOnce(Fault.MAKES_SNAPSHOTS, name)) {
       model.makeSnapshots(model.now().plus(SNAPSHOTS));
     }
-    faults.strikes(Fault.MON_REVIVES, concerns(Fault.MON_REVIVES, name) && monitored);
+    if (monitored) {
+      faults.strikes(Fault.MON_REVIVES, name);
+    }
   }
 
   /** A script of this component's work directory is told to do something. */
   void scripted(String verb, String component) {
-    faults.strikes(Fault.STALE_PID, concerns(Fault.STALE_PID, component) && verb.equals("stop"));
+    if (verb.equals("stop")) {
+      faults.strikes(Fault.STALE_PID, component);
+    }
   }
 
   /** A component that is ended now by a fault. */
   Optional<Component> ends() {
     boolean works = model.ops().stream().anyMatch(op -> op.status() == OpStatus.DOING);
-    if (has(Fault.NAMESERVER_FAILOVER) && !faults.hasStruck(Fault.NAMESERVER_FAILOVER) && works) {
-      var leader = model.leader();
-      faults.strikes(Fault.NAMESERVER_FAILOVER, leader.isPresent());
-      return leader;
+    if (works && model.leader().isPresent() && faults.strikesOnce(Fault.NAMESERVER_FAILOVER)) {
+      return model.leader();
     }
     var dying = faults.argument(Fault.TABLET_DIES);
-    boolean othersDown = model.of(Role.TABLET).stream().filter(one -> one.starts() > 0 && !one.isRunning())
+    boolean othersDown = model.of(Role.TABLET).stream().filter(one -> one.starts() > 0 && !one.running())
         .anyMatch(one -> !Optional.of(one.name()).equals(dying));
-    if (dying.isPresent() && !faults.hasStruck(Fault.TABLET_DIES) && othersDown) {
-      faults.strikes(Fault.TABLET_DIES, true);
-      return dying.map(model::component);
-    }
-    return Optional.empty();
+    return othersDown && faults.strikesOnce(Fault.TABLET_DIES) ? dying.map(model::server) : Optional.empty();
   }
 
   /** When a component that a fault has ended is started again. */
@@ -142,14 +123,11 @@ public final class OpenmldbFaults {
   /** A line for each fault that was asked for and hasn't struck, with why. */
   List<String> idle() {
     synchronized (model) {
-      List.of(Fault.OP_FAILS, Fault.OPS_FAIL, Fault.OP_HANGS)
-          .forEach(fault -> faults.strikes(fault, has(fault) && model.queue().hasStruck()));
+      if (model.queue().hasStruck()) {
+        List.of(Fault.OP_FAILS, Fault.OPS_FAIL, Fault.OP_HANGS).forEach(faults::strikes);
+      }
       return faults.idle();
     }
-  }
-
-  ActiveFaults<Fault> active() {
-    return faults;
   }
 
   private Tablet tablet(Component component) {

@@ -1,5 +1,7 @@
 package dev.upg.clusters.openmldb;
 
+import dev.upg.clusters.hosted.ActiveFaults;
+import dev.upg.clusters.hosted.Layout;
 import dev.upg.clusters.hosted.Releases;
 import dev.upg.clusters.openmldb.model.Build;
 import dev.upg.clusters.openmldb.model.Component;
@@ -16,7 +18,13 @@ import java.util.List;
  * Which components there are: two nameservers, three tablets, an apiserver and a taskmanager on three hosts, several on one, each in a
  * work directory of its own. Components stand apart by port, as all are on loopback.
  */
-public record OpenmldbLayout(Release from, Release to) {
+public record OpenmldbLayout(Build from, Build to) implements Layout {
+  static final String TITLE = "the practice OpenMLDB cluster";
+  private static final Build USUAL = new Build("0.8.5", "00000000");
+  /** Zeros stand for a commit that isn't known here. */
+  private static final Releases<Build> RELEASES = new Releases<>(TITLE,
+      List.of(new Build("0.6.9", "6e07cd75"), USUAL, new Build("0.9.2", "bfe5ba66"), new Build("0.9.3", "00000000")),
+      build -> List.of(build.number()));
   /** {@code zk_root_path}. */
   static final String ROOT = "/openmldb";
 
@@ -46,7 +54,7 @@ public record OpenmldbLayout(Release from, Release to) {
       throw new IllegalArgumentException(
           "`--practice-tools` doesn't apply to OpenMLDB: its tools come with each release");
     }
-    var step = Release.ALL.asked(shape, Release.V0_8_5);
+    var step = RELEASES.asked(shape, USUAL);
     return new OpenmldbLayout(step.from(), step.to());
   }
 
@@ -58,7 +66,8 @@ public record OpenmldbLayout(Release from, Release to) {
     return PLACES.stream().filter(one -> one.name().equals(name)).findFirst().orElseThrow();
   }
 
-  static List<String> hosts() {
+  @Override
+  public List<String> hosts() {
     return List.of("host-1", "host-2", "host-3");
   }
 
@@ -74,48 +83,27 @@ public record OpenmldbLayout(Release from, Release to) {
   List<Component> components() throws IOException {
     var all = new ArrayList<Component>();
     for (var place : PLACES) {
-      all.add(new Component(place.name(), place.role(), "127.0.0.1:" + FreePorts.next(), from.build()));
+      all.add(new Component(place.name(), place.role(), "127.0.0.1:" + FreePorts.next(), from));
     }
     return all;
   }
 
   /** The cluster at rest, once its processes are started. */
-  OpenmldbModel model(List<Component> components, List<String> faults, Instant now) {
+  OpenmldbModel model(List<Component> components, ActiveFaults faults, Instant now) {
     var tablets = components.stream().filter(one -> one.role() == Role.TABLET).map(Component::endpoint).toList();
-    var tables = DemoTables.of(from.build(), tablets, true);
-    if (faults.contains(Fault.MANY_PARTITIONS.told().name())) {
+    var tables = DemoTables.of(from, tablets, true);
+    if (faults.has(Fault.MANY_PARTITIONS)) {
       tables.add(DemoTables.big(tablets));
     }
-    if (faults.contains(Fault.AGGREGATES_APART.told().name())) {
+    if (faults.has(Fault.AGGREGATES_APART)) {
       tables.add(DemoTables.aggregatesOfOrders(tablets));
     }
     return new OpenmldbModel(components, tables, true, FIRST_OP, now);
   }
 
-  String description() {
-    return "practice OpenMLDB " + from.build().number() + ": 2 nameservers, " + TABLETS
+  @Override
+  public String description() {
+    return "practice OpenMLDB " + from.number() + ": 2 nameservers, " + TABLETS
         + " tablets, 1 apiserver, 1 taskmanager on 3 hosts";
-  }
-
-  /** The releases that the practice cluster can run, oldest first. */
-  enum Release {
-    V0_6_9("0.6.9", "6e07cd75"),
-    /** Its commit isn't known here. */
-    V0_8_5("0.8.5", "00000000"), V0_9_2("0.9.2", "bfe5ba66"),
-    /** Its commit isn't known here. */
-    V0_9_3("0.9.3", "00000000");
-
-    static final Releases<Release> ALL = new Releases<>("the practice OpenMLDB cluster", List.of(values()),
-        release -> List.of(release.build.number()));
-
-    private final Build build;
-
-    Release(String number, String commit) {
-      this.build = new Build(number, commit);
-    }
-
-    Build build() {
-      return build;
-    }
   }
 }

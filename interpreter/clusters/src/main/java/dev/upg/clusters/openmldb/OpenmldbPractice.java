@@ -1,9 +1,7 @@
 package dev.upg.clusters.openmldb;
 
-import dev.upg.clusters.host.SshHosts;
+import dev.upg.clusters.hosted.FaultKind;
 import dev.upg.clusters.hosted.HostedCluster;
-import dev.upg.clusters.hosted.InventoryText;
-import dev.upg.clusters.hosted.SimulationControl;
 import dev.upg.clusters.openmldb.client.Site;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.Job;
@@ -13,7 +11,7 @@ import dev.upg.clusters.openmldb.model.Role;
 import dev.upg.clusters.openmldb.model.Tablet;
 import dev.upg.clusters.port.ZookeeperPort;
 import dev.upg.clusters.script.ScriptFiles;
-import dev.upg.practice.ClusterControl;
+import dev.upg.clusters.script.ScriptServer;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeState;
@@ -37,8 +35,6 @@ public final class OpenmldbPractice extends HostedCluster {
   private final OpenmldbModel model;
   private final ProcessController processes;
   private final OpenmldbFaults faults;
-  private final PracticeOptions options;
-  private final Path archive;
   private final Path spark;
   private final Installation installation;
 
@@ -49,52 +45,73 @@ public final class OpenmldbPractice extends HostedCluster {
    * @throws IOException when the machine lacks what is needed
    */
   public OpenmldbPractice(OpenmldbLayout layout, PracticeOptions options) throws IOException {
-    super(layout.description());
+    super(layout, options.clock(), Fault.ALL.parse(options.faults(), layout));
     this.layout = layout;
-    this.options = options;
     try {
-      model = layout.model(layout.components(), options.faults(),
-          options.clock().now());
-      faults = new OpenmldbFaults(options.faults(), layout.from().build(), model);
+      model = layout.model(layout.components(), active, clock.now());
+      faults = new OpenmldbFaults(active, layout.from(), model);
       var zookeeper = keep(new ZookeeperPort()).hosts();
-      var hosts = bringUpHosts(OpenmldbLayout.hosts(), options.watcher(), options.rehearsal());
+      var hosts = bringUpHosts(options.watcher(), options.rehearsal());
       var site = new Site(zookeeper, OpenmldbLayout.ROOT, ZoneId.systemDefault());
-      installation = new Installation(hosts, zookeeper, faults);
-      processes = keep(new ProcessController(model, options.clock(), faults, spool(), site, installation));
-      for (var name : OpenmldbLayout.hosts()) {
+      installation = new Installation(hosts, zookeeper, active);
+      place(model.servers().stream().map(this::placement).toList());
+      processes = keep(new ProcessController(model, clock, faults, spool(), site, installation));
+      for (var name : layout.hosts()) {
         identify(name, name);
       }
-      for (var component : model.components()) {
+      for (var component : model.servers()) {
         installation.install(component);
       }
       // Not before: a shell reads its script as it goes, and some may share their files.
-      for (var component : model.components()) {
-        installation.start(OpenmldbLayout.place(component.name()), isMonitored(component.name()));
+      for (var component : model.servers()) {
+        launch(component.name());
       }
       processes.awaitStarts("components");
       installation.mislead();
-      archive = Installation.pack(packages(), layout.to().build(), faults.has(Fault.CORRUPT_PACKAGE));
-      spark = Installation.packSpark(packages(), layout.to().build());
-      inventory(inventoryText(hosts));
+      offer(Installation.pack(packages(), layout.to()));
+      spark = Installation.packSpark(packages(), layout.to());
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
     }
   }
 
-  private boolean isMonitored(String component) {
-    return faults.has(Fault.MON) || faults.concerns(Fault.MON_REVIVES, component);
+  /** The inventory has a node for each component, of which several are on one host. */
+  private Placement placement(Component component) {
+    var place = OpenmldbLayout.place(component.name());
+    return new Placement(place.name(), place.name(), place.role().word(), sshHosts().host(place.host()),
+        installation.home(place), List.of("endpoint=" + component.endpoint()));
+  }
+
+  @Override
+  protected ScriptServer processes() {
+    return processes;
+  }
+
+  @Override
+  protected void launch(String server) throws IOException {
+    boolean monitored = active.has(Fault.MON) || active.concerns(Fault.MON_REVIVES, server);
+    installation.start(OpenmldbLayout.place(server), monitored);
+  }
+
+  @Override
+  protected Optional<String> leader() {
+    return model.leader().map(Component::name);
+  }
+
+  @Override
+  protected Optional<FaultKind> slowFault(String server) {
+    return model.server(server).role() == Role.TABLET ? Optional.of(Fault.LAGS) : Optional.empty();
   }
 
   @Override
   public Map<String, String> parameters() {
-    return Map.of("version", layout.to().build().number(), "archive", archive.toString(), "spark", spark.toString());
+    return Map.of("version", layout.to().number(), "archive", archive().toString(), "spark", spark.toString());
   }
 
   @Override
   public List<Measurement> measurements() {
-    synchronized (model) {
-      processes.catchUp();
+    return processes.read(() -> {
       var lost = new TreeMap<String, Duration>();
       model.lostRows().forEach((id, rows) -> lost.put(name(id), Duration.ofSeconds(rows)));
       var without = new TreeMap<String, Duration>();
@@ -103,27 +120,22 @@ public final class OpenmldbPractice extends HostedCluster {
           new Measurement("acknowledged-writes", "seconds of acknowledged writes, summed over partitions",
               Map.of("all", Duration.ofSeconds(model.acknowledgedRows()))),
           new Measurement("lost-writes", "seconds of acknowledged writes lost", lost));
-    }
+    });
   }
 
   /** {@code trans.1}. */
   private String name(PartitionId id) {
-    return model.tables().stream().filter(table -> table.tid() == id.tid()).findFirst().orElseThrow().name() + "."
-        + id.pid();
+    return model.table(id).name() + "." + id.pid();
   }
 
   @Override
   public PracticeState state() {
-    synchronized (model) {
-      processes.catchUp();
+    return processes.read(() -> {
       var settings = new TreeMap<>(Map.of("auto_failover", String.valueOf(model.autoFailover())));
       tablets().filter(Tablet::refusesWrites)
           .forEach(one -> settings.put(one.component().name() + " mode", "follower"));
-      return new PracticeState(
-          model.components().stream().map(one -> new PracticeState.Server(one.name(), one.build().number(),
-              one.isServing(), one.starts())).toList(),
-          settings, model.isWhole(), model.mostDown());
-    }
+      return state(settings, model.isWhole());
+    });
   }
 
   @Override
@@ -136,45 +148,18 @@ public final class OpenmldbPractice extends HostedCluster {
   }
 
   @Override
-  public ClusterControl control() throws IOException {
-    var servers = new LinkedHashMap<String, SimulationControl.Placement>();
-    OpenmldbLayout.places().forEach(
-        place -> servers.put(place.name(), new SimulationControl.Placement(place.name(), installation.home(place))));
-    return new SimulationControl<Fault>(this, options.clock(), model, processes.table(), faults.active(), servers) {
-
-      @Override
-      public void launch(String server) throws IOException {
-        installation.start(OpenmldbLayout.place(server), isMonitored(server));
-      }
-
-      @Override
-      protected Optional<String> leader() {
-        return model.leader().map(Component::name);
-      }
-
-      @Override
-      protected Map<String, Fault> faultsOf(String server) {
-        return OpenmldbLayout.names(Role.TABLET).contains(server)
-            ? Map.of(NEVER_STARTS, Fault.NEVER_STARTS, SLOW, Fault.LAGS)
-            : Map.of(NEVER_STARTS, Fault.NEVER_STARTS);
-      }
-
-      @Override
-      public void repairData() throws IOException {
-        // The next resume shows whether it helped, so the exit status is ignored.
-        ScriptFiles.run("sh", "-c", """
-            cd "$1" && zookeeper=$(grep -E '^--zk_(cluster|root_path)=' conf/nameserver.flags) &&
-            python3 tools/openmldb_ops.py --openmldb_bin_path=./bin/openmldb $zookeeper --cmd=recoverdata &&
-            ./bin/openmldb $zookeeper --role=ns_client --interactive=false --cmd='deleteop failed' || true
-            """, "recover", servers.get(OpenmldbLayout.names(Role.NAMESERVER).getFirst()).home().toString());
-      }
-    };
+  protected void repairData() throws IOException {
+    // The next resume shows whether it helped, so the exit status is ignored.
+    ScriptFiles.run("sh", "-c", """
+        cd "$1" && zookeeper=$(grep -E '^--zk_(cluster|root_path)=' conf/nameserver.flags) &&
+        python3 tools/openmldb_ops.py --openmldb_bin_path=./bin/openmldb $zookeeper --cmd=recoverdata &&
+        ./bin/openmldb $zookeeper --role=ns_client --interactive=false --cmd='deleteop failed' || true
+        """, "recover", placements().get(OpenmldbLayout.names(Role.NAMESERVER).getFirst()).home().toString());
   }
 
   /** A look behind the curtain, for tests. */
   public OpenmldbSnapshot snapshot() {
-    synchronized (model) {
-      processes.catchUp();
+    return processes.read(() -> {
       var leaders = new LinkedHashMap<String, String>();
       var replicas = new LinkedHashMap<String, Integer>();
       for (var table : model.tables()) {
@@ -185,27 +170,13 @@ public final class OpenmldbPractice extends HostedCluster {
       }
       var lost = new LinkedHashMap<String, Long>();
       model.lostRows().forEach((id, rows) -> lost.put(name(id), rows));
-      return new OpenmldbSnapshot(model.leader().map(Component::name), leaders, replicas, model.acknowledgedRows(),
+      return new OpenmldbSnapshot(leader(), leaders, replicas, model.acknowledgedRows(),
           lost, tablets().flatMap(tablet -> tablet.copies().entrySet().stream())
               .filter(copy -> copy.getValue().isDiverged()).map(copy -> name(copy.getKey())).toList());
-    }
+    });
   }
 
   private Stream<Tablet> tablets() {
     return model.of(Role.TABLET).stream().flatMap(one -> model.tablet(one.endpoint()).stream());
-  }
-
-  /** The inventory: a node for each component, of which several are on one host. */
-  private InventoryText inventoryText(SshHosts hosts) {
-    var text = new InventoryText(layout.description());
-    for (var role : Role.values()) {
-      text.group(role.word());
-      for (var component : model.of(role)) {
-        var place = OpenmldbLayout.place(component.name());
-        text.node(component.name(), hosts.host(place.host()), installation.home(place),
-            "endpoint=" + component.endpoint());
-      }
-    }
-    return text;
   }
 }

@@ -30,7 +30,7 @@ final class ProcessController extends ScriptServer {
 
   ProcessController(OpenmldbModel model, Clock clock, OpenmldbFaults faults, Spool spool, Site site,
       Installation installation) {
-    super(model, clock, spool, model.components().size());
+    super(model, clock, spool);
     this.model = model;
     this.faults = faults;
     this.site = site;
@@ -95,7 +95,7 @@ final class ProcessController extends ScriptServer {
     var words = request.words();
     synchronized (model) {
       catchUp();
-      var found = model.components().stream().filter(one -> one.endpoint().equals(words.get(2)))
+      var found = model.servers().stream().filter(one -> one.endpoint().equals(words.get(2)))
           .filter(one -> one.role().word().equals(words.get(1))).findFirst();
       if (found.isEmpty()) {
         request.answer("fail There is no " + words.get(1) + " " + words.get(2) + " in this cluster");
@@ -134,8 +134,8 @@ final class ProcessController extends ScriptServer {
   /** Opens the ports of those that serve by now. */
   private void openPorts() {
     for (var name : serving.names()) {
-      var component = model.component(name);
-      if (component.isServing() && !serving.isListening(name)) {
+      var component = model.server(name);
+      if (component.serves() && !serving.isListening(name)) {
         try {
           var port = new ComponentPort(component, new Cluster(model, clock, site.zone()));
           serving.listens(name, port::close);
@@ -149,7 +149,6 @@ final class ProcessController extends ScriptServer {
 
   @Override
   protected void look() {
-    catchUp();
     openPorts();
     model.doomed().forEach(serving::kill);
     faults.ends().ifPresent(this::endByFault);
@@ -161,12 +160,8 @@ final class ProcessController extends ScriptServer {
     faults.comesBack(component).ifPresent(at -> startLater(component.name(), at));
   }
 
-  /** Brings the model to the present: its time, and the processes that have ended. */
-  void catchUp() {
-    model.advanceTo(clock.now());
-    serving.reap((name, process) -> {
-      process.discard();
-      model.ended(name);
-    });
+  @Override
+  protected void cleanUp(String server, Request process) {
+    process.discard();
   }
 }

@@ -1,5 +1,6 @@
 package dev.upg.clusters.pegasus;
 
+import dev.upg.clusters.pegasus.model.Role;
 import dev.upg.clusters.pegasus.model.ServerVersion;
 import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
@@ -49,23 +50,17 @@ record Installation(String metaServers, String zookeeperHosts) {
   }
 
   /** Packs one version as {@code pack_server} names it, with a folder of that name at the top of the archive. */
-  Path pack(Path packages, ServerVersion version, boolean corrupt) throws IOException {
+  Path pack(Path packages, ServerVersion version) throws IOException {
     var name = "pegasus-server-" + version.number() + "-" + version.commit().substring(0, 12) + "-glibc2.17-release";
-    var content = packages.resolve(name);
-    write(content, version);
-    var archive = packages.resolve(name + ".tar.gz");
-    ScriptFiles.run("tar", "-czf", archive.toString(), "-C", packages.toString(), name);
-    if (corrupt) {
-      ScriptFiles.halve(archive);
-    }
-    return archive;
+    write(packages.resolve(name), version);
+    return ScriptFiles.tar(packages.resolve(name), ".tar.gz");
   }
 
   /** Starts the server that is installed in {@code home}, detached, as `run.sh start` does. */
-  static void start(Path home, PegasusLayout.Node node) throws IOException {
+  static void start(Path home, Role role) throws IOException {
     ScriptFiles.run("sh", "-c", "cd \"$1/bin\" && exec >>\"$2\" 2>&1 </dev/null\n"
         + "nohup $(command -v setsid >/dev/null && echo setsid) \"$1/bin/pegasus_server\" config.ini -app_list \"$3\" &",
-        "start", home.toString(), home.resolveSibling(node.role().word() + ".log").toString(), node.role().word());
+        "start", home.toString(), home.resolveSibling(role.word() + ".log").toString(), role.word());
   }
 
   private static String resource(String name) {

@@ -1,7 +1,6 @@
 package dev.upg.clusters.pegasus;
 
 import com.google.auto.service.AutoService;
-import dev.upg.clusters.hosted.ActiveFaults;
 import dev.upg.practice.PracticeDatabase;
 import dev.upg.practice.PracticeFault;
 import dev.upg.practice.PracticeOptions;
@@ -18,13 +17,13 @@ public final class PegasusDatabase implements PracticeDatabase {
 
   @Override
   public List<PracticeFault> faults() {
-    return ActiveFaults.told(Fault.class);
+    return Fault.ALL.help();
   }
 
   @Override
   public PracticePlan plan(PracticeOptions options) {
     var layout = PegasusLayout.of(options.shape());
-    PegasusFaults.parse(options.faults(), layout);
+    Fault.ALL.parse(options.faults(), layout);
     return () -> new PegasusPractice(layout, options);
   }
 }

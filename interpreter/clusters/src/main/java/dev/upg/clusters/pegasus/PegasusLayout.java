@@ -1,5 +1,7 @@
 package dev.upg.clusters.pegasus;
 
+import dev.upg.clusters.hosted.ActiveFaults;
+import dev.upg.clusters.hosted.Layout;
 import dev.upg.clusters.hosted.Releases;
 import dev.upg.clusters.pegasus.model.Address;
 import dev.upg.clusters.pegasus.model.MetaServer;
@@ -17,24 +19,34 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Which servers and tables the practice cluster has, and what they run. Servers stand apart by port, as all are on loopback.
  *
  * @param tools the release of the admin shell
  */
-public record PegasusLayout(Release from, Release to, Release tools, List<Node> nodes) {
+public record PegasusLayout(ServerVersion from, ServerVersion to, ServerVersion tools,
+    List<Node> nodes) implements Layout {
+  static final String TITLE = "the practice Pegasus cluster";
+  private static final ServerVersion USUAL = new ServerVersion("2.4.0", "8bdca79a7f871e91283bd0270e5bd7913d8c295e");
+  /**
+   * At least one release of each generation of outputs, known by {@code 2.4} or {@code 2.4.0}. Zeros stand for the digits of a commit
+   * that aren't known here.
+   */
+  private static final Releases<ServerVersion> RELEASES = new Releases<>(TITLE,
+      List.of(new ServerVersion("1.12.3", "0".repeat(40)), new ServerVersion("2.0.0", "0".repeat(40)), USUAL,
+          new ServerVersion("2.5.0", "0ca31b70eac70000000000000000000000000000"),
+          new ServerVersion("2.6.0-SNAPSHOT", "db756dcdf24e2af6169659a67548501ed61f106c")),
+      release -> List.of(release.speaksJson() ? "master" : StringUtils.substringBeforeLast(release.number(), "."),
+          release.number()));
   private static final int USUAL_REPLICA_SERVERS = 5;
   private static final int MOST_REPLICA_SERVERS = 30;
-  private static final int PARTITIONS = 8;
-  static final int REPLICAS = 3;
+  static final int PARTITIONS = 8;
+  private static final int REPLICAS = 3;
   private static final List<String> TABLES = List.of("temp", "usertable", "thin");
 
   record Node(String name, Role role, Address address) {}
-
-  public PegasusLayout {
-    nodes = List.copyOf(nodes);
-  }
 
   /**
    * The layout that is asked for. What isn't said follows from what is: one release to the next, 2.4 to 2.5 by itself.
@@ -42,8 +54,8 @@ public record PegasusLayout(Release from, Release to, Release tools, List<Node> 
    * @throws IllegalArgumentException when there is no such release or number of servers; the message is for the user
    */
   public static PegasusLayout of(PracticeShape shape) {
-    var step = Release.ALL.asked(shape, Release.V2_4);
-    var tools = shape.tools().map(text -> Release.ALL.named("--practice-tools", text)).orElse(step.from());
+    var step = RELEASES.asked(shape, USUAL);
+    var tools = shape.tools().map(text -> RELEASES.named("--practice-tools", text)).orElse(step.from());
     int servers = shape.nodes().orElse(USUAL_REPLICA_SERVERS);
     if (servers < REPLICAS || servers > MOST_REPLICA_SERVERS) {
       throw new IllegalArgumentException("`--practice-nodes` has `" + servers
@@ -65,7 +77,8 @@ public record PegasusLayout(Release from, Release to, Release tools, List<Node> 
         .collect(Collectors.joining(","));
   }
 
-  List<String> names() {
+  @Override
+  public List<String> hosts() {
     return nodes.stream().map(Node::name).toList();
   }
 
@@ -77,24 +90,22 @@ public record PegasusLayout(Release from, Release to, Release tools, List<Node> 
     return nodes.stream().filter(node -> node.role() == role).toList();
   }
 
-  /** What `--practice` says it has brought up. */
-  String description() {
-    return "practice Pegasus " + from.version().number() + ": " + names(Role.META).size() + " meta servers, "
+  @Override
+  public String description() {
+    return "practice Pegasus " + from.number() + ": " + names(Role.META).size() + " meta servers, "
         + names(Role.REPLICA).size() + " replica servers, " + names(Role.COLLECTOR).size() + " collector";
   }
 
-  /**
-   * The cluster at rest, with {@code meta-1} leading.
-   *
-   * @param replicas how many the partitions of each table have
-   */
-  PegasusModel model(String zookeeperHosts, List<Integer> replicas, Instant now) {
+  /** The cluster at rest, with {@code meta-1} leading. */
+  PegasusModel model(String zookeeperHosts, ActiveFaults faults, Instant now) {
+    var replicas = new ArrayList<Integer>(faults.has(Fault.NO_TABLES) ? List.of() : List.of(REPLICAS, REPLICAS));
+    faults.argument(Fault.THIN_TABLE).map(Integer::valueOf).ifPresent(replicas::add);
     var config = PegasusConfig.production("practice", zookeeperHosts);
     var metas = new ArrayList<MetaServer>();
     var servers = new ArrayList<ReplicaServer>();
     var collectors = new ArrayList<ServerState>();
     for (var node : nodes) {
-      var process = new ServerState(node.name(), node.role(), node.address(), from.version(), now);
+      var process = new ServerState(node.name(), node.role(), node.address(), from, now);
       switch (node.role()) {
         case META -> metas.add(new MetaServer(process, config));
         case REPLICA -> servers.add(new ReplicaServer(process));
@@ -108,33 +119,5 @@ public record PegasusLayout(Release from, Release to, Release tools, List<Node> 
     // `flushed=yes`, which the cluster gives to a run, is true.
     tables.forEach(table -> model.environments().wasCompacted(table.id(), now));
     return model;
-  }
-
-  /** The releases that the practice cluster can run, oldest first: at least one of each generation of outputs. */
-  enum Release {
-    /** Its commit isn't known here. */
-    V1_12("1.12", new ServerVersion("1.12.3", "0".repeat(40))),
-    /** Its commit isn't known here. */
-    V2_0("2.0", new ServerVersion("2.0.0", "0".repeat(40))), V2_4("2.4",
-        new ServerVersion("2.4.0", "8bdca79a7f871e91283bd0270e5bd7913d8c295e")),
-    /** Only the first twelve digits are those of the release. */
-    V2_5("2.5", new ServerVersion("2.5.0", "0ca31b70eac70000000000000000000000000000")), MASTER("master",
-        new ServerVersion("2.6.0-SNAPSHOT", "db756dcdf24e2af6169659a67548501ed61f106c"));
-
-    /** By its word or its number: {@code 2.4}, {@code v2.4}, {@code 2.4.0}. */
-    static final Releases<Release> ALL = new Releases<>("the practice Pegasus cluster", List.of(values()),
-        release -> List.of(release.word, release.version.number()));
-
-    private final String word;
-    private final ServerVersion version;
-
-    Release(String word, ServerVersion version) {
-      this.word = word;
-      this.version = version;
-    }
-
-    ServerVersion version() {
-      return version;
-    }
   }
 }

@@ -32,9 +32,8 @@ final class ProcessController extends ScriptServer {
   private final Set<String> startedOnce = new HashSet<>();
   private final Launcher launcher;
 
-  ProcessController(PegasusModel model, Clock clock, PegasusFaults faults, Spool spool, int servers,
-      Launcher launcher) {
-    super(model, clock, spool, servers);
+  ProcessController(PegasusModel model, Clock clock, PegasusFaults faults, Spool spool, Launcher launcher) {
+    super(model, clock, spool);
     this.model = model;
     this.faults = faults;
     this.launcher = launcher;
@@ -74,7 +73,7 @@ final class ProcessController extends ScriptServer {
     var version = new ServerVersion(request.words().get(3), request.words().get(4));
     synchronized (model) {
       catchUp();
-      var process = model.process(name);
+      var process = model.server(name);
       var failure = startedOnce.contains(name)
           ? faults.startFails(process, version).or(() -> process.refuses(version))
           : Optional.<String>empty();
@@ -91,7 +90,7 @@ final class ProcessController extends ScriptServer {
           countStart();
         } else {
           model.serverStarted(name, faults.versionOf(process, version));
-          for (var meta : model.metas()) {
+          for (var meta : model.cluster().metas()) {
             if (meta.process() == process) {
               meta.configure(Files.readString(
                   Installation.home(Path.of(request.words().get(5)).getParent()).resolve("bin/config.ini")));
@@ -104,24 +103,10 @@ final class ProcessController extends ScriptServer {
     }
   }
 
+  /** A server that a fault ends is started again after some time, unless somebody has done it before. */
   @Override
   protected void look() {
-    catchUp();
-    endThoseOfFaults();
-  }
-
-  /** Brings the model to the present: its time, and the processes that have ended. */
-  void catchUp() {
-    model.advanceTo(clock.now());
-    serving.reap((name, process) -> {
-      deletePidFile(process);
-      model.serverStopped(name);
-    });
-  }
-
-  /** A server that a fault ends is started again after some time, unless somebody has done it before. */
-  private void endThoseOfFaults() {
-    serving.names().forEach(name -> faults.ends(model.process(name), model.now()).ifPresent(down -> {
+    serving.names().forEach(name -> faults.ends(model.server(name), model.now()).ifPresent(down -> {
       startLater(name, model.now().plus(down));
       serving.kill(name);
     }));
@@ -133,7 +118,8 @@ final class ProcessController extends ScriptServer {
     return Path.of(request.words().get(5)).resolve("server.pid");
   }
 
-  private static void deletePidFile(Request request) {
+  @Override
+  protected void cleanUp(String server, Request request) {
     try {
       Files.deleteIfExists(pidFile(request));
     } catch (IOException e) {

@@ -59,6 +59,13 @@ public final class ScriptFiles {
     }
   }
 
+  /** Packs a directory, with its name at the top of the archive. */
+  public static Path tar(Path directory, String suffix) throws IOException {
+    var archive = Path.of(directory + suffix);
+    run("tar", "-czf", archive.toString(), "-C", directory.getParent().toString(), directory.getFileName().toString());
+    return archive;
+  }
+
   /** Leaves only the first half of a file, as a download that broke off does. */
   public static void halve(Path file) throws IOException {
     var bytes = Files.readAllBytes(file);
@@ -66,6 +73,7 @@ public final class ScriptFiles {
   }
 
   public static void executable(Path file, String text) throws IOException {
+    Files.createDirectories(file.getParent());
     Files.writeString(file, text);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }

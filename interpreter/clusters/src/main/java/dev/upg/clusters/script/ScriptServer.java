@@ -1,5 +1,6 @@
 package dev.upg.clusters.script;
 
+import dev.upg.clusters.model.Model;
 import dev.upg.run.clock.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Where the scripts of a practice cluster's hosts are served, each by a thread of its own, and where somebody looks
@@ -25,9 +27,8 @@ public abstract class ScriptServer implements AutoCloseable {
 
   protected final Clock clock;
   protected final ProcessTable serving = new ProcessTable();
-  private final Object model;
+  private final Model<?, ?> model;
   private final Spool spool;
-  private final int servers;
   private final BlockingQueue<CountDownLatch> looks = new LinkedBlockingQueue<>();
   /** The requests that are being served, each with its thread. */
   private final Map<Request, Thread> open = new ConcurrentHashMap<>();
@@ -42,19 +43,37 @@ public abstract class ScriptServer implements AutoCloseable {
     void launch(String server) throws IOException;
   }
 
-  /** @param servers how many are about to start for the first time */
-  protected ScriptServer(Object model, Clock clock, Spool spool, int servers) {
+  protected ScriptServer(Model<?, ?> model, Clock clock, Spool spool) {
     this.model = model;
     this.clock = clock;
     this.spool = spool;
-    this.servers = servers;
-    this.starts = new CountDownLatch(servers);
+    this.starts = new CountDownLatch(model.servers().size());
   }
 
   protected abstract void serve(Request request) throws IOException, InterruptedException;
 
-  /** Called with the model's monitor every 15 ms of the machine's time, and before the cluster's clock leaps. */
+  /** Called after {@link #catchUp} every 15 ms of the machine's time, and before the cluster's clock leaps. */
   protected abstract void look();
+
+  /** Removes what a server's process has left behind. */
+  protected abstract void cleanUp(String server, Request process);
+
+  /** Brings the model to the present: its time, and the processes that have ended. The caller holds its monitor. */
+  protected final void catchUp() {
+    model.advanceTo(clock.now());
+    serving.reap((name, process) -> {
+      cleanUp(name, process);
+      model.ended(name);
+    });
+  }
+
+  /** Reads the model as of now, with its monitor. */
+  public final <T> T read(Supplier<T> reader) {
+    synchronized (model) {
+      catchUp();
+      return reader.get();
+    }
+  }
 
   /** The last step of a subclass's constructor. */
   protected final void begin() {
@@ -70,7 +89,7 @@ public abstract class ScriptServer implements AutoCloseable {
 
   private boolean isAnyDown() {
     synchronized (model) {
-      return serving.names().size() < servers;
+      return serving.names().size() < model.servers().size();
     }
   }
 
@@ -110,6 +129,7 @@ public abstract class ScriptServer implements AutoCloseable {
       while (closing.getCount() > 0) {
         var asked = Optional.ofNullable(looks.poll(POLL_MILLIS, TimeUnit.MILLISECONDS));
         synchronized (model) {
+          catchUp();
           look();
         }
         closeAbandoned();
@@ -196,5 +216,9 @@ public abstract class ScriptServer implements AutoCloseable {
 
   public ProcessTable table() {
     return serving;
+  }
+
+  public Model<?, ?> model() {
+    return model;
   }
 }

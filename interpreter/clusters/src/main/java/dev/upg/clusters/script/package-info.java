@@ -1,5 +1,5 @@
 /**
  * Scripts of practice hosts that ask the cluster's model: how a request comes from a shell and is answered, and the processes
- * behind it. Used by every database's practice cluster. Of upg it imports only the clock.
+ * behind it. Used by every database's practice cluster.
  */
 package dev.upg.clusters.script;

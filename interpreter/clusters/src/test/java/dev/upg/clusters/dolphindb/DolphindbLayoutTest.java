@@ -47,6 +47,6 @@ class DolphindbLayoutTest {
   void aFaultThatThereIsNothingForIsRefused(int hosts, String fault, String message) {
     var layout = DolphindbLayout.of(hosts(hosts));
     assertEquals(message,
-        assertThrows(IllegalArgumentException.class, () -> new DolphindbFaults(List.of(fault), layout)).getMessage());
+        assertThrows(IllegalArgumentException.class, () -> Fault.ALL.parse(List.of(fault), layout)).getMessage());
   }
 }

@@ -24,7 +24,7 @@ class StopScriptTest {
 
   @BeforeEach
   void install() throws IOException {
-    Installation.write(folder, Release.V2_00_7_4, "license\n");
+    Installation.write(folder, Release.ALL.named("", "2.00.7.4"), "license\n");
     demo = folder.resolve("clusterDemo");
   }
 

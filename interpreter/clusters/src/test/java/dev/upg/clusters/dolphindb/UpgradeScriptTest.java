@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.clusters.script.ScriptFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ class UpgradeScriptTest {
 
   @BeforeEach
   void install() throws IOException {
-    Installation.write(folder, Release.V2_00_7_4, "license\n");
+    Installation.write(folder, Release.ALL.named("", "2.00.7.4"), "license\n");
     demo = folder.resolve("clusterDemo");
   }
 
@@ -45,7 +46,7 @@ class UpgradeScriptTest {
 
   @Test
   void replacesTheProgramAndUsesUpThePackage() throws Exception {
-    Installation.pack(demo, Release.V2_00_8_12, false);
+    Installation.pack(demo, Release.ALL.named("", "2.00.8.12"));
     assertSays("upgrade_offline_piped.ansi.txt", "y\n2\n2.00.8.12\n", "xterm");
     assertTrue(Files.readString(folder.resolve("dolphindb")).contains("2.00.8.12 2023.01.10"));
     assertEquals("license\n", Files.readString(folder.resolve("dolphindb.lic")));
@@ -62,7 +63,7 @@ class UpgradeScriptTest {
 
   @Test
   void aPackageThatIsCutEndsItWithoutAWord() throws Exception {
-    Installation.pack(demo, Release.V2_00_8_12, true);
+    ScriptFiles.halve(Installation.pack(demo, Release.ALL.named("", "2.00.8.12")));
     assertSays("upgrade_corrupt_zip.ansi.txt", "y\n2\n2.00.8.12\n", "xterm");
   }
 

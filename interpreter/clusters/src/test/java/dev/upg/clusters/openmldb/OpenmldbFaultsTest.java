@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.clusters.hosted.ActiveFaults;
 import dev.upg.clusters.openmldb.model.Build;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.OpStatus;
-import java.util.Arrays;
+import dev.upg.practice.PracticeFault;
+import dev.upg.practice.PracticeShape;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -20,11 +22,15 @@ class OpenmldbFaultsTest {
   private final SampleCluster cluster = new SampleCluster(true);
 
   private OpenmldbFaults faults(String... given) {
-    return new OpenmldbFaults(List.of(given), SampleCluster.BUILD, cluster.model());
+    return new OpenmldbFaults(parse(given), SampleCluster.BUILD, cluster.model());
+  }
+
+  private static ActiveFaults parse(String... given) {
+    return Fault.ALL.parse(List.of(given), OpenmldbLayout.of(PracticeShape.USUAL));
   }
 
   private Component component(String name) {
-    return cluster.model().component(name);
+    return cluster.model().server(name);
   }
 
   private void restart(OpenmldbFaults faults, Build build) {
@@ -37,9 +43,9 @@ class OpenmldbFaultsTest {
 
   @Test
   void eachIsToldWhenItDoesNotStrike() {
-    var all = Arrays.stream(Fault.values()).map(fault -> fault.told().name()).toArray(String[]::new);
+    var all = Fault.ALL.help().stream().map(PracticeFault::name).toArray(String[]::new);
     var idle = faults(all).idle();
-    assertEquals(Arrays.stream(Fault.values()).filter(fault -> !fault.occasion().isEmpty()).count(), idle.size());
+    assertEquals(14, idle.size(), "all but the ten that are there from the beginning");
     assertTrue(idle.contains("the fault `returns-empty=tablet-2` was not triggered: it was never restarted"));
     assertTrue(
         idle.contains("the fault `op-fails=kReAddReplicaNoSendOP` was not triggered: no such operation ran"));
@@ -61,7 +67,7 @@ class OpenmldbFaultsTest {
   }
 
   private static String refusal(String given) {
-    return assertThrows(IllegalArgumentException.class, () -> OpenmldbFaults.parse(List.of(given))).getMessage();
+    return assertThrows(IllegalArgumentException.class, () -> parse(given)).getMessage();
   }
 
   @Test
@@ -79,7 +85,7 @@ class OpenmldbFaultsTest {
     var faults = faults("never-registers");
     restart(faults, NEW);
     cluster.pass(300);
-    assertTrue(component("tablet-2").isServing());
+    assertTrue(component("tablet-2").serves());
     assertFalse(component("tablet-2").isRegistered());
     assertEquals("kOffline", cluster.model().tablets().get(1).state());
     assertEquals(List.of(), faults.idle());

@@ -215,11 +215,11 @@ class OpenmldbModelTest {
     old.pass(11);
     assertEquals(Optional.empty(), old.model().started("nameserver-2", SampleCluster.BUILD));
     old.pass(60);
-    var standby = old.model().component("nameserver-2");
-    assertTrue(standby.isRunning() && !standby.isServing());
+    var standby = old.model().server("nameserver-2");
+    assertTrue(standby.running() && !standby.serves());
     old.model().ended("nameserver-1");
     old.pass(11);
-    assertTrue(standby.isServing());
+    assertTrue(standby.serves());
     assertEquals(Optional.of(standby), old.model().leader());
   }
 
@@ -228,9 +228,9 @@ class OpenmldbModelTest {
     model.ended("taskmanager-1");
     cluster.pass(2);
     cluster.start("taskmanager-1");
-    assertFalse(model.component("taskmanager-1").isServing());
+    assertFalse(model.server("taskmanager-1").serves());
     cluster.pass(9);
-    assertTrue(model.component("taskmanager-1").isServing());
+    assertTrue(model.server("taskmanager-1").serves());
   }
 
   @Test

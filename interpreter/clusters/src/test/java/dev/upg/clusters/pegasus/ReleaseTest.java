@@ -38,8 +38,8 @@ class ReleaseTest {
       """)
   void whatIsNotSaidFollowsFromWhatIs(String from, String to, String tools, String first, String next, String shell) {
     var layout = PegasusLayout.of(shape(from, to, tools, null));
-    assertEquals(List.of(first, next, shell), List.of(layout.from().version().number(),
-        layout.to().version().number(), layout.tools().version().number()));
+    assertEquals(List.of(first, next, shell), List.of(layout.from().number(),
+        layout.to().number(), layout.tools().number()));
   }
 
   @Test

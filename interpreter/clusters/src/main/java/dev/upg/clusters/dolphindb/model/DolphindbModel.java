@@ -2,108 +2,97 @@ package dev.upg.clusters.dolphindb.model;
 
 import dev.upg.clusters.dolphindb.model.Member.State;
 import dev.upg.clusters.dolphindb.wire.Node.Refused;
+import dev.upg.clusters.model.Model;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** The whole cluster. Guarded by its own monitor; time goes on by {@link #advanceTo} only, in steps of 100 ms. */
-public final class DolphindbModel {
-  private static final Duration STEP = Duration.ofMillis(100);
+/** The whole cluster. Only data nodes count as down. */
+public final class DolphindbModel extends Model<Mode, Member> {
   private static final Duration HEARTBEAT = Duration.ofSeconds(8);
 
-  private final List<Member> members;
   private final Storage storage;
   private final Raft raft;
   private final Map<String, Duration> delays = new HashMap<>();
   private final Map<String, Instant> lost = new HashMap<>();
-  private Instant now;
-  private int mostDown;
 
   /** @param leader alias of the controller that leads at first; none where there is no controller */
   public DolphindbModel(List<Member> members, Optional<String> leader, Storage storage, Instant now) {
-    this.members = List.copyOf(members);
+    super(members, Set.of(Mode.DATANODE), now);
     this.storage = storage;
-    this.raft = new Raft(of(Mode.CONTROLLER), leader.map(this::member));
-    this.now = now;
+    this.raft = new Raft(of(Mode.CONTROLLER), leader.map(this::server));
   }
 
-  public void advanceTo(Instant until) {
-    if (members.stream().anyMatch(member -> member.starts() == 0)) {
-      // The cluster is being brought up: nobody is missed yet.
-      now = until;
-    }
-    while (!now.plus(STEP).isAfter(until)) {
-      now = now.plus(STEP);
-      members.forEach(this::step);
-      raft.step(now);
-      storage.step(now, alive(), raft.leader().filter(leader -> !leader.recoverySuspended()).isPresent());
-      mostDown = Math.max(mostDown,
-          (int) of(Mode.DATANODE).stream().filter(node -> node.starts() > 0 && node.state() != State.UP).count());
-    }
+  @Override
+  protected void step(Instant time) {
+    servers().forEach(this::step);
+    raft.step(time);
+    storage.step(time, alive(), raft.leader().filter(leader -> !leader.recoverySuspended()).isPresent());
   }
 
   private void step(Member member) {
-    if (member.state() == State.STARTING && !member.ready().isAfter(now)) {
-      member.up(now);
-      if (member.mode() == Mode.DATANODE) {
-        storage.returned(member.alias(), now);
+    if (member.state() == State.STARTING && !member.ready().isAfter(now())) {
+      member.up(now());
+      if (member.role() == Mode.DATANODE) {
+        storage.returned(member.name(), now());
       }
     }
-    if (lost.containsKey(member.alias()) && !lost.get(member.alias()).isAfter(now)) {
-      lost.remove(member.alias());
-      storage.left(member.alias());
+    if (lost.containsKey(member.name()) && !lost.get(member.name()).isAfter(now())) {
+      lost.remove(member.name());
+      storage.left(member.name());
     }
   }
 
   /** Data nodes whose replicas can be read. */
   private List<String> alive() {
-    return of(Mode.DATANODE).stream().filter(Member::isUp).map(Member::alias).toList();
+    return of(Mode.DATANODE).stream().filter(Member::serves).map(Member::name).toList();
   }
 
   /** A process came up and listens. */
   public void started(String alias, String version) {
-    var member = member(alias);
-    var ready = member.starts() == 0 ? Duration.ZERO : switch (member.mode()) {
+    var member = server(alias);
+    var ready = member.starts() == 0 ? Duration.ZERO : switch (member.role()) {
       case DATANODE, SINGLE -> Duration.ofSeconds(6);
       case CONTROLLER -> Duration.ofSeconds(3);
       case AGENT -> Duration.ofSeconds(1);
     };
     boolean first = member.starts() == 0;
     lost.remove(alias);
-    member.start(version, now, ready.plus(delays.getOrDefault(alias, Duration.ZERO)));
+    member.start(version, now(), ready.plus(delays.getOrDefault(alias, Duration.ZERO)));
     if (first) {
-      member.up(now);
+      member.up(now());
     }
   }
 
   /** A process was told to end: it takes no new work, and works off what it has. */
   public void stopping(String alias) {
-    var member = member(alias);
+    var member = server(alias);
     if (member.isAlive()) {
-      member.stop(now, Duration.ofSeconds(member.mode() == Mode.DATANODE ? 5 : 2));
-      if (member.mode() == Mode.DATANODE) {
+      member.stop(now(), Duration.ofSeconds(member.role() == Mode.DATANODE ? 5 : 2));
+      if (member.role() == Mode.DATANODE) {
         storage.left(alias);
       }
-      raft.step(now);
+      raft.step(now());
     }
   }
 
   /** Whether a process that was told to end has worked off what it had. */
   public boolean hasWorkedOff(String alias) {
-    var member = member(alias);
-    return member.state() == State.STOPPING && !member.ready().isAfter(now);
+    var member = server(alias);
+    return member.state() == State.STOPPING && !member.ready().isAfter(now());
   }
 
-  /** The process is gone. */
-  public void gone(String alias) {
-    var member = member(alias);
-    if (member.isAlive() && member.mode() == Mode.DATANODE) {
-      lost.put(alias, now.plus(HEARTBEAT));
+  @Override
+  public void ended(String alias) {
+    var member = server(alias);
+    if (member.isAlive() && member.role() == Mode.DATANODE) {
+      lost.put(alias, now().plus(HEARTBEAT));
     }
-    member.down(now);
+    member.down(now());
   }
 
   /** From its next start on it is ready so much later. */
@@ -112,27 +101,7 @@ public final class DolphindbModel {
   }
 
   public void leaderLosesItsLead() {
-    raft.resign(now);
-  }
-
-  public Instant now() {
-    return now;
-  }
-
-  public List<Member> members() {
-    return members;
-  }
-
-  public List<Member> of(Mode mode) {
-    return members.stream().filter(member -> member.mode() == mode).toList();
-  }
-
-  public Optional<Member> find(String alias) {
-    return members.stream().filter(member -> member.alias().equals(alias)).findFirst();
-  }
-
-  public Member member(String alias) {
-    return find(alias).orElseThrow(() -> new IllegalArgumentException("no node " + alias));
+    raft.resign(now());
   }
 
   public Optional<Member> leader() {
@@ -143,23 +112,18 @@ public final class DolphindbModel {
     return storage;
   }
 
-  /** How many data nodes didn't serve at once, at most. */
-  public int mostDown() {
-    return mostDown;
-  }
-
   public int elections() {
     return raft.elections();
   }
 
   /** Writes rows into the practice table, by way of this data node. */
   public void insert(Member through, List<Chunk.Row> rows) throws Refused {
-    if (!through.isUp()) {
+    if (!through.serves()) {
       throw new Refused("<DataNodeNotReady>" + through.site());
     }
     if (leader().isEmpty()) {
       throw new Refused("<ControllerNotAvail>");
     }
-    storage.insert(rows, alive(), now);
+    storage.insert(rows, alive(), now());
   }
 }

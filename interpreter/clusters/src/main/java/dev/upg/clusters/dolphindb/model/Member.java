@@ -1,57 +1,53 @@
 package dev.upg.clusters.dolphindb.model;
 
+import dev.upg.clusters.model.ServerProcess;
 import java.time.Duration;
 import java.time.Instant;
 
 /** One node of the cluster: what its process is at. Guarded by the model's monitor. */
-public final class Member {
+public final class Member extends ServerProcess<Mode, String> {
   /** Of a process: there is none, it starts, it serves, it was told to end and works off what it has. */
   public enum State {
     DOWN, STARTING, UP, STOPPING
   }
 
-  private final String alias;
-  private final Mode mode;
   private final String host;
   private final int port;
   private State state = State.DOWN;
-  private String version = "";
-  private Instant since;
+  private Instant stateSince;
   private Instant ready;
-  private int starts;
   private boolean recoverySuspended;
   private int restartInterval;
 
   /** @param host the name of the practice host; all are on 127.0.0.1 for each other */
   public Member(String alias, Mode mode, String host, int port) {
-    this.alias = alias;
-    this.mode = mode;
+    super(alias, mode, "");
     this.host = host;
     this.port = port;
   }
 
   void start(String newVersion, Instant now, Duration untilReady) {
+    started(newVersion, now);
     state = State.STARTING;
-    version = newVersion;
-    since = now;
+    stateSince = now;
     ready = now.plus(untilReady);
-    starts++;
   }
 
   void stop(Instant now, Duration untilGone) {
     state = State.STOPPING;
-    since = now;
+    stateSince = now;
     ready = now.plus(untilGone);
   }
 
   void up(Instant now) {
     state = State.UP;
-    since = now;
+    stateSince = now;
   }
 
   void down(Instant now) {
+    ended(now);
     state = State.DOWN;
-    since = now;
+    stateSince = now;
     // The setting is only in the process's memory.
     recoverySuspended = false;
   }
@@ -64,14 +60,6 @@ public final class Member {
     restartInterval = seconds;
   }
 
-  public String alias() {
-    return alias;
-  }
-
-  public Mode mode() {
-    return mode;
-  }
-
   public String host() {
     return host;
   }
@@ -82,30 +70,21 @@ public final class Member {
 
   /** As the cluster writes it. */
   public String site() {
-    return "127.0.0.1:" + port + ":" + alias;
+    return "127.0.0.1:" + port + ":" + name();
   }
 
   public State state() {
     return state;
   }
 
-  /** Of the program that runs, or ran last. */
-  public String version() {
-    return version;
-  }
-
   /** When the state began. */
-  public Instant since() {
-    return since;
+  public Instant stateSince() {
+    return stateSince;
   }
 
   /** When it will be up, or gone. */
   Instant ready() {
     return ready;
-  }
-
-  public int starts() {
-    return starts;
   }
 
   public boolean recoverySuspended() {
@@ -117,7 +96,13 @@ public final class Member {
     return restartInterval;
   }
 
-  public boolean isUp() {
+  @Override
+  public String versionNumber() {
+    return version().split(" ")[0];
+  }
+
+  @Override
+  public boolean serves() {
     return state == State.UP;
   }
 

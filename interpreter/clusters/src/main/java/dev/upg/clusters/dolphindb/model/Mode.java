@@ -1,11 +1,8 @@
 package dev.upg.clusters.dolphindb.model;
 
-/** What a node is; the ordinals are those of {@code getNodeType()} and {@code getClusterPerf().mode}. */
-public enum Mode {
-  DATANODE, AGENT, CONTROLLER, SINGLE;
+import dev.upg.clusters.model.ServerRole;
 
-  /** As {@code -mode} and {@code cluster.nodes} write it. */
-  public String word() {
-    return name().toLowerCase(java.util.Locale.ROOT);
-  }
+/** What a node is; the ordinals are those of {@code getNodeType()} and {@code getClusterPerf().mode}. */
+public enum Mode implements ServerRole {
+  DATANODE, AGENT, CONTROLLER, SINGLE
 }

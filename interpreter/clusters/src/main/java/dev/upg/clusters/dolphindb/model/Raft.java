@@ -21,14 +21,14 @@ final class Raft {
   }
 
   void step(Instant now) {
-    if (leader.isPresent() && (!leader.get().isUp() || !hasMajority())) {
+    if (leader.isPresent() && (!leader.get().serves() || !hasMajority())) {
       resign(now);
     }
     if (leader.isEmpty() && hasMajority() && isAlone()) {
       leader = Optional.of(controllers.getFirst());
     }
     if (leader.isEmpty() && hasMajority() && !vacantSince.orElse(now).plus(ELECTION).isAfter(now)) {
-      leader = controllers.stream().filter(Member::isUp).findFirst();
+      leader = controllers.stream().filter(Member::serves).findFirst();
       vacantSince = Optional.empty();
       elections++;
     }
@@ -47,7 +47,7 @@ final class Raft {
   }
 
   private boolean hasMajority() {
-    return controllers.stream().filter(Member::isUp).count() * 2 > controllers.size();
+    return controllers.stream().filter(Member::serves).count() * 2 > controllers.size();
   }
 
   Optional<Member> leader() {

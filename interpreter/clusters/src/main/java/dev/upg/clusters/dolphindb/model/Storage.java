@@ -27,7 +27,6 @@ public final class Storage {
   private final List<String> nodes;
   private final List<Chunk> chunks = new ArrayList<>();
   private final List<RecoveryTask> tasks = new ArrayList<>();
-  private final Set<String> offline = new HashSet<>();
   private final Map<String, Instant> offlineSince = new HashMap<>();
   private final Set<Chunk> stuck = new HashSet<>();
   private final Set<Chunk> givenUp = new HashSet<>();
@@ -88,8 +87,8 @@ public final class Storage {
 
   /** Whether somebody has been away so long that its replicas are made anew elsewhere. */
   private boolean isShort(Chunk chunk) {
-    return live(chunk).size() < REPLICATION_FACTOR && chunk.replicas().keySet().stream().filter(offline::contains)
-        .anyMatch(node -> !offlineSince.get(node).plus(RECOVERY_WAIT).isAfter(now));
+    return live(chunk).size() < REPLICATION_FACTOR && chunk.replicas().keySet().stream().map(offlineSince::get)
+        .anyMatch(since -> since != null && !since.plus(RECOVERY_WAIT).isAfter(now));
   }
 
   private Optional<String> replacement(Chunk chunk, List<String> serving) {
@@ -104,7 +103,6 @@ public final class Storage {
   }
 
   void left(String node) {
-    offline.add(node);
     offlineSince.put(node, now);
     tasks.stream().filter(RecoveryTask::isOpen).filter(task -> task.target().equals(node))
         .forEach(task -> task.finish(now));
@@ -112,7 +110,7 @@ public final class Storage {
 
   void returned(String node, Instant at) {
     now = at;
-    offline.remove(node);
+    offlineSince.remove(node);
     for (var chunk : chunks) {
       boolean behind = chunk.replicas().getOrDefault(node, chunk.version()) < chunk.version();
       if (behind || (stuck.contains(chunk) || givenUp.contains(chunk)) && chunk.replicas().containsKey(node)) {
@@ -170,12 +168,16 @@ public final class Storage {
 
   /** The replicas that the controller knows: those of nodes that are away it has forgotten. */
   public List<String> live(Chunk chunk) {
-    return chunk.replicas().keySet().stream().filter(node -> !offline.contains(node)).toList();
+    return chunk.replicas().keySet().stream().filter(node -> !offlineSince.containsKey(node)).toList();
   }
 
   public boolean isRecovering(Chunk chunk) {
     return !chunk.replicas().containsValue(chunk.version())
         || tasks.stream().anyMatch(task -> (task.isOpen() || task.isAborted()) && task.chunk() == chunk);
+  }
+
+  public boolean isHealthy() {
+    return chunks.stream().allMatch(chunk -> !isRecovering(chunk) && live(chunk).size() >= REPLICATION_FACTOR);
   }
 
   public List<Chunk> chunks() {

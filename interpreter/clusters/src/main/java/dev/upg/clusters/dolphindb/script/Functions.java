@@ -11,20 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
-/** The functions of a node, each on the nodes that have it; null is no value. To be called with the model's monitor. */
-public final class Functions {
+/**
+ * The functions of a node, each on the nodes that have it; null is no value. To be called with the model's monitor.
+ *
+ * @param start has the agent of its host start a data node, with the program that is there now
+ * @param stop sends SIGTERM to a data node
+ */
+public record Functions(DolphindbModel model, Site site, Consumer<Member> start, Consumer<Member> stop) {
   private static final String NO_CONTROLLER = "The script must be executed on an initialized controller. RefId: S01005";
-
-  private final DolphindbModel model;
-  private final Site site;
-  private final Views views;
-
-  public Functions(DolphindbModel model, Site site) {
-    this.model = model;
-    this.site = site;
-    this.views = new Views(model);
-  }
 
   /** Runs a script on a node for a user who may run it. */
   public Object run(Member on, String script) throws Refused {
@@ -33,10 +29,10 @@ public final class Functions {
       throw new Refused("Cannot accept new task during a graceful shutdown of the server.RefId: S00005");
     }
     if (Queries.isQuery(statement)) {
-      if (Queries.readsChunks(statement) && !(on.mode() == Mode.SINGLE && on.isUp())) {
+      if (Queries.readsChunks(statement) && !(on.role() == Mode.SINGLE && on.serves())) {
         leader(on);
       }
-      return new Queries(views, model).run(statement);
+      return new Queries(model).run(statement);
     }
     return value(on, TermParser.parse(statement));
   }
@@ -63,14 +59,13 @@ public final class Functions {
     }
     return switch (name) {
       case "version" -> on.version();
-      case "getNodeAlias" -> on.alias();
-      case "getNodeType" -> on.mode().ordinal();
-      case "getControllerAlias" -> elected().alias();
+      case "getNodeType" -> on.role().ordinal();
+      case "getControllerAlias" -> elected().name();
       case "getActiveMaster" -> activeMaster(on);
-      case "isNodeInitialized" -> on.isUp();
+      case "isNodeInitialized" -> on.serves();
       case "isDataNodeInitialized" -> initialized(on);
       case "getClusterPerf" -> performance(on, !arguments.isEmpty() && (Boolean) arguments.getFirst());
-      case "getRecoveryTaskStatus" -> views.recovery(!Versions.atLeast(leader(on).version(), "2.00.10"));
+      case "getRecoveryTaskStatus" -> new Views(model).recovery(!Versions.atLeast(leader(on).version(), "2.00.10"));
       case "getConfig" -> site.setting(on, arguments.getFirst().toString()).orElse(null);
       case "getHomeDir" -> site.setting(on, "home").orElseThrow();
       case "now" -> model.now();
@@ -95,15 +90,15 @@ public final class Functions {
     }
     switch (name) {
       case "updateLicense" -> site.updateLicense(on);
-      case "triggerNodeReport" -> model.storage().reported(dataNode(arguments).alias());
+      case "triggerNodeReport" -> model.storage().reported(dataNode(arguments).name());
       case "forceCorrectVersionByReplica" ->
         model.storage().chunks().stream().filter(chunk -> chunk.id().equals(arguments.getFirst()))
             .forEach(chunk -> chunk.setVersion(chunk.replicas().get(arguments.getLast().toString())));
       case "suspendRecovery", "resumeRecovery" -> controller(on).suspendRecovery(name.equals("suspendRecovery"));
       case "setDatanodeRestartInterval" ->
         controller(on).restartInterval(Integer.parseInt(arguments.getFirst().toString()));
-      case "startDataNode" -> site.startDataNode(dataNode(arguments));
-      case "stopDataNode" -> site.stopDataNode(dataNode(arguments));
+      case "startDataNode" -> start.accept(dataNode(arguments));
+      case "stopDataNode" -> stop.accept(dataNode(arguments));
       default -> throw unknown(name);
     }
   }
@@ -115,7 +110,7 @@ public final class Functions {
   private Table plugins(Member on) {
     var plugin = site.plugin(on);
     return new Table("plugin STRING, version STRING, user STRING, time TIMESTAMP")
-        .row(plugin.get(0), plugin.get(2), "admin", on.since());
+        .row(plugin.get(0), plugin.get(2), "admin", on.stateSince());
   }
 
   private static Object unknownTable(List<Object> arguments) throws Refused {
@@ -123,7 +118,7 @@ public final class Functions {
   }
 
   private static Member controller(Member on) throws Refused {
-    if (on.mode() != Mode.CONTROLLER || !on.isUp()) {
+    if (on.role() != Mode.CONTROLLER || !on.serves()) {
       throw new Refused(NO_CONTROLLER);
     }
     return on;
@@ -145,35 +140,35 @@ public final class Functions {
 
   private String activeMaster(Member on) throws Refused {
     controller(on);
-    return elected().alias();
+    return elected().name();
   }
 
   private static boolean initialized(Member on) throws Refused {
-    if (on.mode() != Mode.DATANODE) {
+    if (on.role() != Mode.DATANODE) {
       throw new Refused("Can't recognize function name isDataNodeInitialized");
     }
-    return on.isUp();
+    return on.serves();
   }
 
   private Table performance(Member on, boolean withControllers) throws Refused {
-    if (on.mode() != Mode.CONTROLLER && on.mode() != Mode.SINGLE) {
+    if (on.role() != Mode.CONTROLLER && on.role() != Mode.SINGLE) {
       throw new Refused("Only master or single mode supports function getClusterPerf");
     }
-    if (on.mode() == Mode.CONTROLLER) {
+    if (on.role() == Mode.CONTROLLER) {
       elected();
     }
-    return views.performance(withControllers);
+    return new Views(model).performance(withControllers);
   }
 
   private Member dataNode(List<Object> arguments) throws Refused {
     var name = arguments.getFirst().toString();
-    return model.find(name).filter(member -> member.mode() == Mode.DATANODE)
+    return model.find(name).filter(member -> member.role() == Mode.DATANODE)
         .orElseThrow(() -> new Refused("The node " + name + " doesn't exist"));
   }
 
   private Object rpc(List<Object> arguments) throws Refused {
     var name = arguments.getFirst().toString();
-    var target = model.find(name).filter(Member::isUp).orElseThrow(() -> new Refused("<DataNodeNotAvail>" + name));
+    var target = model.find(name).filter(Member::serves).orElseThrow(() -> new Refused("<DataNodeNotAvail>" + name));
     var given = arguments.subList(2, arguments.size());
     return apply(target, arguments.get(1), given);
   }
@@ -191,9 +186,9 @@ public final class Functions {
   private Table pnodeRun(List<Object> arguments) throws Refused {
     var table = new Table("node STRING, value STRING");
     for (var node : model.of(Mode.DATANODE)) {
-      if (node.isUp()) {
+      if (node.serves()) {
         var value = apply(node, arguments.getFirst(), List.of());
-        table.row(node.alias(), Optional.ofNullable(value).map(Object::toString).orElse(null));
+        table.row(node.name(), Optional.ofNullable(value).map(Object::toString).orElse(null));
       }
     }
     return table;

@@ -4,14 +4,13 @@ import dev.upg.clusters.dolphindb.model.Chunk;
 import dev.upg.clusters.dolphindb.model.DolphindbModel;
 import dev.upg.clusters.dolphindb.wire.Node.Refused;
 import dev.upg.clusters.dolphindb.wire.Table;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.List;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** The {@code select} statements that are understood. Each reads one of two things: the chunks, or the practice table. */
-record Queries(Views views, DolphindbModel model) {
+record Queries(DolphindbModel model) {
   private static final String CHUNKS = "from getClusterChunksStatus\\(\\)";
   private static final Pattern TOTALS = Pattern
       .compile("select count\\(\\*\\) as cnt " + CHUNKS + " group by state, replicaCount");
@@ -34,19 +33,23 @@ record Queries(Views views, DolphindbModel model) {
   }
 
   Table run(String script) throws Refused {
+    var views = new Views(model);
+    var storage = model.storage();
     if (TOTALS.matcher(script).matches()) {
-      return totals();
+      return totals(views);
     }
     var unsound = UNSOUND.matcher(script);
     if (unsound.matches()) {
       int factor = Integer.parseInt(unsound.group(2));
-      var chunks = views.chunks();
-      return chunks.where(row -> !chunks.cell(row, "state").equals("COMPLETE")
-          || (Integer) chunks.cell(row, "replicaCount") < factor, Integer.parseInt(unsound.group(1)));
+      return views.chunks(storage.chunks().stream()
+          .filter(chunk -> !views.state(chunk).equals("COMPLETE") || storage.live(chunk).size() < factor)
+          .limit(Integer.parseInt(unsound.group(1))).toList());
     }
     var elsewhere = ELSEWHERE.matcher(script);
     if (elsewhere.matches()) {
-      return notOn(LIKE.matcher(elsewhere.group(1)).results().map(found -> found.group(1)).distinct().toList());
+      var nodes = LIKE.matcher(elsewhere.group(1)).results().map(found -> found.group(1)).toList();
+      long count = storage.chunks().stream().filter(chunk -> Collections.disjoint(storage.live(chunk), nodes)).count();
+      return new Table("cnt INT").row(count);
     }
     if (CONTINUITY.matcher(script).matches()) {
       return continuity();
@@ -54,23 +57,14 @@ record Queries(Views views, DolphindbModel model) {
     throw new Refused("Not supported by the practice cluster: " + script);
   }
 
-  private Table totals() {
+  private Table totals(Views views) {
     var counts = new TreeMap<String, Integer>();
-    var chunks = views.chunks();
-    for (int row = 0; row < chunks.rows(); row++) {
-      counts.merge(chunks.cell(row, "state") + " " + chunks.cell(row, "replicaCount"), 1, Integer::sum);
+    for (var chunk : model.storage().chunks()) {
+      counts.merge(views.state(chunk) + " " + model.storage().live(chunk).size(), 1, Integer::sum);
     }
     var table = new Table("state STRING, replicaCount INT, cnt INT");
     counts.forEach((key, count) -> table.row(key.split(" ")[0], Integer.valueOf(key.split(" ")[1]), count));
     return table;
-  }
-
-  /** How many chunks have no replica on any of these nodes. */
-  private Table notOn(List<String> nodes) {
-    var chunks = views.chunks();
-    int count = chunks.where(row -> Arrays.stream(chunks.cell(row, "replicas").toString().split(","))
-        .noneMatch(replica -> nodes.contains(replica.split(":")[0])), Integer.MAX_VALUE).rows();
-    return new Table("cnt INT").row(count);
   }
 
   private Table continuity() {

@@ -1,27 +1,104 @@
 package dev.upg.clusters.dolphindb.script;
 
 import dev.upg.clusters.dolphindb.model.Member;
+import dev.upg.clusters.dolphindb.model.Mode;
+import dev.upg.clusters.dolphindb.script.Site;
+import dev.upg.run.clock.Clock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** What the functions need of the machines behind the model. */
-public interface Site {
-  /** A node's setting, as its files have it. */
-  Optional<String> setting(Member member, String key);
+/** What nodes know from the files of their hosts. */
+public final class Site {
+  /** Below {@code plugins}, where a plug-in says what it is. */
+  public static final String DESCRIPTOR = "mysql/PluginMySQL.txt";
+  /** The license file that the nodes start with. */
+  public static final String LICENSE = "practice\n";
 
-  /** The license file of the node's host. */
-  Map<String, Object> license(Member member);
+  private final Function<Member, Path> servers;
+  private final Clock clock;
+  private final Supplier<String> licensedVersion;
+  /** The nodes that have loaded another license file, which allows any version. */
+  private final Set<Member> relicensed = new HashSet<>();
+
+  /** @param servers the {@code server} folder of each node's host */
+  public Site(Function<Member, Path> servers, Clock clock, Supplier<String> licensedVersion) {
+    this.servers = servers;
+    this.clock = clock;
+    this.licensedVersion = licensedVersion;
+  }
 
   /** Reads the license file again. */
-  void updateLicense(Member member);
+  void updateLicense(Member member) {
+    if (servers.apply(member).resolve("dolphindb.lic").toFile().length() != LICENSE.length()) {
+      relicensed.add(member);
+    }
+  }
+
+  /** A node's setting, as its files have it. */
+  public Optional<String> setting(Member member, String key) {
+    var server = servers.apply(member);
+    var demo = server.resolve("clusterDemo");
+    var home = demo.resolve("data").resolve(member.name());
+    return switch (key) {
+      case "home" -> Optional.of((member.role() == Mode.SINGLE ? server : home).toString());
+      case "chunkMetaDir" ->
+        member.role() == Mode.DATANODE ? Optional.of(home.resolve("storage").toString()) : Optional.empty();
+      case "dfsMetaDir" ->
+        member.role() == Mode.CONTROLLER && setting(file(member, server), "dfsHAMode").isPresent()
+            ? Optional.of(home.resolve("dfsMeta").toString())
+            : Optional.empty();
+      default -> setting(file(member, server), key);
+    };
+  }
+
+  private static Path file(Member member, Path server) {
+    var config = server.resolve("clusterDemo/config");
+    return switch (member.role()) {
+      case CONTROLLER -> config.resolve("controller.cfg");
+      case AGENT -> config.resolve("agent.cfg");
+      case DATANODE -> config.resolve("cluster.cfg");
+      case SINGLE -> server.resolve("dolphindb.cfg");
+    };
+  }
+
+  private static Optional<String> setting(Path file, String key) {
+    return lines(file).stream().filter(line -> line.startsWith(key + "=")).findFirst()
+        .map(line -> line.substring(key.length() + 1));
+  }
+
+  private static List<String> lines(Path file) {
+    try {
+      return Files.readAllLines(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   /** The plug-in of the node's host, as its descriptor has it: name, library, version. */
-  List<String> plugin(Member member);
+  List<String> plugin(Member member) {
+    return List.of(lines(servers.apply(member).resolve("plugins").resolve(DESCRIPTOR)).getFirst().split(","));
+  }
 
-  /** Has the agent of its host start this data node, with the program that is there now. */
-  void startDataNode(Member node);
-
-  /** Sends SIGTERM to this data node. */
-  void stopDataNode(Member node);
+  Map<String, Object> license(Member member) {
+    var license = new LinkedHashMap<String, Object>();
+    license.put("clientName", "practice");
+    license.put("authorization", "commercial");
+    license.put("maxNodes", 128);
+    license.put("maxMemoryPerNode", 512);
+    license.put("version", relicensed.contains(member) ? "" : licensedVersion.get());
+    license.put("expiration", LocalDate.ofInstant(clock.now(), ZoneOffset.UTC).plusYears(1));
+    return license;
+  }
 }

@@ -1,6 +1,6 @@
 package dev.upg.clusters.dolphindb.script;
 
-import java.util.Arrays;
+import dev.upg.language.value.Version;
 import java.util.Map;
 
 /** What a server version supports. */
@@ -14,15 +14,11 @@ public final class Versions {
 
   /** Returns false if this version isn't known to have the function. */
   public static boolean has(String version, String function) {
-    return atLeast(version, FUNCTIONS.getOrDefault(function, "0"));
+    return !FUNCTIONS.containsKey(function) || atLeast(version, FUNCTIONS.get(function));
   }
 
   /** Compares part by part, and ignores a date after the number. */
   public static boolean atLeast(String version, String least) {
-    return Arrays.compare(parts(version), parts(least)) >= 0;
-  }
-
-  private static int[] parts(String version) {
-    return Arrays.stream(version.split(" ", 2)[0].split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
+    return Version.parse(version.split(" ", 2)[0]).compareTo(Version.parse(least)) >= 0;
   }
 }

@@ -48,22 +48,6 @@ public final class Table {
     return columns.getFirst().values().size();
   }
 
-  /** A cell; null where there is no value. */
-  public Object cell(int row, String column) {
-    return columns.stream().filter(one -> one.name().equals(column)).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("no column " + column)).values().get(row);
-  }
-
-  /** The rows for which {@code wanted} holds, of their numbers. */
-  public Table where(java.util.function.IntPredicate wanted, int most) {
-    var kept = java.util.stream.IntStream.range(0, rows()).filter(wanted).limit(most).toArray();
-    var table = new Table(String.join(",", columns.stream().map(one -> one.name() + " " + one.type()).toList()));
-    for (int row : kept) {
-      table.row(columns.stream().map(one -> one.values().get(row)).toArray());
-    }
-    return table;
-  }
-
   List<Column> columns() {
     return columns;
   }

@@ -78,7 +78,7 @@ final class NameserverClient {
 
   private void needLeader() throws Refused {
     var asked = model.of(Role.NAMESERVER).stream().filter(one -> one.endpoint().equals(target))
-        .filter(Component::isServing).findFirst().orElseThrow(() -> new Refused(-1, TabletClient.refused(target)));
+        .filter(Component::serves).findFirst().orElseThrow(() -> new Refused(-1, TabletClient.refused(target)));
     if (!model.leader().equals(Optional.of(asked))) {
       throw Refused.notLeader();
     }

@@ -2,7 +2,6 @@ package dev.upg.clusters.openmldb.client;
 
 import dev.upg.clusters.openmldb.model.OpenmldbModel;
 import dev.upg.clusters.openmldb.model.PartitionId;
-import dev.upg.clusters.openmldb.model.Table;
 import dev.upg.clusters.openmldb.model.Tablet;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -19,7 +18,7 @@ record TabletClient(OpenmldbModel model) {
     var command = call.hasCommand() ? call.flag("cmd") : call.input().lines().findFirst().orElse("");
     var words = Invocation.words(command);
     var welcome = call.hasCommand() ? "" : "Welcome to openmldb with version " + call.build() + "\n";
-    var tablet = model.tablet(call.flag("endpoint")).filter(one -> one.component().isServing());
+    var tablet = model.tablet(call.flag("endpoint")).filter(one -> one.component().serves());
     try {
       return welcome + switch (words.getFirst()) {
         case "gettablestatus" -> tablet.map(one -> status(one, wanted(words)))
@@ -39,16 +38,12 @@ record TabletClient(OpenmldbModel model) {
         : Optional.of(new PartitionId(Integer.parseInt(words.get(1)), Integer.parseInt(words.get(2))));
   }
 
-  private Table table(PartitionId id) {
-    return model.tables().stream().filter(table -> table.tid() == id.tid()).findFirst().orElseThrow();
-  }
-
   private String status(Tablet tablet, Optional<PartitionId> wanted) {
     var text = new PlainTable("tid", "pid", "offset", "mode", "state", "enable_expire", "ttl", "ttl_offset", "memused",
         "compress_type", "skiplist_height");
     tablet.copies().forEach((id, copy) -> {
       if (wanted.isEmpty() || wanted.get().equals(id)) {
-        var table = table(id);
+        var table = model.table(id);
         text.row(id.tid(), id.pid(), copy.offset(), copy.isLeader() ? "kTableLeader" : "kTableFollower",
             copy.state(model.now()), !table.onDisk(), "0min", "0s",
             Amounts.bytes(table.memory(copy.offset())), "kNoCompress", table.onDisk() ? 0 : 1);

@@ -58,7 +58,7 @@ final class ApiserverPages extends Pages {
     }
     var views = new SqlViews(model, cluster.zone());
     var sql = body.path("sql").asText();
-    var found = views.run(sql, db, component.build());
+    var found = views.run(sql, db, component.version());
     if (found.isEmpty()) {
       return Reply.code(-1, "the practice cluster doesn't know: " + sql);
     }

@@ -71,7 +71,7 @@ final class NameserverPages extends Pages {
   }
 
   private boolean matches(Op op, JsonNode body) {
-    boolean byId = body.has("op_id") && component.build().isAtLeast("0.8.1");
+    boolean byId = body.has("op_id") && component.version().isAtLeast("0.8.1");
     return (!byId || op.id() == body.path("op_id").asInt())
         && (!body.has("db") || op.table().db().equals(body.path("db").asText()))
         && (!body.has("name") || op.table().name().equals(body.path("name").asText()))

@@ -29,7 +29,7 @@ abstract class Pages {
   Reply answer(Call call) {
     synchronized (model) {
       model.advanceTo(cluster.clock().now());
-      if (!component.isServing()) {
+      if (!component.serves()) {
         return Reply.CUT;
       }
       try {
@@ -47,13 +47,13 @@ abstract class Pages {
   Reply page(Call call) throws Refused, JsonProcessingException {
     return switch (call.path()) {
       case "/health" -> Reply.text("OK");
-      case "/version" -> Reply.text(component.build().toString());
+      case "/version" -> Reply.text(component.version().toString());
       case "/status" -> status(call);
       default -> {
         if (!call.path().startsWith(service())) {
           yield unknown(call.path());
         }
-        if (!call.authorized() && needsAuthorization() && component.build().isAtLeast("0.9.0")) {
+        if (!call.authorized() && needsAuthorization() && component.version().isAtLeast("0.9.0")) {
           yield Reply.CUT;
         }
         yield method(call.path().substring(service().length()), call);
@@ -77,7 +77,7 @@ abstract class Pages {
 
   /** Text for curl and for a client that doesn't name itself, HTML for any other. */
   private Reply status(Call call) {
-    var text = "version: " + component.build() + "\nnon_service_error: 0\nconnection_count: 1\n"
+    var text = "version: " + component.version() + "\nnon_service_error: 0\nconnection_count: 1\n"
         + "max_concurrency: unlimited\nconcurrency: 1\n";
     boolean plain = call.agent().isEmpty() || call.agent().startsWith("curl") || call.query().contains("console=1");
     return plain

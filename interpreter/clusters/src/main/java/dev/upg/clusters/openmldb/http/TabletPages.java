@@ -66,7 +66,7 @@ final class TabletPages extends Pages {
   }
 
   private ObjectNode json(PartitionId id, Copy copy) {
-    var table = model.tables().stream().filter(one -> one.tid() == id.tid()).findFirst().orElseThrow();
+    var table = model.table(id);
     long rows = table.rows(copy.offset());
     long bytes = table.memory(copy.offset());
     var one = Reply.object().put("tid", id.tid()).put("pid", id.pid()).put("offset", copy.offset())

@@ -44,7 +44,7 @@ final class TaskmanagerPages extends Pages {
           {
             "taskmanagerVersion": "%s",
             "batchVersion": "%s\\n"
-          }""".formatted(shortened(component.build().toString()), shortened(component.companion())));
+          }""".formatted(shortened(component.version().toString()), shortened(component.companion())));
       case "ShowJobs" -> new Reply(200, "application/json", "{\n  \"code\": 0" + jobs(call) + "\n}");
       default -> Reply.failed(400, "");
     };

@@ -1,6 +1,6 @@
 package dev.upg.clusters.openmldb.model;
 
-import java.util.Arrays;
+import dev.upg.language.value.Version;
 
 /**
  * What a program says of itself: {@code 0.9.2-bfe5ba66}.
@@ -8,23 +8,13 @@ import java.util.Arrays;
  * @param number {@code X.Y.Z}
  * @param commit its first eight digits
  */
-public record Build(String number, String commit) implements Comparable<Build> {
+public record Build(String number, String commit) {
   @Override
   public String toString() {
     return number + "-" + commit;
   }
 
   public boolean isAtLeast(String other) {
-    return compareTo(new Build(other, "")) >= 0;
-  }
-
-  /** By number only. */
-  @Override
-  public int compareTo(Build other) {
-    return Arrays.compare(parts(number), parts(other.number));
-  }
-
-  private static int[] parts(String number) {
-    return Arrays.stream(number.split("\\.")).mapToInt(Integer::parseInt).toArray();
+    return Version.parse(number).compareTo(Version.parse(other)) >= 0;
   }
 }

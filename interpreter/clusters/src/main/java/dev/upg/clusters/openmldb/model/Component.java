@@ -1,17 +1,12 @@
 package dev.upg.clusters.openmldb.model;
 
+import dev.upg.clusters.model.ServerProcess;
 import java.time.Instant;
 
 /** A process of the cluster and its node in ZooKeeper. Changed by the model only. */
-public final class Component {
-  private final String name;
-  private final Role role;
+public final class Component extends ServerProcess<Role, Build> {
   private final String endpoint;
-  private Build build;
-  private boolean running;
   private boolean serving;
-  private int starts;
-  private Instant since;
   private boolean registered;
   private Instant connected;
   private Instant nodeEnds = Instant.MAX;
@@ -20,17 +15,12 @@ public final class Component {
 
   /** @param name of the practice cluster: {@code tablet-2} */
   public Component(String name, Role role, String endpoint, Build build) {
-    this.name = name;
-    this.role = role;
+    super(name, role, build);
     this.endpoint = endpoint;
-    this.build = build;
   }
 
-  void start(Build started, Instant now) {
-    build = started;
-    running = true;
-    starts++;
-    since = now;
+  void start(Build build, Instant now) {
+    started(build, now);
   }
 
   /** Its port is open from now on. */
@@ -48,9 +38,8 @@ public final class Component {
 
   /** The process is gone; nobody tells ZooKeeper. */
   void end(Instant now, Instant sessionEnds) {
-    running = false;
+    ended(now);
     serving = false;
-    since = now;
     nodeEnds = registered ? sessionEnds : Instant.MAX;
   }
 
@@ -60,21 +49,8 @@ public final class Component {
     }
   }
 
-  public String name() {
-    return name;
-  }
-
-  public Role role() {
-    return role;
-  }
-
   public String endpoint() {
     return endpoint;
-  }
-
-  /** Of the process that runs, or ran last. */
-  public Build build() {
-    return build;
   }
 
   /** Of the Spark distribution that a taskmanager found, as that tells it; empty: none. */
@@ -86,22 +62,15 @@ public final class Component {
     companion = told;
   }
 
-  public boolean isRunning() {
-    return running;
+  @Override
+  public String versionNumber() {
+    return version().number();
   }
 
   /** Whether its port answers. */
-  public boolean isServing() {
+  @Override
+  public boolean serves() {
     return serving;
-  }
-
-  public int starts() {
-    return starts;
-  }
-
-  /** When its process came or went. */
-  public Instant since() {
-    return since;
   }
 
   /** Whether it has a node in ZooKeeper: for some time also when the process is gone. */

@@ -47,7 +47,7 @@ final class OpWork {
   }
 
   private boolean serves(String endpoint) {
-    return tablets.containsKey(endpoint) && tablets.get(endpoint).component().isServing();
+    return tablets.containsKey(endpoint) && tablets.get(endpoint).component().serves();
   }
 
   /** The copy that leads by the metadata. */

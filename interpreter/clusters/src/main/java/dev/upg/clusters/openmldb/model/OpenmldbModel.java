@@ -1,5 +1,6 @@
 package dev.upg.clusters.openmldb.model;
 
+import dev.upg.clusters.model.Model;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -10,19 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The whole cluster. Guarded by its own monitor; time goes on by {@link #advanceTo} only, in steps of 100 ms. */
-public final class OpenmldbModel {
+/** The whole cluster. Only tablets count as down. */
+public final class OpenmldbModel extends Model<Role, Component> {
   /** The databases that OpenMLDB makes for itself, as {@code openmldb_ops.py} goes through them. */
   public static final List<String> INTERNAL = List.of("__INTERNAL_DB", "__PRE_AGG_DB", "INFORMATION_SCHEMA");
 
-  private static final Duration STEP = Duration.ofMillis(100);
   /** {@code zk_session_timeout} of the templates. */
   private static final Duration SESSION = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofSeconds(2);
   /** {@code system_table_replica_num} of the template. */
   private static final int SYSTEM_REPLICAS = 2;
 
-  private final List<Component> components;
   private final List<Table> tables;
   private final Map<String, Tablet> tablets = new HashMap<>();
   private final OpQueue queue;
@@ -33,9 +32,7 @@ public final class OpenmldbModel {
   /** The nameserver with the oldest node in ZooKeeper, also while its process is gone and the node isn't. */
   private Optional<Component> elected = Optional.empty();
   private int nextNode;
-  private Instant now;
   private Instant nextPoll;
-  private int mostDown;
   private Optional<Job> job = Optional.empty();
 
   /**
@@ -45,12 +42,10 @@ public final class OpenmldbModel {
    * @param writes whether there is an application that writes
    */
   public OpenmldbModel(List<Component> components, List<Table> tables, boolean writes, int firstOp, Instant now) {
-    this.components = List.copyOf(components);
+    super(components, Set.of(Role.TABLET), now);
     this.tables = List.copyOf(tables);
-    this.now = now;
     this.nextPoll = now;
-    components.stream().filter(one -> one.role() == Role.TABLET)
-        .forEach(one -> tablets.put(one.endpoint(), new Tablet(one)));
+    of(Role.TABLET).forEach(one -> tablets.put(one.endpoint(), new Tablet(one)));
     var work = new OpWork(tablets);
     nextNode = components.size();
     queue = new OpQueue(work, firstOp);
@@ -64,7 +59,7 @@ public final class OpenmldbModel {
 
   private void load(Partition partition) {
     for (var replica : partition.replicas()) {
-      var copy = new Copy(replica.isLeader(), replica.offset(), now);
+      var copy = new Copy(replica.isLeader(), replica.offset(), now());
       if (replica.isLeader()) {
         partition.liveFollowers().forEach(one -> copy.followers().add(one.endpoint()));
       }
@@ -72,20 +67,10 @@ public final class OpenmldbModel {
     }
   }
 
-  public void advanceTo(Instant until) {
-    if (components.stream().anyMatch(one -> one.starts() == 0)) {
-      // The cluster is being brought up: nobody is missed yet.
-      now = until;
-    }
-    while (!now.plus(STEP).isAfter(until)) {
-      now = now.plus(STEP);
-      step();
-    }
-  }
-
-  private void step() {
-    components.forEach(one -> one.loseExpiredNode(now));
-    components.stream().filter(Component::isRunning).filter(one -> !one.isServing()).forEach(this::tryToServe);
+  @Override
+  protected void step(Instant now) {
+    servers().forEach(one -> one.loseExpiredNode(now));
+    servers().stream().filter(Component::running).filter(one -> !one.serves()).forEach(this::tryToServe);
     if (elects()) {
       takenOver();
     }
@@ -99,7 +84,6 @@ public final class OpenmldbModel {
       poll();
     }
     application.step(now, STEP);
-    mostDown = Math.max(mostDown, (int) of(Role.TABLET).stream().filter(one -> !one.isServing()).count());
   }
 
   /** The nameserver resets the mode of all tablets when it takes over, and when a tablet comes or goes. */
@@ -110,7 +94,7 @@ public final class OpenmldbModel {
   private void takenOver() {
     distributeMode();
     queue.takenOver();
-    failover.takenOver(now);
+    failover.takenOver(now());
     if (of(Role.TABLET).stream().filter(Component::isRegistered).count() < SYSTEM_REPLICAS) {
       leader().ifPresent(one -> doomed.add(one.name()));
     }
@@ -120,8 +104,8 @@ public final class OpenmldbModel {
   private void tryToServe(Component component) {
     boolean waits = switch (component.role()) {
       case TASKMANAGER -> component.isRegistered();
-      case NAMESERVER -> component.starts() > 1 && component.build().isAtLeast("0.9.1") && leader().isPresent()
-          && !leader().get().build().isAtLeast("0.8.5")
+      case NAMESERVER -> component.starts() > 1 && component.version().isAtLeast("0.9.1") && leader().isPresent()
+          && !leader().get().version().isAtLeast("0.8.5")
           && tables.stream().noneMatch(table -> table.name().equals("USER"));
       default -> false;
     };
@@ -131,19 +115,19 @@ public final class OpenmldbModel {
     component.serve();
     if (!mute.contains(component.name())) {
       // Those that are there from the beginning have their order from that of the components, not from how fast they came up.
-      component.register(component.starts() == 1 ? components.indexOf(component) : nextNode++, now);
+      component.register(component.starts() == 1 ? servers().indexOf(component) : nextNode++, now());
     }
   }
 
   private void poll() {
-    if (nextPoll.isAfter(now)) {
+    if (nextPoll.isAfter(now())) {
       return;
     }
-    nextPoll = now.plus(POLL);
+    nextPoll = now().plus(POLL);
     for (var table : tables) {
       for (var partition : table.partitions()) {
         partition.replicas().forEach(replica -> {
-          var copy = tablets.get(replica.endpoint()).copy(partition.id()).filter(one -> one.isLoaded(now));
+          var copy = tablets.get(replica.endpoint()).copy(partition.id()).filter(one -> one.isLoaded(now()));
           copy.ifPresent(one -> replica.offset(one.offset()));
           replica.held(copy.isPresent());
         });
@@ -157,7 +141,7 @@ public final class OpenmldbModel {
    * @return why it ends at once
    */
   public Optional<String> started(String name, Build build) {
-    var component = component(name);
+    var component = server(name);
     boolean needsNode = component.role() == Role.TABLET || component.role() == Role.NAMESERVER;
     if (needsNode && component.isRegistered()) {
       return Optional.of("Register failed, endpoint " + component.endpoint() + " err -110");
@@ -167,10 +151,10 @@ public final class OpenmldbModel {
     if (needsLeader && !first && leader().isEmpty()) {
       return Optional.of("Fail to init");
     }
-    component.start(build, now);
+    component.start(build, now());
     tryToServe(component);
     if (first && component.role() == Role.TABLET) {
-      failover.sees(component, now);
+      failover.sees(component, now());
     }
     if (first) {
       elects();
@@ -180,20 +164,21 @@ public final class OpenmldbModel {
 
   /** A taskmanager has found this Spark distribution. */
   public void foundSpark(String name, String told) {
-    component(name).companion(told);
+    server(name).companion(told);
   }
 
   /** A process is gone, however that came. Its node in ZooKeeper lives until its session ends. */
+  @Override
   public void ended(String name) {
-    var component = component(name);
+    var component = server(name);
     doomed.remove(name);
     if (component.role() == Role.TABLET) {
       tablets.get(component.endpoint()).end();
     }
     if (component.role() == Role.TASKMANAGER) {
-      job.ifPresent(one -> one.die(now));
+      job.ifPresent(one -> one.die(now()));
     }
-    component.end(now, now.plus(SESSION));
+    component.end(now(), now().plus(SESSION));
   }
 
   /** A tablet is told to load a partition, as leader or follower. */
@@ -203,7 +188,7 @@ public final class OpenmldbModel {
       throw new Refused(101, "table already exists");
     }
     tablet.put(id, new Copy(leads, tablet.onDisk(id).orElse(0L),
-        now.plus(Duration.ofMillis(1500)).plus(tablet.extraLoading())));
+        now().plus(Duration.ofMillis(1500)).plus(tablet.extraLoading())));
   }
 
   public OpQueue queue() {
@@ -211,7 +196,7 @@ public final class OpenmldbModel {
   }
 
   void queue(OpType type, Table table, Partition partition, String endpoint) {
-    queue.add(type, table, partition, endpoint, now);
+    queue.add(type, table, partition, endpoint, now());
   }
 
   /** An operation that ended before this cluster was brought up. */
@@ -239,31 +224,14 @@ public final class OpenmldbModel {
     return job;
   }
 
-  /** Components whose processes end by themselves now. */
+  /** Components whose processes end by themselves now(). */
   public Set<String> doomed() {
     return Set.copyOf(doomed);
   }
 
-  public Instant now() {
-    return now;
-  }
-
-  public List<Component> components() {
-    return components;
-  }
-
-  public List<Component> of(Role role) {
-    return components.stream().filter(one -> one.role() == role).toList();
-  }
-
-  public Component component(String name) {
-    return components.stream().filter(one -> one.name().equals(name)).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("no component " + name));
-  }
-
   /** The nameserver that leads and answers. */
   public Optional<Component> leader() {
-    return elected.filter(Component::isServing);
+    return elected.filter(Component::serves);
   }
 
   /** Nameservers with a node in ZooKeeper, the leader first. */
@@ -290,6 +258,10 @@ public final class OpenmldbModel {
 
   boolean isHealthy(String endpoint) {
     return tablets().stream().anyMatch(view -> view.endpoint().equals(endpoint) && view.isHealthy());
+  }
+
+  public Table table(PartitionId id) {
+    return tables.stream().filter(table -> table.tid() == id.tid()).findFirst().orElseThrow();
   }
 
   public List<Table> tables() {
@@ -324,11 +296,6 @@ public final class OpenmldbModel {
 
   public boolean isWhole() {
     return health().isWhole();
-  }
-
-  /** How many tablets didn't serve at once, at most. */
-  public int mostDown() {
-    return mostDown;
   }
 
   public synchronized void pauseWrites() {

@@ -1,12 +1,8 @@
 package dev.upg.clusters.openmldb.model;
 
-import java.util.Locale;
+import dev.upg.clusters.model.ServerRole;
 
 /** What a component of the cluster is, in OpenMLDB's words. */
-public enum Role {
-  NAMESERVER, TABLET, APISERVER, TASKMANAGER;
-
-  public String word() {
-    return name().toLowerCase(Locale.ROOT);
-  }
+public enum Role implements ServerRole {
+  NAMESERVER, TABLET, APISERVER, TASKMANAGER
 }

@@ -35,7 +35,7 @@ public final class Tablet {
   }
 
   public Optional<Copy> copy(PartitionId id) {
-    return component.isServing() ? Optional.ofNullable(copies.get(id)) : Optional.empty();
+    return component.serves() ? Optional.ofNullable(copies.get(id)) : Optional.empty();
   }
 
   void put(PartitionId id, Copy copy) {

@@ -1,5 +1,6 @@
 package dev.upg.clusters.pegasus.model;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,52 +8,53 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The servers and tables, and what can be asked about them without time. Asked often: nothing is searched for. */
-final class Cluster {
+public final class Cluster {
   private final PegasusConfig config;
   private final List<MetaServer> metas;
   private final List<ReplicaServer> replicas;
-  private final List<ServerState> collectors;
   private final List<Table> tables;
   private final List<Partition> partitions;
   private final Map<Address, ReplicaServer> byAddress;
 
-  Cluster(PegasusConfig config, List<MetaServer> metas, List<ReplicaServer> replicas, List<ServerState> collectors,
-      List<Table> tables) {
+  Cluster(PegasusConfig config, List<MetaServer> metas, List<ReplicaServer> replicas, List<Table> tables) {
     this.config = config;
     this.metas = List.copyOf(metas);
-    this.replicas = replicas.stream().sorted((a, b) -> a.address().compareTo(b.address())).toList();
-    this.collectors = List.copyOf(collectors);
+    this.replicas = replicas.stream().sorted(Comparator.comparing(ReplicaServer::address)).toList();
     this.tables = List.copyOf(tables);
     this.partitions = tables.stream().flatMap(table -> table.partitions().stream()).toList();
     this.byAddress = replicas.stream().collect(Collectors.toMap(ReplicaServer::address, server -> server));
   }
 
-  PegasusConfig config() {
+  public PegasusConfig config() {
     return config;
   }
 
-  List<MetaServer> metas() {
+  public List<MetaServer> metas() {
     return metas;
   }
 
   /** In the order of {@code nodes}. */
-  List<ReplicaServer> replicas() {
+  public List<ReplicaServer> replicas() {
     return replicas;
   }
 
-  List<Table> tables() {
+  public List<Table> tables() {
     return tables;
+  }
+
+  public Optional<Table> table(String name) {
+    return tables.stream().filter(table -> table.name().equals(name)).findFirst();
   }
 
   Stream<Partition> partitions() {
     return partitions.stream();
   }
 
-  Optional<Partition> partition(Gpid id) {
+  public Optional<Partition> partition(Gpid id) {
     return partitions().filter(partition -> partition.id().equals(id)).findFirst();
   }
 
-  Optional<ReplicaServer> replica(Address address) {
+  public Optional<ReplicaServer> replica(Address address) {
     return Optional.ofNullable(byAddress.get(address));
   }
 
@@ -61,7 +63,7 @@ final class Cluster {
     return replica(address).filter(server -> server.alive() && server.ready()).isPresent();
   }
 
-  boolean alive(Address address) {
+  public boolean alive(Address address) {
     return replica(address).filter(ReplicaServer::alive).isPresent();
   }
 
@@ -70,7 +72,7 @@ final class Cluster {
     return replica(node).filter(server -> server.serves(partition)).isPresent();
   }
 
-  int primariesOf(Address node) {
+  public int primariesOf(Address node) {
     return (int) partitions().filter(partition -> partition.isPrimary(node)).count();
   }
 
@@ -78,17 +80,11 @@ final class Cluster {
     return partitions().filter(partition -> partition.id().table() == table && partition.isPrimary(node)).count();
   }
 
-  int replicasOf(Address node) {
+  public int replicasOf(Address node) {
     return (int) partitions().filter(partition -> partition.has(node)).count();
   }
 
   boolean healthy() {
     return tables.stream().allMatch(table -> table.partitions().stream().allMatch(table::healthy));
-  }
-
-  Stream<ServerState> processes() {
-    return Stream
-        .of(metas.stream().map(MetaServer::process), replicas.stream().map(ReplicaServer::process), collectors.stream())
-        .flatMap(stream -> stream);
   }
 }

@@ -10,7 +10,6 @@ import java.util.TreeSet;
 final class Observations {
   final Set<String> stoppedWithPrimaries = new TreeSet<>();
   final Set<String> stoppedWithReplicas = new TreeSet<>();
-  int mostDown;
   int fewestReplicas = Integer.MAX_VALUE;
   boolean lostPrimary;
   private Optional<Instant> lastMetaStart = Optional.empty();
@@ -37,7 +36,6 @@ final class Observations {
   }
 
   void look(Cluster cluster) {
-    mostDown = Math.max(mostDown, (int) cluster.processes().filter(process -> !process.running()).count());
     cluster.partitions().forEach(partition -> {
       fewestReplicas = Math.min(fewestReplicas, partition.replicas());
       lostPrimary |= partition.primary().isEmpty();

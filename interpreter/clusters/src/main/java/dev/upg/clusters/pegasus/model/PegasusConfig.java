@@ -29,11 +29,4 @@ public record PegasusConfig(String clusterName, String zookeeperHosts, String zo
         20, 50,
         3, 2);
   }
-
-  /** The values of a onebox started without {@code --use_product_config}: no flow control, no freezing. */
-  public static PegasusConfig onebox(String zookeeperRoot) {
-    return new PegasusConfig("onebox", "127.0.0.1:22181", zookeeperRoot, Duration.ofSeconds(10), Duration.ofSeconds(9),
-        Duration.ZERO, 5, Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofSeconds(600),
-        Duration.ofSeconds(10), 300_000, false, 10, 65, 1, 1);
-  }
 }

@@ -1,7 +1,9 @@
 package dev.upg.clusters.pegasus.model;
 
+import dev.upg.clusters.model.Model;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,15 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The cluster. {@link #advanceTo} lets its timers run; everything else happens at once. Not thread-safe: callers hold its
- * monitor. Where it follows captures of real servers rather than the documentation, the code says so.
+ * The cluster. {@link #advanceTo} lets its timers run; everything else happens at once. Where it follows captures of real
+ * servers rather than the documentation, the code says so.
  */
-public final class PegasusModel {
+public final class PegasusModel extends Model<Role, ServerState> {
   public static final String OK = "ERR_OK";
   public static final String NOT_FOUND = "ERR_OBJECT_NOT_FOUND";
   public static final String REFUSED = "ERR_INVALID_PARAMETERS";
 
-  private static final Duration STEP = Duration.ofMillis(100);
   /** A primary drops a dead secondary before the leader's grace is over: seen 6 to 11 s after a SIGKILL. */
   private static final Duration DEAD_SECONDARY_NOTICED = Duration.ofSeconds(6);
   /** A killed replica of an idle partition stays in the table for some time: seen for 13 s and more. */
@@ -33,7 +34,6 @@ public final class PegasusModel {
   private final Availability availability = new Availability();
   private final Environments environments = new Environments();
   private FailureDetector detector;
-  private Instant now;
 
   /**
    * A healthy cluster: all servers run, and {@code leader} leads.
@@ -42,9 +42,10 @@ public final class PegasusModel {
    */
   public PegasusModel(PegasusConfig config, List<MetaServer> metas, MetaServer leader, List<ReplicaServer> replicas,
       List<ServerState> collectors, List<Table> tables, Instant now) {
-    this.cluster = new Cluster(config, metas, replicas, collectors, tables);
+    super(Stream.of(metas.stream().map(MetaServer::process), replicas.stream().map(ReplicaServer::process),
+        collectors.stream()).flatMap(processes -> processes).toList(), EnumSet.allOf(Role.class), now);
+    this.cluster = new Cluster(config, metas, replicas, tables);
     this.reconfiguration = new Reconfiguration(cluster);
-    this.now = now;
     this.election = new Election(cluster.metas(), leader, config, now);
     this.detector = new FailureDetector(cluster, now);
     for (var server : cluster.replicas()) {
@@ -55,21 +56,8 @@ public final class PegasusModel {
     }
   }
 
-  public PegasusConfig config() {
-    return cluster.config();
-  }
-
-  public Instant now() {
-    return now;
-  }
-
-  public List<MetaServer> metas() {
-    return cluster.metas();
-  }
-
-  /** In the order of {@code nodes}. */
-  public List<ReplicaServer> replicaServers() {
-    return cluster.replicas();
+  public Cluster cluster() {
+    return cluster;
   }
 
   /** Those that the leader lists: it forgets dead ones without replicas that it never saw alive. */
@@ -83,14 +71,6 @@ public final class PegasusModel {
         .toList();
   }
 
-  public boolean alive(Address node) {
-    return cluster.alive(node);
-  }
-
-  public List<Table> tables() {
-    return cluster.tables();
-  }
-
   public Environments environments() {
     return environments;
   }
@@ -98,18 +78,6 @@ public final class PegasusModel {
   /** Empty while no meta server holds the lock. */
   public Optional<Leader> leader() {
     return election.leader();
-  }
-
-  public Optional<Partition> partition(Gpid id) {
-    return cluster.partition(id);
-  }
-
-  public int primariesOf(Address node) {
-    return cluster.primariesOf(node);
-  }
-
-  public int replicasOf(Address node) {
-    return cluster.replicasOf(node);
   }
 
   /** What holds: {@code freezed} while too few servers are alive, whatever is set. */
@@ -123,39 +91,33 @@ public final class PegasusModel {
     return cluster.metas().stream().filter(meta -> meta.process() == current.server()).findFirst().orElseThrow();
   }
 
-  /** Lets time pass. */
-  public void advanceTo(Instant time) {
-    while (!now.plus(STEP).isAfter(time)) {
-      step();
-    }
-  }
-
-  private void step() {
+  @Override
+  protected void step(Instant now) {
     availability.pass(STEP, cluster);
-    now = now.plus(STEP);
-    cluster.replicas().forEach(this::stepServer);
-    if (election.step(config(), now)) {
+    cluster.replicas().forEach(server -> stepServer(server, now));
+    if (election.step(cluster.config(), now)) {
       detector = new FailureDetector(cluster, now);
       clearQueues();
     }
     leader().ifPresent(leader -> {
       detector.step(now);
       var cures = effectiveLevel(leader).cures();
-      cluster.partitions().forEach(partition -> stepPartition(partition, cures));
+      cluster.partitions().forEach(partition -> stepPartition(partition, cures, now));
       if (leader.tickIsDue(now)) {
-        tick(leader);
+        tick(leader, now);
       }
     });
     observations.look(cluster);
   }
 
-  private void stepServer(ReplicaServer server) {
+  private void stepServer(ReplicaServer server, Instant now) {
     server.step(now);
-    if (server.gainsLease(config().failureLease(), now)) {
+    if (server.gainsLease(cluster.config().failureLease(), now)) {
       partitionsOf(server).forEach(partition -> server.serve(partition.id(), now));
     }
     if (server.ready() && leader().isPresent()) {
-      server.syncConfig(() -> partitionsOf(server).map(Partition::id).collect(Collectors.toSet()), config(), now);
+      server.syncConfig(() -> partitionsOf(server).map(Partition::id).collect(Collectors.toSet()), cluster.config(),
+          now);
     }
   }
 
@@ -163,7 +125,7 @@ public final class PegasusModel {
     return cluster.partitions().filter(partition -> partition.has(server.address()));
   }
 
-  private void stepPartition(Partition partition, boolean cures) {
+  private void stepPartition(Partition partition, boolean cures, Instant now) {
     reconfiguration.finishLearning(partition, now);
     if (!cures) {
       return;
@@ -180,7 +142,7 @@ public final class PegasusModel {
     reconfiguration.curePrimary(partition, now);
   }
 
-  private void tick(Leader current) {
+  private void tick(Leader current, Instant now) {
     if (effectiveLevel(current).cures()) {
       cluster.partitions().forEach(partition -> reconfiguration.workOff(partition, now));
       for (var table : cluster.tables()) {
@@ -228,7 +190,7 @@ public final class PegasusModel {
     }
     partition.get().queue().clear();
     partition.get().queue().add(action);
-    reconfiguration.workOff(partition.get(), now);
+    reconfiguration.workOff(partition.get(), now());
     return OK;
   }
 
@@ -240,9 +202,9 @@ public final class PegasusModel {
     var addressed = server.open().stream().filter(id -> table.isEmpty() || id.table() == table.getAsInt())
         .filter(id -> index.isEmpty() || id.index() == index.getAsInt()).toList();
     for (var id : addressed) {
-      server.close(id, now);
+      server.close(id, now());
       cluster.partition(id).filter(partition -> partition.isPrimary(server.address()))
-          .ifPresent(partition -> partition.dropPrimary(now));
+          .ifPresent(partition -> partition.dropPrimary(now()));
     }
     return addressed.isEmpty() && index.isPresent() ? NOT_FOUND : OK;
   }
@@ -251,49 +213,50 @@ public final class PegasusModel {
   public void serverStarted(String name, ServerVersion version) {
     var replica = replicaNamed(name);
     if (replica.isPresent()) {
-      replica.get().started(version, now);
+      replica.get().started(version, now());
       return;
     }
-    var process = process(name);
-    process.start(version, now);
+    var process = server(name);
+    process.start(version, now());
     if (process.role() == Role.META) {
-      observations.metaStarted(now);
-      metas().stream().filter(meta -> meta.process() == process)
-          .forEach(meta -> meta.setLivePercentage(config().livePercentage()));
+      observations.metaStarted(now());
+      cluster.metas().stream().filter(meta -> meta.process() == process)
+          .forEach(meta -> meta.setLivePercentage(cluster.config().livePercentage()));
       election.joins(process);
     }
   }
 
-  /** A server process has ended, however it did. */
-  public void serverStopped(String name) {
-    var process = process(name);
+  @Override
+  public void ended(String name) {
+    var process = server(name);
     var replica = replicaNamed(name);
     if (replica.isPresent()) {
       observations.stopped(replica.get(), cluster);
-      replica.get().stopped(now);
+      replica.get().stopped(now());
     } else {
-      process.stop(now);
-      election.leaves(process, now);
+      process.stop(now());
+      election.leaves(process, now());
       if (process.role() == Role.META) {
-        observations.metaStopped(now);
+        observations.metaStopped(now());
       }
     }
     observations.look(cluster);
+    countDown();
   }
 
   /** The leader loses its lock, and with it all settings and proposals. */
   public void leaderLosesLock() {
-    election.leaderLosesLock(now);
+    election.leaderLosesLock(now());
   }
 
   /** ZooKeeper can't be reached for this long: there is no leader. */
   public void zookeeperLost(Duration time) {
-    election.zookeeperLost(time, now);
+    election.zookeeperLost(time, now());
   }
 
   /** A drained server gets a primary back. */
   public void giveBack(Address node) {
-    reconfiguration.giveBack(node, now);
+    reconfiguration.giveBack(node, now());
   }
 
   /** From now on no replica catches up with this partition. */
@@ -324,23 +287,17 @@ public final class PegasusModel {
     return cluster.replicas().stream().filter(server -> server.process().name().equals(name)).findFirst();
   }
 
-  /** @throws IllegalArgumentException when there is no such server */
-  public ServerState process(String name) {
-    return cluster.processes().filter(process -> process.name().equals(name)).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("no server " + name));
-  }
-
   public PegasusSnapshot snapshot() {
     var state = leader().map(current -> new PegasusSnapshot.LeaderState(current.server().name(), current.level(),
         current.assignDelayMs, current.addSecondaryMax, current.flowControl, current.onlyMovePrimary,
         metaOf(current).livePercentage(), current.blackList));
-    var nodes = cluster.processes().map(process -> {
+    var nodes = servers().stream().map(process -> {
       var alive = replicaNamed(process.name()).map(ReplicaServer::alive).orElse(process.running());
       return new PegasusSnapshot.NodeState(process.name(), process.role(), process.version().number(),
           process.running(), alive,
-          primariesOf(process.address()), replicasOf(process.address()), process.starts());
+          cluster.primariesOf(process.address()), cluster.replicasOf(process.address()), process.starts());
     }).toList();
-    return new PegasusSnapshot(state, nodes, cluster.healthy(), observations.mostDown,
+    return new PegasusSnapshot(state, nodes, cluster.healthy(), mostDown(),
         Set.copyOf(observations.stoppedWithPrimaries),
         Set.copyOf(observations.stoppedWithReplicas), observations.fewestReplicas, observations.lostPrimary,
         observations.shortestMetaPause);

@@ -35,9 +35,9 @@ public final class ReplicaServer {
 
   public ReplicaServer(ServerState process) {
     this.process = process;
-    this.lastBeacon = process.startedAt();
-    this.nextConfigSync = process.startedAt();
-    this.counts = new ReplicaCounts(process.startedAt(), 0, 0, 0, 0);
+    this.lastBeacon = process.since();
+    this.nextConfigSync = process.since();
+    this.counts = new ReplicaCounts(process.since(), 0, 0, 0, 0);
   }
 
   public ServerState process() {
@@ -166,7 +166,7 @@ public final class ReplicaServer {
     if (!process.running()) {
       return;
     }
-    if (!loaded && !process.startedAt().plus(LOADING).isAfter(now)) {
+    if (!loaded && !process.since().plus(LOADING).isAfter(now)) {
       loaded = true;
       onDisk.forEach(partition -> replicas.put(partition, new Held(Local.INACTIVE, now)));
     }

@@ -1,12 +1,8 @@
 package dev.upg.clusters.pegasus.model;
 
-import java.util.Locale;
+import dev.upg.clusters.model.ServerRole;
 
 /** What a server process is started as ({@code -app_list}). */
-public enum Role {
-  META, REPLICA, COLLECTOR;
-
-  public String word() {
-    return name().toLowerCase(Locale.ROOT);
-  }
+public enum Role implements ServerRole {
+  META, REPLICA, COLLECTOR
 }

@@ -77,7 +77,7 @@ public record AdminShell(PegasusModel model, Clock clock, ShellListener listener
     if (request.version().number().startsWith("2.4.")) {
       warnings(request.pid(), clock.now(), console);
     }
-    var name = metas.ask(NAME_PATIENCE, leader -> model.config().clusterName()).orElse("unknown");
+    var name = metas.ask(NAME_PATIENCE, leader -> model.cluster().config().clusterName()).orElse("unknown");
     console.line("Pegasus Shell " + request.version().number());
     console.line("Type \"help\" for more information.");
     console.line("Type \"Ctrl-D\" or \"Ctrl-C\" to exit the shell.");

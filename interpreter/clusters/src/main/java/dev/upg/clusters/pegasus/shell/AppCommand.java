@@ -23,7 +23,7 @@ final class AppCommand extends ShellCommand {
     }
     var app = options.operands().getFirst();
     var answer = metas.ask(NodesCommand.PATIENCE,
-        leader -> metas.model().tables().stream().filter(table -> table.name().equals(app))
+        leader -> metas.model().cluster().tables().stream().filter(table -> table.name().equals(app))
             .map(table -> report(table, options, metas)).toList());
     if (answer.isEmpty()) {
       console.line("query app " + app + " failed, error=" + Failures.ofLists(metas));

@@ -34,16 +34,16 @@ final class ClusterInfoCommand extends ShellCommand {
   private static Report report(MetaLink metas, Leader leader, Options options) {
     var model = metas.model();
     var report = new Report();
-    var config = model.config();
+    var config = model.cluster().config();
     var values = report.values("cluster_info")
         .put("meta_servers",
-            model.metas().stream().map(meta -> metas.shown(meta.address(), options)).collect(Collectors.joining(",")))
+            model.cluster().metas().stream().map(meta -> metas.shown(meta.address(), options)).collect(Collectors.joining(",")))
         .put("primary_meta_server", metas.shown(leader.server().address(), options))
         .put("zookeeper_hosts", config.zookeeperHosts()).put("zookeeper_root", config.zookeeperRoot())
         .put("meta_function_level", model.effectiveLevel(leader).word())
         .put("balance_operation_count", operations(leader, "detail"))
-        .put("primary_replica_count_stddev", deviation(model, server -> model.primariesOf(server.address())))
-        .put("total_replica_count_stddev", deviation(model, server -> model.replicasOf(server.address())));
+        .put("primary_replica_count_stddev", deviation(model, server -> model.cluster().primariesOf(server.address())))
+        .put("total_replica_count_stddev", deviation(model, server -> model.cluster().replicasOf(server.address())));
     if (!leader.server().version().isBefore(2, 2)) {
       values.put("cluster_name", config.clusterName());
     }
@@ -71,7 +71,7 @@ final class ClusterInfoCommand extends ShellCommand {
 
   /** Over the servers that are alive. */
   private static String deviation(PegasusModel model, ToIntFunction<ReplicaServer> count) {
-    var counts = model.replicaServers().stream().filter(ReplicaServer::alive).mapToInt(count).toArray();
+    var counts = model.cluster().replicas().stream().filter(ReplicaServer::alive).mapToInt(count).toArray();
     var mean = 0.0;
     for (var value : counts) {
       mean += (double) value / counts.length;

@@ -59,7 +59,7 @@ final class DiagnoseCommand extends ShellCommand {
         .append(partition.ballot()).append("), last_committed(0)\n").append(RULE).append('\n');
     var drops = partition.dropped();
     for (int i = 0; i < drops.size(); i++) {
-      var alive = model.alive(drops.get(i).node());
+      var alive = model.cluster().alive(drops.get(i).node());
       text.append("    dropped[").append(i).append("]: node(").append(shown.apply(drops.get(i).node()))
           .append("), drop_time(").append(Names.time(drops.get(i).at())).append(".000), alive(").append(alive)
           .append("), collected(").append(alive).append("), ballot(").append(partition.ballot())

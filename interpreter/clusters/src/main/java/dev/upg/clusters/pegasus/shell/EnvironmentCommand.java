@@ -47,6 +47,6 @@ final class EnvironmentCommand extends ShellCommand {
   }
 
   private static Optional<Table> table(PegasusModel model, String name) {
-    return model.tables().stream().filter(table -> table.name().equals(name)).findFirst();
+    return model.cluster().tables().stream().filter(table -> table.name().equals(name)).findFirst();
   }
 }

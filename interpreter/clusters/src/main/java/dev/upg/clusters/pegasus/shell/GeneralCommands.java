@@ -40,7 +40,7 @@ final class GeneralCommands {
     var counts = replica.map(ReplicaServer::counts);
     return switch (command) {
       case "server-info" ->
-        Optional.of("Pegasus Server " + process.version() + ", Started at " + Names.time(process.startedAt()));
+        Optional.of("Pegasus Server " + process.version() + ", Started at " + Names.time(process.since()));
       case "flush-log" -> Optional.of("Flush done.");
       case "server-stat" ->
         Optional.of(counts.map(GeneralCommands::statistics).orElseGet(GeneralCommands::noStatistics));
@@ -56,7 +56,7 @@ final class GeneralCommands {
   private static Optional<String> later(ServerState process, String command) {
     return switch (command) {
       case "server-info" -> Optional.of("{\"build_type\":\"Release\",\"git_SHA\":\"" + process.version().commit()
-          + "\",\"start_time\":\"" + Names.time(process.startedAt()) + "\",\"version\":\""
+          + "\",\"start_time\":\"" + Names.time(process.since()) + "\",\"version\":\""
           + process.version().number() + "\"}");
       case "flush-log" -> Optional.of("Flush done.");
       default -> Optional.empty();
@@ -89,7 +89,7 @@ final class GeneralCommands {
         .filter(i -> arguments.isEmpty() || arguments.stream().anyMatch(text -> form.apply(text).test(COUNTERS.get(i))))
         .mapToObj(i -> "{\"name\":\"" + COUNTERS.get(i) + "\",\"type\":\"NUMBER\",\"value\":" + values.get(i) + ".0}")
         .toList();
-    var taken = counts.map(ReplicaCounts::taken).orElse(process.startedAt());
+    var taken = counts.map(ReplicaCounts::taken).orElse(process.since());
     return Optional
         .of("{\"result\":\"OK\",\"timestamp\":" + taken.getEpochSecond() + ",\"timestamp_str\":\"" + Names.time(taken)
             + "\",\"counters\":[" + String.join(",", shown) + "]}");

@@ -26,7 +26,7 @@ final class LsCommand extends ShellCommand {
     }
     var shown = !options.has('s') || status.equals("all") || status.equals("available");
     var report = metas.ask(NodesCommand.PATIENCE,
-        leader -> report(shown ? metas.model().tables() : List.of(), options, metas.shell()));
+        leader -> report(shown ? metas.model().cluster().tables() : List.of(), options, metas.shell()));
     if (report.isPresent()) {
       console.print(report.get(), options);
     } else {

@@ -58,14 +58,14 @@ final class MetaLink {
 
   private boolean resolves(Address address) {
     return address.isIp()
-        || model.metas().stream().anyMatch(meta -> meta.address().host().equals(address.host()))
-        || model.replicaServers().stream().anyMatch(server -> server.address().host().equals(address.host()));
+        || model.cluster().metas().stream().anyMatch(meta -> meta.address().host().equals(address.host()))
+        || model.cluster().replicas().stream().anyMatch(server -> server.address().host().equals(address.host()));
   }
 
   /** The list names a replica server instead of a meta server, and nothing else that answers. */
   boolean onlyReplicaServers() {
     synchronized (model) {
-      return !reachable() && model.replicaServers().stream()
+      return !reachable() && model.cluster().replicas().stream()
           .anyMatch(server -> server.process().running() && addresses().contains(server.address()));
     }
   }
@@ -102,7 +102,7 @@ final class MetaLink {
   /** Whether any meta server of the list runs; a standby passes requests on to the leader. */
   boolean reachable() {
     synchronized (model) {
-      return model.metas().stream().filter(meta -> meta.process().running()).map(MetaServer::address)
+      return model.cluster().metas().stream().filter(meta -> meta.process().running()).map(MetaServer::address)
           .anyMatch(addresses()::contains);
     }
   }

@@ -54,8 +54,8 @@ final class NodesCommand extends ShellCommand {
       var address = metas.shown(server.address(), options);
       var status = server.alive() ? "ALIVE" : "UNALIVE";
       if (options.has('d')) {
-        var replicas = model.replicasOf(server.address());
-        var primaries = model.primariesOf(server.address());
+        var replicas = model.cluster().replicasOf(server.address());
+        var primaries = model.cluster().primariesOf(server.address());
         details.row(address, status, replicas, primaries, replicas - primaries);
       } else {
         details.row(address, status);

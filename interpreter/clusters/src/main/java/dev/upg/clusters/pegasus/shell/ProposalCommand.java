@@ -41,7 +41,7 @@ final class ProposalCommand extends ShellCommand {
       return false;
     }
     var result = metas.ask(ClusterInfoCommand.PATIENCE, leader -> {
-      var primary = metas.model().partition(gpid).flatMap(partition -> partition.primary()).orElse(from);
+      var primary = metas.model().cluster().partition(gpid).flatMap(partition -> partition.primary()).orElse(from);
       return metas.model().propose(gpid, type.get().actions(from, to, primary));
     });
     console.line("send balance proposal result: " + result.orElseGet(() -> Failures.ofControl(metas)));

@@ -86,7 +86,7 @@ final class RecoverCommand extends ShellCommand {
     var model = metas.model();
     synchronized (model) {
       return model.leader().isPresent() && (skipsBad || nodes.stream().allMatch(node -> Names.read(node, metas.shell())
-          .filter(address -> model.replicaServers().stream()
+          .filter(address -> model.cluster().replicas().stream()
               .anyMatch(server -> server.address().equals(address) && server.process().running()))
           .isPresent()));
     }

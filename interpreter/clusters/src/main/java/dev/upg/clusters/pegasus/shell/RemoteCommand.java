@@ -72,7 +72,7 @@ final class RemoteCommand extends ShellCommand {
       return true;
     }
     var alive = metas.ask(NodesCommand.PATIENCE,
-        leader -> metas.model().replicaServers().stream().filter(ReplicaServer::alive).map(ReplicaServer::address)
+        leader -> metas.model().cluster().replicas().stream().filter(ReplicaServer::alive).map(ReplicaServer::address)
             .map(node -> new Call("replica-server", node, metas.shown(node, options))).toList());
     if (alive.isEmpty()) {
       console.errorLine("ERROR: list node failed: " + Failures.ofLists(metas));

@@ -26,8 +26,8 @@ final class RemoteEndpoint {
   Reply call(Address node, String command, List<String> arguments) {
     synchronized (model) {
       metas.catchUp();
-      var meta = model.metas().stream().filter(server -> server.address().equals(node)).findFirst();
-      var replica = model.replicaServers().stream().filter(server -> server.address().equals(node)).findFirst();
+      var meta = model.cluster().metas().stream().filter(server -> server.address().equals(node)).findFirst();
+      var replica = model.cluster().replicas().stream().filter(server -> server.address().equals(node)).findFirst();
       var process = meta.map(MetaServer::process).or(() -> replica.map(ReplicaServer::process));
       if (process.filter(ServerState::running).isEmpty()) {
         var silent = replica.filter(ReplicaServer::alive).isPresent()
@@ -51,23 +51,23 @@ final class RemoteEndpoint {
   Reply statistics(Address node) {
     synchronized (model) {
       metas.catchUp();
-      var server = model.replicaServers().stream().filter(replica -> replica.address().equals(node)).findFirst();
+      var server = model.cluster().replicas().stream().filter(replica -> replica.address().equals(node)).findFirst();
       if (server.filter(replica -> replica.process().running()).isEmpty()) {
         return new Reply(false, false, "ERR_NETWORK_FAILURE");
       }
       if (!server.get().process().version().speaksJson()) {
         return new Reply(false, false, "service not found for \"metrics\"");
       }
-      var primaries = model.primariesOf(node);
+      var primaries = model.cluster().primariesOf(node);
       return new Reply(true, false, GeneralCommands.metrics(server.get().counts(), primaries,
-          model.replicasOf(node) - primaries));
+          model.cluster().replicasOf(node) - primaries));
     }
   }
 
   private Optional<String> ofMeta(MetaServer meta, String command, List<String> arguments) {
     var setting = new Setting(command, arguments, meta.process().version());
     if (command.equals("meta.live_percentage")) {
-      return Optional.of(setting.number(0, model.config().livePercentage(), meta.livePercentage(),
+      return Optional.of(setting.number(0, model.cluster().config().livePercentage(), meta.livePercentage(),
           value -> meta.setLivePercentage((int) value)));
     }
     return model.leader().filter(leader -> leader.server() == meta.process())
@@ -78,10 +78,10 @@ final class RemoteEndpoint {
     var setting = new Setting(command, arguments, leader.server().version());
     return Optional.ofNullable(switch (command) {
       case "meta.lb.assign_delay_ms" ->
-        setting.number(1, model.config().assignDelayMs(), leader.assignDelayMs,
+        setting.number(1, model.cluster().config().assignDelayMs(), leader.assignDelayMs,
             value -> leader.assignDelayMs = value);
       case "meta.lb.add_secondary_max_count_for_one_node" ->
-        setting.number(0, model.config().addSecondaryMax(),
+        setting.number(0, model.cluster().config().addSecondaryMax(),
             leader.addSecondaryMax, value -> leader.addSecondaryMax = (int) value);
       case "meta.lb.add_secondary_enable_flow_control" ->
         setting.flag(leader.flowControl, value -> leader.flowControl = value);

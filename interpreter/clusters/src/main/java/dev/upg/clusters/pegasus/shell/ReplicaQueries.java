@@ -41,7 +41,7 @@ final class ReplicaQueries {
   private static String each(PegasusModel model, ReplicaServer server, List<String> arguments,
       BiFunction<Integer, Boolean, String> text) {
     var wanted = List.of(String.join(",", arguments).split(","));
-    var partitions = model.tables().stream()
+    var partitions = model.cluster().tables().stream()
         .filter(table -> arguments.isEmpty() || wanted.contains(String.valueOf(table.id())))
         .flatMap(table -> table.partitions().stream()).filter(partition -> partition.has(server.address())).toList();
     return partitions.size() + " processed, 0 not found" + partitions.stream()

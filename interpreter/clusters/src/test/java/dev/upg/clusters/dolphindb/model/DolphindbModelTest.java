@@ -35,7 +35,7 @@ class DolphindbModelTest {
       members.add(new Member(NODES.get(i), Mode.DATANODE, "host-" + (i + 1), 7 + i));
     }
     var cluster = new DolphindbModel(members, Optional.of("HActl44"), new Storage(NODES, 5, start), start);
-    members.forEach(member -> cluster.started(member.alias(), OLD));
+    members.forEach(member -> cluster.started(member.name(), OLD));
     return cluster;
   }
 
@@ -45,7 +45,7 @@ class DolphindbModelTest {
 
   private boolean write() {
     try {
-      model.insert(model.of(Mode.DATANODE).stream().filter(Member::isUp).findFirst().orElseThrow(),
+      model.insert(model.of(Mode.DATANODE).stream().filter(Member::serves).findFirst().orElseThrow(),
           List.of(new Chunk.Row(model.now(), lastId + 1)));
       lastId++;
       return true;
@@ -58,7 +58,7 @@ class DolphindbModelTest {
     model.stopping(alias);
     after(6);
     assertTrue(model.hasWorkedOff(alias));
-    model.gone(alias);
+    model.ended(alias);
   }
 
   private List<Integer> replicas() {
@@ -70,7 +70,7 @@ class DolphindbModelTest {
   void aStoppedDataNodeIsMissedAtOnceAndAKilledOneAfterItsHeartbeat() {
     model.stopping("node43");
     assertEquals(List.of(1, 2), replicas());
-    model.gone("node44");
+    model.ended("node44");
     var live = replicas();
     after(7);
     assertEquals(live, replicas());
@@ -84,9 +84,9 @@ class DolphindbModelTest {
     stop("node43");
     assertTrue(write());
     model.started("node43", OLD);
-    assertFalse(model.member("node43").isUp());
+    assertFalse(model.server("node43").serves());
     after(7);
-    assertTrue(model.member("node43").isUp());
+    assertTrue(model.server("node43").serves());
     assertTrue(model.storage().tasks().stream().anyMatch(RecoveryTask::isOpen));
     after(10);
     assertTrue(model.storage().tasks().stream().noneMatch(RecoveryTask::isOpen));
@@ -106,9 +106,9 @@ class DolphindbModelTest {
     after(10);
     assertTrue(model.storage().tasks().stream().noneMatch(RecoveryTask::isOpen));
     stop("HActl43");
-    assertFalse(model.member("HActl43").recoverySuspended());
+    assertFalse(model.server("HActl43").recoverySuspended());
     model.started("HActl43", OLD);
-    assertFalse(model.member("HActl43").recoverySuspended());
+    assertFalse(model.server("HActl43").recoverySuspended());
   }
 
   @Test
@@ -126,7 +126,7 @@ class DolphindbModelTest {
     assertEquals(Optional.empty(), model.leader());
     assertFalse(write());
     after(13);
-    assertEquals("HActl43", model.leader().orElseThrow().alias());
+    assertEquals("HActl43", model.leader().orElseThrow().name());
     assertTrue(write());
     stop("HActl45");
     after(60);
@@ -137,7 +137,7 @@ class DolphindbModelTest {
   void withFewerDataNodesThanReplicasNothingCanBeWritten() {
     stop("node43");
     stop("node44");
-    assertThrows(Refused.class, () -> model.insert(model.member("node45"), List.of(new Chunk.Row(start, 1))));
+    assertThrows(Refused.class, () -> model.insert(model.server("node45"), List.of(new Chunk.Row(start, 1))));
     assertEquals(2, model.mostDown());
   }
 

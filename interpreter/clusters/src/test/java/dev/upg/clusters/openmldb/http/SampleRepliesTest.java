@@ -24,7 +24,7 @@ class SampleRepliesTest {
   private Reply ask(String component, Call call) {
     Clock clock = new HandClock(cluster.model().now());
     return Pages
-        .of(cluster.model().component(component), new Cluster(cluster.model(), clock, SampleCluster.SITE.zone()))
+        .of(cluster.model().server(component), new Cluster(cluster.model(), clock, SampleCluster.SITE.zone()))
         .answer(call);
   }
 
@@ -117,7 +117,7 @@ class SampleRepliesTest {
     fresh.remember(4, OpType.DEPLOY, "trans", 0, OpStatus.DONE, "2025-02-26T11:53:20", 4);
     fresh.remember(11, OpType.CHANGE_LEADER, "trans", 1, OpStatus.DONE, "2025-03-10T10:00:19", 2);
     fresh.remember(52, OpType.READD, "trans", 0, OpStatus.FAILED, "2025-03-10T10:04:29", 31);
-    var reply = Pages.of(fresh.model().component("nameserver-1"),
+    var reply = Pages.of(fresh.model().server("nameserver-1"),
         new Cluster(fresh.model(), new HandClock(fresh.model().now()), SampleCluster.SITE.zone()))
         .answer(post("/NameServer/ShowOPStatus", "{}"));
     assertEquals(sample("http.ns.ShowOPStatus.json"), reply.body());

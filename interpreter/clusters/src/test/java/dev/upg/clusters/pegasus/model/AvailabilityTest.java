@@ -17,7 +17,7 @@ class AvailabilityTest {
   private final PegasusModel model = cluster.model();
 
   private Address address(int number) {
-    return model.replicaServers().get(number - 1).address();
+    return model.cluster().replicas().get(number - 1).address();
   }
 
   private List<Gpid> primariesOf(int number) {
@@ -34,11 +34,11 @@ class AvailabilityTest {
   @Test
   void movedPrimariesAreNotMissed() {
     for (var id : primariesOf(1)) {
-      var to = model.partition(id).orElseThrow().secondaries().getFirst();
+      var to = model.cluster().partition(id).orElseThrow().secondaries().getFirst();
       model.propose(id, BalanceType.MOVE_PRI.actions(address(1), to, address(1)));
     }
     cluster.after(20);
-    assertEquals(0, model.primariesOf(address(1)));
+    assertEquals(0, model.cluster().primariesOf(address(1)));
     assertEquals(Map.of(), model.withoutPrimary());
   }
 
@@ -46,7 +46,7 @@ class AvailabilityTest {
   void aServerThatDiesTakesItsPrimariesForTheTimeOfTheFailureDetector() {
     cluster.after(5);
     var gone = primariesOf(1);
-    model.serverStopped("replica-1");
+    model.ended("replica-1");
     cluster.after(60);
     assertEquals(gone, List.copyOf(model.withoutPrimary().keySet()));
     model.withoutPrimary().values()
@@ -57,7 +57,7 @@ class AvailabilityTest {
   @Test
   void aQuickRestartIsFeltThoughNobodySeesIt() {
     var gone = primariesOf(1);
-    model.serverStopped("replica-1");
+    model.ended("replica-1");
     cluster.after(2);
     model.serverStarted("replica-1", NEXT);
     cluster.after(30);
@@ -68,8 +68,8 @@ class AvailabilityTest {
 
   @Test
   void twoServersDownLeaveSomePartitionsWithOneReplica() {
-    model.serverStopped("replica-1");
-    model.serverStopped("replica-2");
+    model.ended("replica-1");
+    model.ended("replica-2");
     var both = cluster.partitions().filter(partition -> partition.has(address(1)) && partition.has(address(2)))
         .map(Partition::id).toList();
     cluster.after(10);
@@ -80,7 +80,7 @@ class AvailabilityTest {
   @Test
   void aKilledPrimaryIsMissedUntilAnotherTakesOver() {
     var id = primariesOf(1).getFirst();
-    model.killPartitions(model.replicaServers().getFirst(), OptionalInt.of(id.table()),
+    model.killPartitions(model.cluster().replicas().getFirst(), OptionalInt.of(id.table()),
         OptionalInt.of(id.index()));
     cluster.after(10);
     assertEquals(Map.of(id, Duration.ofMillis(100)), model.withoutPrimary());
@@ -88,7 +88,7 @@ class AvailabilityTest {
 
   @Test
   void replicaServersStopServingWhenNoLeaderAnswersForTheirLease() {
-    model.serverStopped("meta-1");
+    model.ended("meta-1");
     cluster.after(15);
     assertEquals(Map.of(), model.withoutPrimary());
     model.zookeeperLost(Duration.ofSeconds(40));
@@ -103,7 +103,7 @@ class AvailabilityTest {
   void aServerThatRestartsTooOftenIsNoLongerListenedTo() {
     cluster.after(1);
     for (var i = 0; i < 5; i++) {
-      model.serverStopped("replica-1");
+      model.ended("replica-1");
       cluster.after(5);
       model.serverStarted("replica-1", NEXT);
       cluster.after(5);
@@ -119,7 +119,7 @@ class AvailabilityTest {
   void aNewLeaderListensToEverybody() {
     cluster.after(1);
     for (var i = 0; i < 5; i++) {
-      model.serverStopped("replica-1");
+      model.ended("replica-1");
       cluster.after(5);
       model.serverStarted("replica-1", NEXT);
       cluster.after(5);
@@ -134,11 +134,11 @@ class AvailabilityTest {
   @Test
   void aServerThatNeverCatchesUpLearnsForEver() {
     model.neverLearns(address(1));
-    model.serverStopped("replica-1");
+    model.ended("replica-1");
     cluster.after(30);
     model.serverStarted("replica-1", NEXT);
     cluster.after(120);
-    assertEquals(0, model.replicasOf(address(1)));
-    assertTrue(model.replicaServers().getFirst().counts().learning() > 0);
+    assertEquals(0, model.cluster().replicasOf(address(1)));
+    assertTrue(model.cluster().replicas().getFirst().counts().learning() > 0);
   }
 }

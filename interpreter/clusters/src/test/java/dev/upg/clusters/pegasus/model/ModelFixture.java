@@ -36,7 +36,7 @@ final class ModelFixture {
   }
 
   Stream<Partition> partitions() {
-    return model.tables().stream().flatMap(table -> table.partitions().stream());
+    return model.cluster().tables().stream().flatMap(table -> table.partitions().stream());
   }
 
   void after(double seconds) {

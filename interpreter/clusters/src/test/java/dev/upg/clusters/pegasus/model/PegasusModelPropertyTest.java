@@ -58,20 +58,20 @@ class PegasusModelPropertyTest {
   }
 
   private static void start(PegasusModel model, String name) {
-    if (!model.process(name).running()) {
+    if (!model.server(name).running()) {
       model.serverStarted(name, VERSION);
     }
   }
 
   private static void stop(PegasusModel model, String name) {
-    if (model.process(name).running()) {
-      model.serverStopped(name);
+    if (model.server(name).running()) {
+      model.ended(name);
     }
   }
 
   private static void apply(Event event, PegasusModel model) {
-    var server = model.replicaServers().get(event.number() % 5);
-    var partition = model.tables().get(event.number() / 8).partitions().get(event.number() % 8);
+    var server = model.cluster().replicas().get(event.number() % 5);
+    var partition = model.cluster().tables().get(event.number() / 8).partitions().get(event.number() % 8);
     var primary = partition.primary().orElse(server.address());
     switch (event.what()) {
       case STOP -> stop(model, server.process().name());

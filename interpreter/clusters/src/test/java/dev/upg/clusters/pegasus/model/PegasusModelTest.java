@@ -21,7 +21,7 @@ class PegasusModelTest {
   }
 
   private ReplicaServer server(int number) {
-    return model.replicaServers().get(number - 1);
+    return model.cluster().replicas().get(number - 1);
   }
 
   private Leader leader() {
@@ -58,9 +58,9 @@ class PegasusModelTest {
     after(1);
     moveAllPrimaries(server(1));
     after(8.5);
-    assertTrue(model.primariesOf(server(1).address()) > 0);
+    assertTrue(model.cluster().primariesOf(server(1).address()) > 0);
     after(0.6);
-    assertEquals(0, model.primariesOf(server(1).address()));
+    assertEquals(0, model.cluster().primariesOf(server(1).address()));
     assertTrue(healthy());
   }
 
@@ -69,7 +69,7 @@ class PegasusModelTest {
     moveAllPrimaries(server(1));
     assertEquals(MetaLevel.STEADY, model.setLevel(leader(), MetaLevel.STEADY));
     after(20);
-    assertTrue(model.primariesOf(server(1).address()) > 0);
+    assertTrue(model.cluster().primariesOf(server(1).address()) > 0);
   }
 
   @Test
@@ -83,7 +83,7 @@ class PegasusModelTest {
   @Test
   void impossibleProposalIsDroppedSilently() {
     var partition = cluster.partitions().findFirst().orElseThrow();
-    var stranger = model.replicaServers().stream().map(ReplicaServer::address).filter(node -> !partition.has(node))
+    var stranger = model.cluster().replicas().stream().map(ReplicaServer::address).filter(node -> !partition.has(node))
         .findFirst()
         .orElseThrow();
     assertEquals(PegasusModel.OK,
@@ -98,7 +98,7 @@ class PegasusModelTest {
   void drainedServerStaysEmptyOnlyWithFlowControl() {
     drain(server(1));
     after(60);
-    assertEquals(0, model.replicasOf(server(1).address()));
+    assertEquals(0, model.cluster().replicasOf(server(1).address()));
     leader().flowControl = false;
     after(15);
     assertTrue(healthy());
@@ -110,14 +110,14 @@ class PegasusModelTest {
     leader().addSecondaryMax = 20;
     after(15);
     assertTrue(healthy());
-    assertEquals(0, model.primariesOf(server(1).address()));
+    assertEquals(0, model.cluster().primariesOf(server(1).address()));
     assertFalse(model.snapshot().lostPrimary());
     assertEquals(2, model.snapshot().fewestReplicas());
   }
 
   @Test
   void quickRestartIsNeverSeen() {
-    model.serverStopped("replica-1");
+    model.ended("replica-1");
     after(2);
     model.serverStarted("replica-1", NEXT);
     for (var i = 0; i < 40; i++) {
@@ -131,32 +131,32 @@ class PegasusModelTest {
 
   @Test
   void deadServerIsCountedOutAfterTheGraceAndItsPrimariesMove() {
-    model.serverStopped("replica-1");
+    model.ended("replica-1");
     after(18);
     assertTrue(server(1).alive());
-    assertTrue(model.primariesOf(server(1).address()) > 0);
+    assertTrue(model.cluster().primariesOf(server(1).address()) > 0);
     after(5);
     assertFalse(server(1).alive());
-    assertEquals(0, model.replicasOf(server(1).address()));
+    assertEquals(0, model.cluster().replicasOf(server(1).address()));
     assertTrue(cluster.partitions().allMatch(partition -> partition.primary().isPresent()));
     assertTrue(model.snapshot().stoppedWithPrimaries().contains("replica-1"));
   }
 
   @Test
   void deadReplicasGoElsewhereOnlyAfterTheAssignDelay() {
-    model.serverStopped("replica-1");
+    model.ended("replica-1");
     after(590);
     assertFalse(healthy());
     after(60);
     assertTrue(healthy());
-    assertEquals(0, model.replicasOf(server(1).address()));
+    assertEquals(0, model.cluster().replicasOf(server(1).address()));
   }
 
   @Test
   void clusterFreezesWithTooFewServers() {
-    model.serverStopped("replica-1");
-    model.serverStopped("replica-2");
-    model.serverStopped("replica-3");
+    model.ended("replica-1");
+    model.ended("replica-2");
+    model.ended("replica-3");
     after(30);
     assertEquals(MetaLevel.FREEZED, model.effectiveLevel(leader()));
     assertEquals(MetaLevel.STEADY, leader().level());
@@ -172,7 +172,7 @@ class PegasusModelTest {
     leader().addSecondaryMax = 0;
     leader().assignDelayMs = 180_000_000;
     model.setLevel(leader(), MetaLevel.LIVELY);
-    model.serverStopped("meta-1");
+    model.ended("meta-1");
     after(9);
     assertTrue(model.leader().isEmpty());
     after(2);
@@ -184,7 +184,7 @@ class PegasusModelTest {
 
   @Test
   void leaderThatComesBackWaitsBehindTheOthers() {
-    model.serverStopped("meta-1");
+    model.ended("meta-1");
     after(1);
     model.serverStarted("meta-1", NEXT);
     after(12);
@@ -202,7 +202,7 @@ class PegasusModelTest {
     after(11);
     assertEquals(0, server(1).counts().serving() + server(1).counts().opening() + server(1).counts().closing());
     var before = model.snapshot().node("replica-2").replicas();
-    model.serverStopped("replica-1");
+    model.ended("replica-1");
     model.serverStarted("replica-1", NEXT);
     after(11);
     assertTrue(server(1).counts().serving() > 0);
@@ -221,7 +221,7 @@ class PegasusModelTest {
   void killedPrimaryLeavesTheTable() {
     var partition = cluster.partitions().findFirst().orElseThrow();
     var primary = partition.primary().orElseThrow();
-    var server = model.replicaServers().stream().filter(node -> node.address().equals(primary)).findFirst()
+    var server = model.cluster().replicas().stream().filter(node -> node.address().equals(primary)).findFirst()
         .orElseThrow();
     model.killPartitions(server, OptionalInt.of(1), OptionalInt.of(0));
     after(0.2);
@@ -235,7 +235,7 @@ class PegasusModelTest {
     model.holdBack(new Gpid(1, 0));
     leader().addSecondaryMax = 20;
     after(120);
-    assertEquals(2, model.partition(new Gpid(1, 0)).orElseThrow().replicas());
+    assertEquals(2, model.cluster().partition(new Gpid(1, 0)).orElseThrow().replicas());
     assertEquals(1, cluster.partitions().filter(partition -> partition.replicas() < 3).count());
   }
 
@@ -247,15 +247,15 @@ class PegasusModelTest {
     model.setLevel(leader(), MetaLevel.LIVELY);
     after(40);
     assertEquals(0, leader().plan().moves().size());
-    assertTrue(model.primariesOf(server(1).address()) >= 2);
+    assertTrue(model.cluster().primariesOf(server(1).address()) >= 2);
     assertTrue(healthy());
   }
 
   @Test
   void timeMayPassInAnyStep() {
     var other = new ModelFixture(5);
-    model.serverStopped("replica-1");
-    other.model().serverStopped("replica-1");
+    model.ended("replica-1");
+    other.model().ended("replica-1");
     cluster.after(50);
     for (var i = 0; i < 5000; i++) {
       other.model().advanceTo(Instant.EPOCH.plus(Duration.ofMillis(10L * (i + 1))));

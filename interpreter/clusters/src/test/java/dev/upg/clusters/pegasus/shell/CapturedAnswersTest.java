@@ -25,6 +25,12 @@ class CapturedAnswersTest {
   private static final String METAS = "127.0.0.1:34601,127.0.0.1:34602,127.0.0.1:34603";
   private static final String CONFIG_FILE = "/home/pegasus/pegasus-tools/config-shell.ini.1";
 
+  /** The values of a onebox started without {@code --use_product_config}: no flow control, no freezing. */
+  private static final PegasusConfig ONEBOX = new PegasusConfig("onebox", "127.0.0.1:22181",
+      "/pegasus/onebox/127.0.0.1", Duration.ofSeconds(10), Duration.ofSeconds(9), Duration.ZERO, 5,
+      Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofSeconds(600), Duration.ofSeconds(10), 300_000, false,
+      10, 65, 1, 1);
+
   @TempDir
   Path directory;
 
@@ -37,7 +43,7 @@ class CapturedAnswersTest {
         .table(2, "temp", created, SampleCluster.read("min-5/app-temp-d.stdout")).filler(1, "stat", 4, created)
         .filler(3, "usertable", 8, SampleCluster.local("2026-11-20 23:05:27"))
         .filler(4, "events", 8, SampleCluster.local("2026-11-20 23:05:51"))
-        .model(PegasusConfig.onebox("/pegasus/onebox/127.0.0.1"), "127.0.0.1:34603", VERSION, created, clock.now());
+        .model(ONEBOX, "127.0.0.1:34603", VERSION, created, clock.now());
     var shell = new AdminShell(model, clock, ShellListener.NONE);
     return SampleCluster.read("min-5/index.tsv").lines().map(row -> row.split("\t"))
         .map(row -> DynamicTest.dynamicTest(row[0],
@@ -126,7 +132,7 @@ class CapturedAnswersTest {
     return new SampleCluster().metas(METAS).nodes(SampleCluster.read("min-3-killed/0-before-nodes-d.stdout"))
         .table(2, "temp", started, SampleCluster.read("min-3-killed/0-before-app-temp-d.stdout"))
         .filler(1, "stat", 4, started)
-        .model(PegasusConfig.onebox("/pegasus/onebox/127.0.0.1"), "127.0.0.1:34603", VERSION, started, clock.now());
+        .model(ONEBOX, "127.0.0.1:34603", VERSION, started, clock.now());
   }
 
   @Test
@@ -136,7 +142,7 @@ class CapturedAnswersTest {
     var shell = new AdminShell(model, clock, ShellListener.NONE);
     compare(shell, "min-3-killed/0-before-nodes-d", METAS, List.of("nodes -d"));
     compare(shell, "min-3-killed/0-before-app-temp-d", METAS, List.of("app temp -d"));
-    model.serverStopped("replica@127.0.0.1:34802");
+    model.ended("replica@127.0.0.1:34802");
     clock.sleep(Duration.ofSeconds(14));
     compare(shell, "min-3-killed/1-down-2-nodes-d", METAS, List.of("nodes -d"));
     compare(shell, "min-3-killed/1-down-2-app-temp-d", METAS, List.of("app temp -d"));

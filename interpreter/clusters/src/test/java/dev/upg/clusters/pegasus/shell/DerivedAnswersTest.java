@@ -95,7 +95,7 @@ class DerivedAnswersTest {
         "derived/shell.any.propose.ok.stdout.txt");
     check("propose -g 1.1 -p DOWNGRADE_TO_INACTIVE -t 10.0.0.12:34801 -n " + NODE,
         "derived/shell.any.propose.pending.stdout.txt");
-    for (var table : model.tables()) {
+    for (var table : model.cluster().tables()) {
       for (var partition : table.partitions()) {
         if (partition.isSecondary(SampleCluster.address(NODE))) {
           answer("propose -g " + partition.id() + " -p DOWNGRADE_TO_INACTIVE -t " + partition.primary().orElseThrow()
@@ -114,7 +114,7 @@ class DerivedAnswersTest {
     checkErrors("remote_command -l " + NODE + " replica.kill_partition 1 3",
         "remote_command.kill_partition-one-not-found.stderr.txt");
     checkErrors("flush_log -l " + NODE, "flush_log.stderr.txt");
-    model.serverStopped("replica@" + NODE);
+    model.ended("replica@" + NODE);
     clock.sleep(Duration.ofSeconds(30));
     check("nodes -d", SAMPLES + "nodes-d.4-unalive.stdout.txt");
     model.serverStarted("replica@" + NODE, VERSION);
@@ -154,7 +154,7 @@ class DerivedAnswersTest {
   @Test
   void frozenClusterShowsInClusterInfoOnly() throws Exception {
     for (var port : List.of("10.0.0.11", "10.0.0.12", "10.0.0.13")) {
-      model.serverStopped("replica@" + port + ":34801");
+      model.ended("replica@" + port + ":34801");
     }
     clock.sleep(Duration.ofSeconds(30));
     assertEquals("meta_function_level           : freezed", answer("cluster_info").lines()
@@ -166,7 +166,7 @@ class DerivedAnswersTest {
   void recoveryEndsWhenAllServersAnswerAndGivesUpInTime() throws Exception {
     var servers = "recover -s 10.0.0.11:34801,10.0.0.12:34801,10.0.0.13:34801,10.0.0.14:34801,10.0.0.15:34801";
     check(servers, "derived/shell.any.recover.ok.stdout.txt");
-    model.serverStopped("replica@" + NODE);
+    model.ended("replica@" + NODE);
     check(servers, "derived/shell.any.recover.timeout.stdout.txt");
     assertEquals("duplicate replica node 10.0.0.11:34801, just ingore it",
         answer("recover -s 10.0.0.11:34801,10.0.0.11:34801").lines().findFirst().orElseThrow());
@@ -180,7 +180,7 @@ class DerivedAnswersTest {
     for (var host : List.of("10.0.0.14", "10.0.0.12", "10.0.0.11")) {
       clock.sleep(Duration.ofSeconds(30));
       session("nodes");
-      model.serverStopped("replica@" + host + ":34801");
+      model.ended("replica@" + host + ":34801");
     }
     clock.sleep(Duration.ofSeconds(30));
     var told = answer("ddd_diagnose -g 1.0");

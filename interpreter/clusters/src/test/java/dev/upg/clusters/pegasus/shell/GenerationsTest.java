@@ -64,7 +64,7 @@ class GenerationsTest {
   }
 
   private ShellAnswer run(PegasusModel model, ServerVersion shell, String line) throws InterruptedException {
-    var metas = model.metas().stream().map(meta -> meta.address().toString()).reduce((a, b) -> a + "," + b);
+    var metas = model.cluster().metas().stream().map(meta -> meta.address().toString()).reduce((a, b) -> a + "," + b);
     return new AdminShell(model, clock, ShellListener.NONE).run(new ShellRequest(shell, "/opt/config-shell.ini.1",
         directory, 1, metas.orElseThrow(), List.of(line)));
   }
@@ -110,7 +110,7 @@ class GenerationsTest {
   @Test
   void aServerThatIsGoneIsNotAcknowledged() throws Exception {
     var model = model(MASTER);
-    model.serverStopped("replica@" + NODE);
+    model.ended("replica@" + NODE);
     clock.sleep(Duration.ofSeconds(30));
     assertEquals(SampleCluster.read("derived/shell.master.remote_command.rpc-failed.stdout.json"),
         answer(model, MASTER, "remote_command -l " + NODE + " replica.kill_partition"));
