@@ -38,6 +38,11 @@ public final class Cluster {
     return replicas;
   }
 
+  /** The replica servers that the leader counts as alive. */
+  public List<Address> living() {
+    return replicas.stream().filter(ReplicaServer::alive).map(ReplicaServer::address).toList();
+  }
+
   public List<Table> tables() {
     return tables;
   }

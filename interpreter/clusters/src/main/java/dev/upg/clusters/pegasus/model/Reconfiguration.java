@@ -165,8 +165,7 @@ final class Reconfiguration {
     if (!emergency && drop.get().at().plusMillis(leader.assignDelayMs).isAfter(now)) {
       return Optional.empty();
     }
-    return cluster.replicas().stream().filter(ReplicaServer::alive).map(ReplicaServer::address)
-        .filter(node -> !partition.has(node) && !leader.blackList.contains(node))
+    return cluster.living().stream().filter(node -> !partition.has(node) && !leader.blackList.contains(node))
         .min(Comparator.comparingInt(cluster::replicasOf));
   }
 }

@@ -7,17 +7,16 @@ import dev.upg.clusters.pegasus.model.BalanceType;
 import dev.upg.clusters.pegasus.model.Gpid;
 import java.util.List;
 
-/** {@code balance} and {@code propose}: both queue actions for one partition; only {@code propose -f} acts at once. */
+/** {@code balance} and {@code propose}: both queue actions for one partition. */
 final class ProposalCommand extends ShellCommand {
-  static final ShellCommand BALANCE = new ProposalCommand("balance", List.of("g=gpid:", "p=type:", "f=from:", "t=to:"),
+  static final ShellCommand BALANCE = new ProposalCommand("balance", "g:p:f:t:",
       "<-g|--gpid appid.pidx> <-p|--type move_pri|copy_pri|copy_sec>", "<-f|--from from_address> <-t|--to to_address>");
-  static final ShellCommand PROPOSE = new ProposalCommand("propose",
-      List.of("f=force", "g=gpid:", "p=type:", "t=target:", "n=node:"), "[-f|--force] <-g|--gpid appid.pidx>",
+  static final ShellCommand PROPOSE = new ProposalCommand("propose", "g:p:t:n:", "[-f|--force] <-g|--gpid appid.pidx>",
       "<-p|--type ASSIGN_PRIMARY|ADD_SECONDARY|DOWNGRADE_TO_INACTIVE...>",
       "<-t|--target node_to_exec_command> <-n|--node node_to_be_affected>");
 
-  private ProposalCommand(String name, List<String> spec, String... usage) {
-    super(name, spec, usage);
+  private ProposalCommand(String name, String letters, String... usage) {
+    super(name, letters, usage);
   }
 
   @Override
@@ -40,11 +39,11 @@ final class ProposalCommand extends ShellCommand {
     if (type.isEmpty()) {
       return false;
     }
-    var result = metas.ask(ClusterInfoCommand.PATIENCE, leader -> {
+    var result = metas.ask(Query.CONTROL, leader -> {
       var primary = metas.model().cluster().partition(gpid).flatMap(partition -> partition.primary()).orElse(from);
       return metas.model().propose(gpid, type.get().actions(from, to, primary));
     });
-    console.line("send balance proposal result: " + result.orElseGet(() -> Failures.ofControl(metas)));
+    console.line("send balance proposal result: " + result.orElseGet(() -> metas.error(Query.CONTROL)));
     return true;
   }
 
@@ -57,9 +56,8 @@ final class ProposalCommand extends ShellCommand {
       return false;
     }
     var action = new Action(type.get(), target, node);
-    var result = metas.ask(ClusterInfoCommand.PATIENCE,
-        leader -> options.has('f') ? metas.model().force(gpid, action) : metas.model().propose(gpid, List.of(action)));
-    console.line("send proposal response: " + result.orElseGet(() -> Failures.ofControl(metas)));
+    var result = metas.ask(Query.CONTROL, leader -> metas.model().propose(gpid, List.of(action)));
+    console.line("send proposal response: " + result.orElseGet(() -> metas.error(Query.CONTROL)));
     return true;
   }
 }

@@ -1,14 +1,13 @@
 package dev.upg.clusters.pegasus.shell;
 
 import dev.upg.clusters.pegasus.model.Address;
-import dev.upg.clusters.pegasus.model.ReplicaServer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.commons.lang3.StringUtils;
 
 /** {@code remote_command} and the commands that are one: {@code server_info}, {@code server_stat}, {@code flush_log}. */
 final class RemoteCommand extends ShellCommand {
@@ -18,12 +17,11 @@ final class RemoteCommand extends ShellCommand {
 
   /** @param fixed the command that is always sent; empty: the one given */
   RemoteCommand(String name, String fixed, String... usage) {
-    super(name, List.of("t=node_type:", "l=node_list:", "r=resolve_ip"), usage);
+    super(name, "t:l:", usage);
     this.fixed = fixed;
   }
 
-  /** @param shown the address as it is printed */
-  private record Call(String role, Address node, String shown) {}
+  private record Call(String role, Address node) {}
 
   @Override
   boolean run(Options options, MetaLink metas, Console console) throws InterruptedException {
@@ -43,7 +41,7 @@ final class RemoteCommand extends ShellCommand {
     var calls = new ArrayList<Call>();
     if (options.has('l')
         ? named(options, calls, metas, console)
-        : byType(type, options, calls, metas, console)) {
+        : byType(type, calls, metas, console)) {
       var command = fixed.isEmpty() ? options.operands() : List.of(fixed);
       send(calls, command, metas, console);
     }
@@ -52,33 +50,31 @@ final class RemoteCommand extends ShellCommand {
 
   /** Later shells print such errors in colour, and their exact form isn't known: here they have the words of the earlier ones. */
   private static boolean named(Options options, List<Call> calls, MetaLink metas, Console console) {
-    for (var text : Arrays.stream(options.value('l').split(",")).filter(part -> !part.isEmpty()).toList()) {
+    for (var text : StringUtils.split(options.value('l'), ',')) {
       var address = Names.read(text, metas.shell());
       if (address.isEmpty()) {
         console.errorLine("parse " + text + " as a ip:port node failed");
         return false;
       }
-      calls.add(new Call("user-specified", address.get(), metas.shown(address.get(), options)));
+      calls.add(new Call("user-specified", address.get()));
     }
     return true;
   }
 
-  private static boolean byType(String type, Options options, List<Call> calls, MetaLink metas, Console console)
+  private static boolean byType(String type, List<Call> calls, MetaLink metas, Console console)
       throws InterruptedException {
     if (!type.equals("replica-server")) {
-      metas.addresses().forEach(node -> calls.add(new Call("meta-server", node, metas.shown(node, options))));
+      metas.addresses().forEach(node -> calls.add(new Call("meta-server", node)));
     }
     if (type.equals("meta-server")) {
       return true;
     }
-    var alive = metas.ask(NodesCommand.PATIENCE,
-        leader -> metas.model().cluster().replicas().stream().filter(ReplicaServer::alive).map(ReplicaServer::address)
-            .map(node -> new Call("replica-server", node, metas.shown(node, options))).toList());
+    var alive = metas.ask(Query.LIST, leader -> metas.model().cluster().living());
     if (alive.isEmpty()) {
-      console.errorLine("ERROR: list node failed: " + Failures.ofLists(metas));
+      console.errorLine("ERROR: list node failed: " + metas.error(Query.LIST));
       return false;
     }
-    calls.addAll(alive.get());
+    alive.get().forEach(node -> calls.add(new Call("replica-server", node)));
     return true;
   }
 
@@ -88,7 +84,7 @@ final class RemoteCommand extends ShellCommand {
     var json = metas.shell().speaksJson();
     var statistics = json && name.equals("server_stat");
     var arguments = command.subList(1, command.size());
-    var endpoint = new RemoteEndpoint(metas);
+    var endpoint = new RemoteEndpoint(metas.model(), metas);
     var lines = new StringBuilder();
     var details = new TreeMap<String, Object>();
     var failed = 0;
@@ -100,12 +96,11 @@ final class RemoteCommand extends ShellCommand {
       failed += reply.answered() ? 0 : 1;
       timedOut |= reply.timedOut();
       if (json) {
-        details.put(call.shown(), new TreeMap<>(
+        details.put(call.node().toString(), new TreeMap<>(
             Map.of("acked", reply.answered(), "message", ReplyJson.value(reply.text()), "role", call.role())));
       } else {
-        lines
-            .append("CALL [" + call.role() + "] [" + call.shown() + "] " + (reply.answered() ? "succeed: " : "failed: ")
-                + reply.text() + "\n");
+        lines.append("CALL [" + call.role() + "] [" + call.node() + "] " + (reply.answered() ? "succeed: " : "failed: ")
+            + reply.text() + "\n");
       }
     }
     if (timedOut) {
@@ -117,9 +112,8 @@ final class RemoteCommand extends ShellCommand {
           Map.of("command", sent, "details", details, "failed_count", failed, "succeed_count",
               calls.size() - failed))));
     } else {
-      console.error(
-          "COMMAND: " + String.join(" ", command) + "\n\n" + lines + "\nSucceed count: " + (calls.size() - failed)
-              + "\nFailed count: " + failed + "\n");
+      console.errorLine("COMMAND: " + String.join(" ", command) + "\n\n" + lines + "\nSucceed count: "
+          + (calls.size() - failed) + "\nFailed count: " + failed);
     }
   }
 }
