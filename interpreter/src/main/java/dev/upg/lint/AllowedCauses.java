@@ -10,6 +10,7 @@ import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
+import dev.upg.lint.flow.Functions;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Undoing;
 import java.time.LocalDate;

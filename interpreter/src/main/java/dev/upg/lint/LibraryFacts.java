@@ -5,7 +5,7 @@ import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.ModuleCache;
 import dev.upg.language.meaning.Gate;
 import dev.upg.language.source.SourceFile;
-import dev.upg.lint.flow.FunctionFacts;
+import dev.upg.lint.flow.Functions;
 import dev.upg.lint.flow.Summary;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * FUNCTION WORD… KEY=…      what isn't as in {@link Summary#NOTHING}; of the others nothing is written
  * </pre>
  */
-public final class LibraryFacts {
+public final class LibraryFacts implements Functions.Known {
   private static final String MODULE = "module ";
   private static final ModuleCache<LibraryFacts, OfModule> FITTING = new ModuleCache<>();
 
@@ -89,7 +89,8 @@ public final class LibraryFacts {
   }
 
   /** What is written down of a function; empty when nothing is, or not of this text. */
-  Optional<Summary> of(CheckedFunction function) {
+  @Override
+  public Optional<Summary> of(CheckedFunction function) {
     var ofModule = FITTING.get(function.module(), this, () -> fitting(function.module()));
     return function.isPrivate() || ofModule == OfModule.NOTHING
         ? Optional.empty()
@@ -103,7 +104,7 @@ public final class LibraryFacts {
   }
 
   /** @param modules all of the library, in the order they are to be written */
-  public static String write(Collection<CheckedModule> modules, FunctionFacts functions) {
+  public static String write(Collection<CheckedModule> modules, Functions functions) {
     var text = new StringBuilder();
     for (var module : modules.stream().flatMap(one -> Stream.concat(Stream.of(one), one.implemented().stream()))
         .toList()) {

@@ -3,6 +3,7 @@ package dev.upg.lint;
 import dev.upg.language.command.CommandTable;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Severity;
+import dev.upg.lint.flow.Functions;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -29,11 +30,6 @@ public final class Linter {
     this.byCode = rules.stream().collect(Collectors.toMap(Rule::code, rule -> rule));
     this.today = today;
     this.library = library;
-  }
-
-  /** What commands of a file say; what a shell checker is shown. */
-  public Functions functions() {
-    return new Functions(library);
   }
 
   /** What was found and isn't allowed, by place. */

@@ -16,6 +16,7 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.lint.flow.Commands;
+import dev.upg.lint.flow.Functions;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Trace;
 import java.util.ArrayList;

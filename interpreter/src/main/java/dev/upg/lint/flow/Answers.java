@@ -262,7 +262,7 @@ record Answers(Commands commands) {
     var programs = all.stream()
         .filter(one -> commands.is(Trait.SHALLOW, one)
             || !(TESTS.contains(one.program()) || FILTERS.contains(one.program())))
-        .filter(one -> !Commands.isChange(request)
+        .filter(one -> !request.isChange()
             || !(commands.is(Trait.DISRUPTS, one) && !commands.is(Trait.CHECKS, one)))
         .toList();
     if (!readsOutput && all.size() > 1 && request.node() instanceof Expression.RemoteCommand command

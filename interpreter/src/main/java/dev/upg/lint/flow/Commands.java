@@ -17,7 +17,6 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TemplatePart;
-import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Types;
 import java.util.ArrayList;
@@ -31,12 +30,12 @@ import java.util.stream.Stream;
 
 /** The commands that a part of a program runs, and what the table says about them. Not thread-safe. */
 public final class Commands {
-  private final FunctionFacts functions;
+  private final Functions functions;
   private final CommandTable table;
   private final IdentityHashMap<Node, List<Invocation>> read = new IdentityHashMap<>();
   private final IdentityHashMap<Foreach, IdentityHashMap<Node, Boolean>> concerned = new IdentityHashMap<>();
 
-  public Commands(FunctionFacts functions, CommandTable table) {
+  public Commands(Functions functions, CommandTable table) {
     this.functions = functions;
     this.table = table;
   }
@@ -128,17 +127,11 @@ public final class Commands {
       }
     }
     Children.each(term.node(), child -> collect(term.at(child), scopes, found));
-    if (isChange(term)) {
+    if (term.isChange()) {
       unmarkedCallee(term).filter(callee -> scopes || !(callee.node() instanceof Declaration.Scope)).ifPresentOrElse(
           callee -> Bodies.statements(callee.node()).forEach(statement -> collect(callee.at(statement), scopes, found)),
           () -> found.add(term));
     }
-  }
-
-  public static boolean isChange(Term term) {
-    return term.node() instanceof Expression.RemoteCommand command
-        ? command.changes()
-        : term.node() instanceof Expression.Call call && term.module().resolution(call).effect() == Effect.ACTION;
   }
 
   /** The changes that take a server down, whether or not it is healthy afterwards. */

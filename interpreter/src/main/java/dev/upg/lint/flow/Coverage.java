@@ -119,7 +119,7 @@ record Coverage(Commands commands, CheckedModule module, Foreach loop, Optional<
     }
     var marks = call.marks();
     var help = "After the change, check the health of `" + loop.variable().text() + "` or of all nodes.";
-    if (!marks.checksHealth() && !Commands.isChange(call)) {
+    if (!marks.checksHealth() && !call.isChange()) {
       return Flaw.of(call, "can pass before the server has caught up", "Wait for a health check, such as `problems`.",
           false);
     }

@@ -23,7 +23,7 @@ public sealed interface Hazard {
   record LeavesSet(String key) implements Hazard {}
 
   /** Whether a call of the function has this hazard, by its marks or by its body. */
-  default boolean of(CheckedFunction function, FunctionFacts facts) {
+  default boolean of(CheckedFunction function, Functions facts) {
     return switch (this) {
       case TakesDown() -> facts.summary(function).disruptsWithin();
       case LeavesDown() -> facts.summary(function).disrupts();
@@ -33,12 +33,12 @@ public sealed interface Hazard {
   }
 
   /** Whether the body has this hazard if only some of its calls and commands can cause it. */
-  default boolean inBody(CheckedFunction function, FunctionFacts facts, Predicate<Expression> counts) {
+  default boolean inBody(CheckedFunction function, Functions facts, Predicate<Expression> counts) {
     var module = function.module();
     var body = Bodies.statements(function.declaration());
     return switch (this) {
       case TakesDown() -> body.stream().anyMatch(statement -> Children.any(statement,
-          node -> node instanceof Expression change && Commands.isChange(Term.of(change, module))
+          node -> node instanceof Expression change && Term.of(change, module).isChange()
               && !facts.commands().disruptions(Term.of(change, module)).isEmpty() && counts.test(change)));
       case LeavesDown() -> new Paths<>(new HealthPaths(facts, module, counts)).follow(body, Health.WHOLE).completed()
           .anyMatch(end -> end.down() != null);

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 
 /** What goes down, and which gates find it healthy again. What happens in the user's own functions is attributed to the outermost call. */
 public final class HealthPaths implements Paths.Meaning<Health> {
-  private final FunctionFacts functions;
+  private final Functions functions;
   private final Commands commands;
   private final Predicate<Expression> counts;
   private final Optional<Rounds> rounds;
@@ -45,11 +45,11 @@ public final class HealthPaths implements Paths.Meaning<Health> {
   private Health onFailure = Health.WHOLE;
 
   /** {@code counts} says which calls and commands matter; the others take nothing down. */
-  public HealthPaths(FunctionFacts functions, CheckedModule module, Predicate<Expression> counts) {
+  public HealthPaths(Functions functions, CheckedModule module, Predicate<Expression> counts) {
     this(functions, module, counts, Optional.empty());
   }
 
-  HealthPaths(FunctionFacts functions, CheckedModule module, Predicate<Expression> counts, Optional<Rounds> rounds) {
+  HealthPaths(Functions functions, CheckedModule module, Predicate<Expression> counts, Optional<Rounds> rounds) {
     this.functions = functions;
     this.commands = functions.commands();
     this.counts = counts;
@@ -189,7 +189,7 @@ public final class HealthPaths implements Paths.Meaning<Health> {
     if (step.isPresent() && step.get() != Mark.Step.CHECK) {
       now = stepped(step.get(), term, now);
     } else if (!summary.disrupts()) {
-      boolean completes = !Commands.isChange(term)
+      boolean completes = !term.isChange()
           && term.called().filter(called -> called.declaration() instanceof Declaration.Function probe
               && probe.result().isEmpty()).isPresent();
       var gate = completes ? Checks.gate(term, true) : summary.gate();
@@ -227,7 +227,7 @@ public final class HealthPaths implements Paths.Meaning<Health> {
   }
 
   private Health script(Term script, List<Invocation> programs, Expression site, Health before) {
-    boolean changes = Commands.isChange(script);
+    boolean changes = script.isChange();
     boolean canFail = isUsers() && script.node() instanceof Expression.RemoteCommand command
         && command.accept().isEmpty();
     var now = before;

@@ -27,11 +27,11 @@ public final class Looking implements Paths.Meaning<Boolean> {
   /** These steps check only their own result. */
   private static final Set<Mark.Step> UNRELATED = Set.of(Mark.Step.BACKUP, Mark.Step.HAND_OVER);
 
-  private final FunctionFacts functions;
+  private final Functions functions;
   private final CheckedModule module;
   private final List<Expression> unlooked = new ArrayList<>();
 
-  public Looking(FunctionFacts functions, CheckedModule module) {
+  public Looking(Functions functions, CheckedModule module) {
     this.functions = functions;
     this.module = module;
   }

@@ -31,7 +31,7 @@ public final class Rounds {
     COMMANDS
   }
 
-  private final FunctionFacts functions;
+  private final Functions functions;
   private final CheckedModule module;
   private final Foreach loop;
   private final Doubt doubt;
@@ -41,7 +41,7 @@ public final class Rounds {
   private boolean changed;
   private Health left = Health.WHOLE;
 
-  public Rounds(FunctionFacts functions, CheckedModule module, Foreach loop, Doubt doubt) {
+  public Rounds(Functions functions, CheckedModule module, Foreach loop, Doubt doubt) {
     this.functions = functions;
     this.module = module;
     this.loop = loop;

@@ -174,7 +174,7 @@ public final class Trace {
 
   /** Whether it takes a server down. The user's unmarked functions don't count themselves, because their changes follow. */
   public boolean disrupts(Event event) {
-    return Commands.isChange(event.term) && commands.unmarkedCallee(event.term).isEmpty()
+    return event.term.isChange() && commands.unmarkedCallee(event.term).isEmpty()
         && !event.is(Mark.Step.HAND_OVER) && commands.disrupts(event.term);
   }
 
@@ -225,7 +225,7 @@ public final class Trace {
   /** Whether it is this step, or may be as far as lint knows. */
   public boolean mayBe(Event event, Mark.Step step) {
     var term = event.term;
-    if (event.step().isPresent() || !Commands.isChange(term)) {
+    if (event.step().isPresent() || !term.isChange()) {
       return event.is(step);
     }
     var programs = commands.of(term);

@@ -23,7 +23,7 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
   /** Starts the key of a command. The rest of the key shows what undoes it. */
   private static final String COMMAND = "$ ";
 
-  private final FunctionFacts functions;
+  private final Functions functions;
   private final Commands commands;
   private final CheckedModule module;
   private final BiPredicate<Expression, String> counts;
@@ -31,7 +31,7 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
   private final Map<Invocation, Invocation> undoByShape = new HashMap<>();
 
   /** {@code counts} says whether it matters that a change sets what this key stands for. */
-  public Undoing(FunctionFacts functions, CheckedModule module, BiPredicate<Expression, String> counts) {
+  public Undoing(Functions functions, CheckedModule module, BiPredicate<Expression, String> counts) {
     this.functions = functions;
     this.commands = functions.commands();
     this.module = module;
@@ -142,7 +142,7 @@ public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
   }
 
   /** The keys of what a call of the function leaves set. */
-  public static Set<String> opensOf(CheckedFunction function, FunctionFacts functions) {
+  public static Set<String> opensOf(CheckedFunction function, Functions functions) {
     return function.marks().get(Mark.Kind.UNDO).map(mark -> Set.of(function.module().name() + "." + mark.rest()))
         .orElseGet(() -> functions.summary(function).opens());
   }

@@ -36,7 +36,7 @@ record CommandOrder(Place at, Commands commands) {
   }
 
   void check() {
-    var steps = at.trace().events().stream().filter(event -> Commands.isChange(event.term()))
+    var steps = at.trace().events().stream().filter(event -> event.term().isChange())
         .flatMap(event -> (commands.of(event.term()).isEmpty() && at.trace().disrupts(event)
             ? Stream.of(CALL)
             : commands.of(event.term()).stream()).map(program -> new Step(event, program)))

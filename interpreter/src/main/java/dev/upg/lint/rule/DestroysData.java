@@ -34,7 +34,7 @@ final class DestroysData {
 
   private static void check(Trace trace, Place at) {
     var commands = at.commands();
-    for (var event : trace.events().stream().filter(one -> Commands.isChange(one.term())).toList()) {
+    for (var event : trace.events().stream().filter(one -> one.term().isChange()).toList()) {
       var term = event.term();
       boolean isHere = term.module() == at.module();
       if (followsUncheckedCopy(event, trace, at)) {

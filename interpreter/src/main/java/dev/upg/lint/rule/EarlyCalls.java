@@ -8,7 +8,6 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.lint.Place;
 import dev.upg.lint.Report;
-import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.Trace;
 import java.util.List;
 import java.util.function.Predicate;
@@ -27,7 +26,7 @@ final class EarlyCalls {
     for (var event : trace.events()) {
       event.term().marks().get(Mark.Kind.AFTER).stream().flatMap(mark -> mark.words().stream())
           .forEach(name -> after(event, name,
-              other -> other.term().calledName().equals(name) && Commands.isChange(other.term()), at));
+              other -> other.term().calledName().equals(name) && other.term().isChange(), at));
       if (!roles.isEmpty() && trace.disrupts(event) && !event.is(Mark.Step.INSTALL) && !event.is(Mark.Step.START)
           && roles.stream().anyMatch(role -> has(event, role))) {
         roles.stream().takeWhile(role -> !has(event, role))
@@ -38,7 +37,7 @@ final class EarlyCalls {
 
   /** A cluster is committed to the new version, or a rollout is concluded, while some of its servers may still run the old one. */
   static void finalizedEarly(Place at) {
-    for (var event : at.trace().events().stream().filter(one -> Commands.isChange(one.term())).toList()) {
+    for (var event : at.trace().events().stream().filter(one -> one.term().isChange()).toList()) {
       boolean finalizes = at.commands().finalizes(event.term());
       if (finalizes || event.term().marks().has(Mark.Kind.DESTROYS)
           || at.commands().has(Trait.DESTROYS, event.term())) {
@@ -99,7 +98,7 @@ final class EarlyCalls {
     Predicate<Trace.Event> asks = other -> other.term().node() instanceof Statement.Confirm;
     if (trace.before(event).takeWhile(other -> !trace.disrupts(other)).noneMatch(asks)) {
       trace.after(event).filter(asks)
-          .filter(question -> trace.after(question).noneMatch(later -> Commands.isChange(later.term()))).findFirst()
+          .filter(question -> trace.after(question).noneMatch(later -> later.term().isChange())).findFirst()
           .ifPresent(question -> at
               .report("The operator is asked only after an irreversible step", event.site(), "can't be undone",
                   "Move the `confirm` before it.")

@@ -17,7 +17,6 @@ import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -44,14 +43,10 @@ final class EmptyChecks {
 
   /** The command whose output the condition looks at, when it may fail unseen and nobody looks at its exit status. */
   private static Optional<Expression.RemoteCommand> silent(Expression condition, Place at) {
-    var found = new ArrayList<Expression.RemoteCommand>();
-    Children.walk(condition, node -> {
-      if (node instanceof Expression.Member member && source(member, at) instanceof Expression.RemoteCommand command
-          && mayFailUnseen(at.functions().text(command))) {
-        found.add(command);
-      }
-    });
-    return found.reversed().stream().findFirst().filter(command -> !Children.any(at.body(),
+    var last = Children.all(condition, Expression.Member.class).reversed().stream().map(member -> source(member, at))
+        .filter(Expression.RemoteCommand.class::isInstance).map(Expression.RemoteCommand.class::cast)
+        .filter(command -> mayFailUnseen(at.functions().text(command))).findFirst();
+    return last.filter(command -> !Children.any(at.body(),
         node -> node instanceof Expression.Member member && member.name().text().equals("code")
             && (condition.span().contains(member.span()) || source(member, at).span().equals(command.span()))));
   }

@@ -14,7 +14,6 @@ import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.lint.Edit;
 import dev.upg.lint.Place;
-import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.Trace;
 import java.util.List;
 import java.util.Set;
@@ -46,7 +45,7 @@ final class HiddenFailures {
     boolean onlyTells = onlyTells(rescue.body());
     if (onlyTells
         ? Children.any(attempt.body(), node -> node instanceof WaitUntil || node instanceof Statement.Require
-            || Commands.isChange(at.term(node)) || at.term(node).marks().step().isPresent())
+            || at.term(node).isChange() || at.term(node).marks().step().isPresent())
         : !at.module().isLibrary() && tried.stream().anyMatch(event -> isGivenUp(event, rescue.body(), at))
             && at.following(attempt).limit(1).noneMatch(Statement.Require.class::isInstance)) {
       at.report(onlyTells

@@ -12,7 +12,6 @@ import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Signature;
 import dev.upg.lint.Place;
-import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.Nodes;
 import dev.upg.lint.flow.Trace;
 import java.util.List;
@@ -132,7 +131,7 @@ final class Leaders {
       case Statement.Fail ignored -> isForLeader;
       case Statement.Return ignored -> isForLeader;
       case Statement.Confirm ignored -> isForLeader;
-      default -> Commands.isChange(term) && !follows(event) && !at.trace().disrupts(event)
+      default -> term.isChange() && !follows(event) && !at.trace().disrupts(event)
           && (event.is(Mark.Step.HAND_OVER)
               ? stop.fits(event) || event.conditions().anyMatch(event::isNamedIn)
               : isForLeader || at.trace().mayBe(event, Mark.Step.HAND_OVER));

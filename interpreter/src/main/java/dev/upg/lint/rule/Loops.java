@@ -11,14 +11,11 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Statement;
 import dev.upg.lint.Place;
 import dev.upg.lint.Report;
-import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.Flaw;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Nodes;
 import dev.upg.lint.flow.Rounds;
-import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -46,15 +43,10 @@ final class Loops {
     var loop = (Foreach) term.node();
     var commands = at.commands();
     var counts = at.counts(new Hazard.TakesDown());
-    var found = new ArrayList<Term>();
-    Children.walk(loop.body(), node -> {
-      if (node instanceof Expression change && Commands.isChange(term.at(change))
-          && (!term.module().equals(at.module()) || counts.test(change))) {
-        commands.disruptions(term.at(change)).stream().filter(inner -> commands.concerns(inner, loop))
-            .forEach(found::add);
-      }
-    });
-    return found;
+    return Children.all(loop.body(), Expression.class).stream()
+        .filter(change -> term.at(change).isChange() && (!term.module().equals(at.module()) || counts.test(change)))
+        .flatMap(change -> commands.disruptions(term.at(change)).stream())
+        .filter(inner -> commands.concerns(inner, loop)).toList();
   }
 
   /** Empty if less doubt already finds a gap, because that is reported instead. */
@@ -101,12 +93,8 @@ final class Loops {
     if (at.program().isEmpty() || !(at.term(loop.items()).byDefault().node() instanceof Expression.Binary sum)) {
       return;
     }
-    var groups = new LinkedHashSet<String>();
-    Children.walk(sum, node -> {
-      if (node instanceof Expression.NameUse use && at.program().get().groups().containsKey(use.name())) {
-        groups.add(use.name());
-      }
-    });
+    var groups = Children.all(sum, Expression.NameUse.class).stream().map(Expression.NameUse::name)
+        .filter(at.program().get().groups()::containsKey).distinct().toList();
     if (groups.size() > 1 && disrupts(loop, at)) {
       at.report("One loop takes down servers of several roles", loop.items().span(),
           String.join(" and ", groups.stream().map(name -> "`" + name + "`").toList()) + " are in the same loop",

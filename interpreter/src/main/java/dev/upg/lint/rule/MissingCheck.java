@@ -11,9 +11,7 @@ import dev.upg.language.tree.Statement;
 import dev.upg.language.type.Type;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
-import dev.upg.lint.flow.Commands;
 import dev.upg.lint.flow.Trace;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
@@ -60,22 +58,17 @@ final class MissingCheck {
 
   /** The names that hold the result of a check and are never read, although a change follows. */
   static List<Name> unenforced(SourceUnit.Playbook playbook, Place at) {
-    var found = new ArrayList<Name>();
-    playbook.statements().forEach(statement -> Children.walk(statement, node -> {
-      if (node instanceof Statement.Let let && !let.name().text().startsWith("_")
-          && Children.any(let.value(), part -> isCheck(at.term(part)))
-          && !Children.any(playbook, part -> part instanceof Expression.NameUse use
-              && use.name().equals(let.name().text()) && at.term(use).declaration().span().equals(let.span()))
-          && playbook.statements().stream().anyMatch(later -> Children.any(later,
-              part -> part.span().start() >= let.span().end() && Commands.isChange(at.term(part))))) {
-        found.add(let.name());
-      }
-    }));
-    return found;
+    return playbook.statements().stream().flatMap(statement -> Children.all(statement, Statement.Let.class).stream())
+        .filter(let -> !let.name().text().startsWith("_") && Children.any(let.value(), part -> isCheck(at.term(part))))
+        .filter(let -> !Children.any(playbook, part -> part instanceof Expression.NameUse use
+            && use.name().equals(let.name().text()) && at.term(use).declaration().span().equals(let.span())))
+        .filter(let -> playbook.statements().stream().anyMatch(
+            later -> Children.any(later, part -> part.span().start() >= let.span().end() && at.term(part).isChange())))
+        .map(Statement.Let::name).toList();
   }
 
   private static boolean isCheck(Term call) {
-    return call.called().filter(probe -> !Commands.isChange(call)
+    return call.called().filter(probe -> !call.isChange()
         && (probe.marks().has(Mark.Kind.GATE) || Vocabulary.FINDINGS.names(call.calledName())
             || (probe.signature().result() instanceof Type.ListOf(Type.RecordOf item)
                 && item.name().equals("Finding"))))

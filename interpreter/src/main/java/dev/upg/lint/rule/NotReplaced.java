@@ -1,5 +1,6 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.command.Placeholder;
 import dev.upg.language.meaning.Bodies;
 import dev.upg.language.source.Span;
@@ -8,7 +9,6 @@ import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
-import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TemplatePart;
 import dev.upg.language.type.Type;
@@ -89,27 +89,20 @@ final class NotReplaced {
   /** The names that have a value here. */
   private static Set<String> names(Place at) {
     var names = new HashSet<String>();
-    Bodies.statements(at.body()).forEach(statement -> Children.walk(statement, node -> {
-      if (node instanceof Statement.Let let) {
-        names.add(let.name().text());
-      }
-    }));
+    Bodies.statements(at.body()).forEach(statement -> Children.all(statement, Statement.Let.class)
+        .forEach(let -> names.add(let.name().text())));
     at.program().ifPresent(program -> names.addAll(program.declaredParameters().keySet()));
     at.module().unit().groups().forEach(group -> names.add(group.name().text()));
     for (Node around : at.around()) {
       switch (around) {
         case Foreach loop -> names.add(loop.variable().text());
         case Expression.Lambda lambda -> lambda.parameters().forEach(parameter -> names.add(parameter.text()));
-        case Declaration.Function function -> add(function.parameters(), names);
-        case Declaration.Scope scope -> add(scope.parameters(), names);
+        case Declaration declared when !(declared instanceof Declaration.RecordDeclaration) ->
+          CheckedFunction.parametersOf(declared).forEach(parameter -> names.add(parameter.name().text()));
         default -> {
         }
       }
     }
     return names;
-  }
-
-  private static void add(List<Parameter> parameters, Set<String> names) {
-    parameters.forEach(parameter -> names.add(parameter.name().text()));
   }
 }

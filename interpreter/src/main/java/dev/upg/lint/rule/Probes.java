@@ -14,7 +14,6 @@ import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
-import dev.upg.lint.flow.Commands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -63,7 +62,7 @@ final class Probes {
     on.each(Statement.Require.class, (require, at) -> check(require.condition(), at));
     // What only looks or tells may well go by what was.
     on.each(Statement.If.class, (branch, at) -> {
-      if (Children.any(branch, part -> Commands.isChange(at.term(part)))) {
+      if (Children.any(branch, part -> at.term(part).isChange())) {
         check(branch.condition(), at);
       }
     });
@@ -105,7 +104,7 @@ final class Probes {
     boolean branches = node instanceof Statement.If || node instanceof Statement.Ensure || node instanceof WaitUntil;
     var parts = new ArrayList<Node>();
     Children.each(node, parts::add);
-    return (node.span().start() >= from && node.span().end() <= to && Commands.isChange(at.term(node))
+    return (node.span().start() >= from && node.span().end() <= to && at.term(node).isChange()
         && (node instanceof Expression.RemoteCommand
             || !at.commands().disruptions(at.term(node)).isEmpty()))
         || parts.stream()

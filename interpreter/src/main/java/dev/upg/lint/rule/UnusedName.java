@@ -1,5 +1,6 @@
 package dev.upg.lint.rule;
 
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.Mark;
 import dev.upg.language.tree.Children;
@@ -8,7 +9,6 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Name;
 import dev.upg.language.tree.Node;
-import dev.upg.language.tree.Parameter;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TypeName;
@@ -123,8 +123,8 @@ final class UnusedName {
       return Map.of();
     }
     // What a module offers to others may take what it doesn't need yet.
-    if (at.program().isPresent() || body instanceof Declaration one && one.name().text().startsWith("_")) {
-      parameters(body).forEach(parameter -> declared.put(parameter.name(), List.of()));
+    if (body instanceof Declaration one && (at.program().isPresent() || one.name().text().startsWith("_"))) {
+      CheckedFunction.parametersOf(one).forEach(parameter -> declared.put(parameter.name(), List.of()));
     }
     parts(body).forEach(part -> Children.walk(part, node -> {
       switch (node) {
@@ -140,14 +140,6 @@ final class UnusedName {
     }));
     declared.keySet().removeIf(name -> used.contains(name.text()) || name.text().startsWith("_"));
     return declared;
-  }
-
-  private static List<Parameter> parameters(Node body) {
-    return switch (body) {
-      case Declaration.Function function -> function.parameters();
-      case Declaration.Scope scope -> scope.parameters();
-      case Node ignored -> List.of();
-    };
   }
 
   private static List<? extends Node> parts(Node body) {

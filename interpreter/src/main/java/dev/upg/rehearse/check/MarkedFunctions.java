@@ -3,13 +3,12 @@ package dev.upg.rehearse.check;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.check.Mark;
 import dev.upg.language.meaning.CheckMeaning;
-import dev.upg.language.source.Span;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
-import dev.upg.rehearse.plan.SourceMap;
+import dev.upg.language.tree.Expression;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,14 +24,11 @@ public final class MarkedFunctions {
   public MarkedFunctions(CheckedProgram program) {
     program.module().reachableFunctions().forEach(function -> {
       if (function.marks().has(Mark.Kind.DISRUPTS)) {
-        var changes = new ArrayList<Span>();
-        Children.walk(function.declaration(), node -> {
-          if (SourceMap.isChange(node, function.module())) {
-            changes.add(node.span());
-          }
-        });
-        changes.stream().filter(any -> changes.size() == 1)
-            .forEach(at -> soleChanges.add(at.file().name() + ":" + at.line()));
+        var changes = Children.all(function.declaration(), Expression.class).stream()
+            .filter(part -> Term.of(part, function.module()).isChange()).map(Expression::span).toList();
+        if (changes.size() == 1) {
+          soleChanges.add(changes.getFirst().file().name() + ":" + changes.getFirst().line());
+        }
       }
       if (function.marks().has(Mark.Kind.GATE) && function.declaration() instanceof Declaration.Function declared) {
         gates.merge(function.signature().name(), declared.result().isEmpty(), Boolean::logicalOr);

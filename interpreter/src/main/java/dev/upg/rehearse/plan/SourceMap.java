@@ -5,6 +5,7 @@ import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.library.Library;
 import dev.upg.language.meaning.Bodies;
+import dev.upg.language.meaning.Term;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Block;
 import dev.upg.language.tree.Children;
@@ -76,13 +77,7 @@ public record SourceMap(CheckedProgram program) {
   }
 
   private static List<CheckedFunction> calls(Node caller, CheckedModule module) {
-    var found = new ArrayList<CheckedFunction>();
-    Children.walk(caller, node -> {
-      if (node instanceof Expression.Call call) {
-        module.called(call).ifPresent(found::add);
-      }
-    });
-    return found;
+    return Children.all(caller, Expression.Call.class).stream().flatMap(call -> module.called(call).stream()).toList();
   }
 
   /**
@@ -97,12 +92,8 @@ public record SourceMap(CheckedProgram program) {
   }
 
   private static void addChanges(Node code, CheckedModule module, List<Span> found, Set<CheckedFunction> seen) {
-    Children.walk(code, node -> {
-      if (node instanceof Statement && !Children.any(node, Block.class::isInstance)
-          && Children.any(node, part -> isChange(part, module))) {
-        found.add(node.span());
-      }
-    });
+    Children.all(code, Statement.class).stream().filter(statement -> !Children.any(statement, Block.class::isInstance)
+        && Children.any(statement, part -> Term.of(part, module).isChange())).map(Node::span).forEach(found::add);
     for (var function : calls(code, module)) {
       if (function.signature().kind().effect() == Effect.ACTION && seen.add(function)) {
         addChanges(function.declaration(), function.module(), found, seen);
@@ -112,11 +103,6 @@ public record SourceMap(CheckedProgram program) {
 
   private static boolean isOwn(Span span) {
     return !span.file().name().startsWith(Library.PREFIX);
-  }
-
-  public static boolean isChange(Node node, CheckedModule module) {
-    return node instanceof Expression.RemoteCommand command && command.changes()
-        || node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION;
   }
 
   private static List<Statement> block(Node node, Step part) {

@@ -3,14 +3,18 @@ package dev.upg.tests.lint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.upg.language.compile.Compilation;
-import dev.upg.lint.Functions;
 import dev.upg.lint.LibraryFacts;
 import dev.upg.lint.Linter;
 import dev.upg.lint.Profile;
 import dev.upg.lint.Settings;
 import dev.upg.lint.Subject;
+import dev.upg.lint.flow.Functions;
 import dev.upg.lint.rule.Rules;
 import dev.upg.tests.check.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

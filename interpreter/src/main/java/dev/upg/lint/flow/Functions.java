@@ -1,4 +1,4 @@
-package dev.upg.lint;
+package dev.upg.lint.flow;
 
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.CheckedModule;
@@ -15,15 +15,6 @@ import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.language.type.Effect;
-import dev.upg.lint.flow.Commands;
-import dev.upg.lint.flow.FunctionFacts;
-import dev.upg.lint.flow.Hazard;
-import dev.upg.lint.flow.Health;
-import dev.upg.lint.flow.HealthPaths;
-import dev.upg.lint.flow.Looking;
-import dev.upg.lint.flow.Paths;
-import dev.upg.lint.flow.Summary;
-import dev.upg.lint.flow.Undoing;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -34,63 +25,59 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What is known of functions and commands: found out when first asked for, then kept. Not thread-safe. */
-public final class Functions implements FunctionFacts {
+public final class Functions {
   private static final ModuleCache<Question, Summary> SUMMARIES = new ModuleCache<>();
 
-  private final LibraryFacts library;
+  private final Known library;
   private final Map<Node, List<Expression>> changes = new IdentityHashMap<>();
   private final Map<Expression, Effect> effects = new IdentityHashMap<>();
   private final Commands commands;
   private final Map<Expression.RemoteCommand, CommandText> texts = new IdentityHashMap<>();
 
-  /** All that a summary depends on. */
-  private record Question(CheckedFunction function, LibraryFacts library, CommandTable table) {}
+  /** The summaries that are known without following a body. */
+  public interface Known {
+    Optional<Summary> of(CheckedFunction function);
+  }
 
-  /** @param library what is known of its functions before they are looked at */
-  public Functions(LibraryFacts library) {
+  /** All that a summary depends on. */
+  private record Question(CheckedFunction function, Known library, CommandTable table) {}
+
+  public Functions(Known library) {
     this(library, CommandTable.BUILT_IN);
   }
 
-  Functions(LibraryFacts library, CommandTable table) {
+  public Functions(Known library, CommandTable table) {
     this.library = library;
     this.commands = new Commands(this, table);
   }
 
-  @Override
-  public List<Expression> changes(Node step, CheckedModule module) {
+  /** What a step of this module changes: its calls of actions and its changing commands, in the order they are made. */
+  List<Expression> changes(Node step, CheckedModule module) {
     return changes.computeIfAbsent(step, any -> {
       var found = new ArrayList<Expression>();
       Bodies.effects(step, found::add);
-      return found.stream().filter(effect -> Commands.isChange(Term.of(effect, module))).toList();
+      return found.stream().filter(effect -> Term.of(effect, module).isChange()).toList();
     });
   }
 
-  @Override
   public CommandText text(Expression.RemoteCommand command) {
     return texts.computeIfAbsent(command, CommandText::new);
   }
 
-  @Override
   public Commands commands() {
     return commands;
   }
 
-  @Override
+  /** What evaluating an expression of this module may do. */
   public Effect effect(Expression expression, CheckedModule module) {
-    return effects.computeIfAbsent(expression, any -> effectOf(expression, module));
+    return effects.computeIfAbsent(expression, any -> Children.all(expression, Expression.class).stream()
+        .map(part -> switch (part) {
+          case Expression.Call call -> module.resolution(call).effect();
+          case Expression.RemoteCommand command -> command.changes() ? Effect.ACTION : Effect.PROBE;
+          default -> Effect.PURE;
+        }).reduce(Effect.PURE, Effect::or));
   }
 
-  private static Effect effectOf(Expression expression, CheckedModule module) {
-    var effect = new Effect[]{Effect.PURE};
-    Children.walk(expression, node -> effect[0] = effect[0].or(switch (node) {
-      case Expression.Call call -> module.resolution(call).effect();
-      case Expression.RemoteCommand command -> command.changes() ? Effect.ACTION : Effect.PROBE;
-      default -> Effect.PURE;
-    }));
-    return effect[0];
-  }
-
-  @Override
   public Summary summary(CheckedFunction function) {
     return function.signature().kind().effect() == Effect.ACTION
         ? SUMMARIES.get(function.module(), new Question(function, library, commands.table()),
