@@ -98,12 +98,7 @@ public final class Place {
 
   /** The innermost of this kind that the node stands in. */
   public <N extends Node> Optional<N> innermost(Class<N> kind) {
-    for (int i = around.size() - 1; i >= 0; i--) {
-      if (kind.isInstance(around.get(i))) {
-        return Optional.of(kind.cast(around.get(i)));
-      }
-    }
-    return Optional.empty();
+    return around.reversed().stream().filter(kind::isInstance).map(kind::cast).findFirst();
   }
 
   /** The statements after the one that this is part of, in the innermost block. */

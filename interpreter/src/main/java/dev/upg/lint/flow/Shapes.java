@@ -1,6 +1,7 @@
 package dev.upg.lint.flow;
 
 import dev.upg.language.command.Invocation;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -27,11 +28,8 @@ public final class Shapes {
   public static boolean undoes(Invocation later, Invocation earlier) {
     var set = tokens(earlier);
     var reset = tokens(later);
-    int same = 0;
-    while (same < Math.min(set.size(), reset.size()) && set.get(same).equals(reset.get(same))) {
-      same++;
-    }
-    if (same == Math.min(set.size(), reset.size()) || earlier.program().matches("echo|printf|logger")) {
+    int same = Arrays.mismatch(set.toArray(), reset.toArray());
+    if (same < 0 || same == Math.min(set.size(), reset.size()) || earlier.program().matches("echo|printf|logger")) {
       return false;
     }
     var from = set.get(same);

@@ -10,6 +10,7 @@ import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.TemplatePart;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Secrets and hosts that don't belong in a playbook. */
@@ -63,17 +64,11 @@ final class HardCoded {
     if (part.text().indexOf('.') < 0 || at.isInside(node -> at.term(node).calledName().equals("version"))) {
       return;
     }
-    var address = IPV4.matcher(part.text());
-    while (address.find()) {
-      if (!address.group().matches("127\\..*|0\\.0\\.0\\.0|255\\..*") && !part.text().contains("version")) {
-        reportHost(address.group(), part, at);
-        return;
-      }
-    }
-    var name = HOST_NAME.matcher(part.text());
-    if (name.find() && !name.group().matches(".*\\.(upg|sh|py|jar|conf|ini|cfg|log|yml|yaml|json|gz|zip)(:.*)?")) {
-      reportHost(name.group(), part, at);
-    }
+    var address = IPV4.matcher(part.text()).results().map(MatchResult::group)
+        .filter(one -> !one.matches("127\\..*|0\\.0\\.0\\.0|255\\..*") && !part.text().contains("version")).findFirst();
+    var name = HOST_NAME.matcher(part.text()).results().map(MatchResult::group).findFirst()
+        .filter(one -> !one.matches(".*\\.(upg|sh|py|jar|conf|ini|cfg|log|yml|yaml|json|gz|zip)(:.*)?"));
+    address.or(() -> name).ifPresent(host -> reportHost(host, part, at));
   }
 
   private static void reportHost(String host, TemplatePart.Text part, Place at) {

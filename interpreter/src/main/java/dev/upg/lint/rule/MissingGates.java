@@ -21,6 +21,7 @@ import dev.upg.lint.flow.Rounds;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Servers that go down without a health check before or after. */
 final class MissingGates {
@@ -66,27 +67,21 @@ final class MissingGates {
     }
     var counts = at.counts(Code.NO_GATE, new Hazard.LeavesDown());
     var targets = statements.stream().map(statement -> target(statement, at)).toList();
-    for (int i = 0; i < statements.size(); i++) {
-      var group = targets.get(i).flatMap(Nodes::around).map(Nodes::group);
-      int next = i + 1;
-      while (group.isPresent() && next < statements.size() && targets.get(next).isEmpty()) {
-        next++;
-      }
-      if (group.isEmpty() || next == statements.size()) {
-        continue;
-      }
-      var name = targets.get(i).orElseThrow().node().span().text();
-      var other = targets.get(next).orElseThrow();
+    int[] changes = IntStream.range(0, targets.size()).filter(i -> targets.get(i).isPresent()).toArray();
+    for (int i = 1; i < changes.length; i++) {
+      var one = targets.get(changes[i - 1]).orElseThrow();
+      var other = targets.get(changes[i]).orElseThrow();
+      var group = Nodes.around(one).map(Nodes::group);
       var nodes = other.declaration() instanceof Foreach loop ? Nodes.of(loop, other) : Nodes.around(other);
-      if (nodes.map(Nodes::group).equals(group) && !other.node().span().text().equals(name)) {
+      if (group.isPresent() && nodes.map(Nodes::group).equals(group)
+          && !other.node().span().text().equals(one.node().span().text())) {
         var paths = new HealthPaths(at.functions(), at.module(), counts);
-        var following = List.of(statements.get(next));
-        new Paths<>(paths).follow(statements.subList(i, next), Health.WHOLE).normal()
+        var following = List.of(statements.get(changes[i]));
+        new Paths<>(paths).follow(statements.subList(changes[i - 1], changes[i]), Health.WHOLE).normal()
             .ifPresent(left -> new Paths<>(paths).follow(following, left.nextRound()));
-        paths.clashes()
-            .forEach(
-                (second, first) -> at.report(TITLE, first.span(), "not always followed by a health check", help("…"))
-                    .related(second.span(), "takes the next one down").certain(false));
+        paths.clashes().forEach((second, first) -> at
+            .report(TITLE, first.span(), "not always followed by a health check", help("…"))
+            .related(second.span(), "takes the next one down").certain(false));
       }
     }
   }

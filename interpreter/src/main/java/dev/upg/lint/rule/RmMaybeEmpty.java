@@ -76,14 +76,12 @@ final class RmMaybeEmpty {
     if (operand.text().contains(":?")) {
       return true;
     }
-    for (char c : operand.text().toCharArray()) {
-      var hole = text.hole(c);
-      if (hole.isPresent() && !isSure(hole.get().expression(), at)) {
-        return false;
-      }
+    if (CommandText.hasHole(operand.text())) {
+      return operand.text().chars().mapToObj(c -> text.hole((char) c)).flatMap(Optional::stream)
+          .allMatch(hole -> isSure(hole.expression(), at));
     }
     // A variable of the shell itself, set in the same text from something that isn't empty.
-    return CommandText.hasHole(operand.text()) || isSet(operand.text(), text.text());
+    return isSet(operand.text(), text.text());
   }
 
   private static boolean isSure(Expression value, Place at) {
