@@ -6,8 +6,6 @@ import org.eclipse.lsp4j.jsonrpc.messages.ResponseErrorCode;
 
 /** A request that can't be fulfilled. The editor shows the message. */
 final class RequestFailure extends ResponseErrorException {
-  private static final long serialVersionUID = 1;
-
   RequestFailure(String message) {
     super(new ResponseError(ResponseErrorCode.RequestFailed, message, null));
   }
