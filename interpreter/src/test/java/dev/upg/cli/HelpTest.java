@@ -50,7 +50,8 @@ class HelpTest {
   void eachCommandAndOptionIsListedOnceUnderAHeading() {
     var session = new Session(folder);
     var commands = new ArrayList<String>();
-    var completed = Pattern.compile("(\\w+):-\\*\\) _upg_words '(.*)'").matcher(session.run("completion", "bash").out());
+    var completed = Pattern.compile("(\\w+):-\\*\\) _upg_words '(.*)'")
+        .matcher(session.run("completion", "bash").out());
     while (completed.find()) {
       commands.add(completed.group(1));
       var help = session.run("help", completed.group(1)).out();

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 /** {@code upg doc}. */
 @Command(name = "doc", customSynopsis = {"upg doc [MODULE[.FUNCTION]]",
     "       upg doc FILE.upg [FUNCTION]"}, description = {
-    "Show the documentation of a library module or your own."}, footer = {
+        "Show the documentation of a library module or your own."}, footer = {
             "", "Examples:", "  upg doc                       list the modules",
             "  upg doc pegasus               one module",
             "  upg doc pegasus.meta_level    one function, scope or record",

@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
 /** {@code upg fetch}: brings the lock file and the fetched modules in line with {@code .upg.yml}. */
 @Command(name = "fetch", customSynopsis = "upg fetch [options]", description = {
     "Download the shared modules that .upg.yml names.",
-    "Their commits are pinned in .upg.lock. No other command fetches them."}, sortOptions = false, footer = {"", "Examples:", "  upg fetch",
+    "Their commits are pinned in .upg.lock. No other command fetches them."}, sortOptions = false, footer = {"",
+        "Examples:", "  upg fetch",
         "  upg fetch --locked", "",
         "Exit status: 0 success, 2 invalid input or a failed download."})
 final class FetchCommand extends Subcommand {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** {@code upg new}. */
 @Command(name = "new", customSynopsis = {"upg new NAME [--from PLAYBOOK]",
     "       upg new database NAME"}, description = {
-    "Create a playbook, or the module and playbooks for a database."}, footer = {"", "Examples:",
+        "Create a playbook, or the module and playbooks for a database."}, footer = {"", "Examples:",
             "  upg new restart               restart.upg and restart.ini",
             "  upg new upgrades/kv.upg       creates the directory if needed",
             "  upg new kafka/upgrade         a copy, with its example inventory",

@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
 
 /** {@code upg runs}. */
 @Command(name = "runs", customSynopsis = "upg runs [--prune DAYS | --format FORMAT]", description = {
-    "List the runs of this directory or of a store, newest first."}, footer = {"", "Examples:", "  upg runs", "  upg runs --format json",
+    "List the runs of this directory or of a store, newest first."}, footer = {"", "Examples:", "  upg runs",
+        "  upg runs --format json",
         "  upg runs --prune 30", "",
         "Resumable runs are never deleted: run `upg abort RUN` first.",
         "Of the runs of read-only playbooks, only the latest is listed."})

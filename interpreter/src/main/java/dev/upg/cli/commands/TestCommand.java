@@ -26,7 +26,8 @@ import picocli.CommandLine.Parameters;
 /** {@code upg test}: runs {@code .case} files, or records one from a run. */
 @Command(name = "test", customSynopsis = {"upg test [PATH ...] [--format FORMAT]",
     "       upg test FILE.case --from-run RUN [-i FILE]"}, description = {
-        "Test playbooks and modules against recorded responses.", "No node is contacted, and waits take no time."}, footer = {"",
+        "Test playbooks and modules against recorded responses.",
+        "No node is contacted, and waits take no time."}, footer = {"",
             "A test is a .case file. It lists every request, with the response below it:",
             "  playbook ../restart.upg", "  inventory hosts.ini", "  fails web-1 is not healthy",
             "  on web-1: systemctl is-active web", "    out failed", "    exit 3", "", "Examples:", "  upg test",

@@ -27,7 +27,7 @@ public final class GiveUpOption {
     return reasons;
   }
 
-  /** @param whose what has the {@code known} nodes */
+  /** Why a node can't be given up, if {@code whose} lacks one of them. */
   public static Optional<String> refusal(Collection<String> givenUp, List<String> known, String whose) {
     return givenUp.stream().filter(node -> !known.contains(node)).findFirst()
         .map(node -> "Can't give up `" + node + "`: the nodes of " + whose + " are " + Names.of(known));

@@ -100,7 +100,7 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     }
   }
 
-  /** @param run as an abort would continue it */
+  /** Rolls back a run, which is given as an abort would continue it. */
   public int execute(Continuation run, Request request) {
     try {
       if (RolledBack.isUnsettled(run.record())) {

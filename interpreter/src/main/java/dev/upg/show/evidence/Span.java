@@ -16,7 +16,9 @@ public record Span(Evidence.Time time, Optional<String> node, String title, Stri
     String outcome) {
 
   /** {@code WAITING}: it ended at a question that nobody could answer. {@code EARLY}: a wait was left before its timeout, as by a {@code return}. */
-  public enum Result { OK, FAILED, WAITING, EARLY, INTERRUPTED }
+  public enum Result {
+    OK, FAILED, WAITING, EARLY, INTERRUPTED
+  }
 
   public boolean isOk() {
     return result == Result.OK;

@@ -85,7 +85,7 @@ final class KeyFile {
   }
 
   /** A passphrase that doesn't open the key is asked for anew. */
-  private KeyPair  opened(String text) throws IOException {
+  private KeyPair opened(String text) throws IOException {
     if (!isEncrypted(text)) {
       return opened(text, Optional.empty());
     }
@@ -108,7 +108,7 @@ final class KeyFile {
     }
   }
 
-  private KeyPair  opened(String text, Optional<char[]> passphrase) throws IOException {
+  private KeyPair opened(String text, Optional<char[]> passphrase) throws IOException {
     var provider = provider(text, passphrase);
     return new KeyPair(provider.getPublic(), provider.getPrivate());
   }

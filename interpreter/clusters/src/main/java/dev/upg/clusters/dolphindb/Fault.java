@@ -39,7 +39,8 @@ final class Fault {
       "the leader restarts any data node that is down for 2 s, even one stopped on purpose", "");
   static final FaultKind ELECTION = ALL.add("election",
       Takes.nothing(layout -> layout.form() == Form.HIGH_AVAILABILITY),
-      "the leader steps down while the first data node is stopped", "no data node was stopped while there was a leader");
+      "the leader steps down while the first data node is stopped",
+      "no data node was stopped while there was a leader");
   static final FaultKind CONTROLLER_BEHIND = ALL.add("controller-behind", IN_CLUSTER,
       "after the first data node restarts, all replicas of a chunk are ahead of the controller", NO_RESTART);
 
