@@ -78,7 +78,7 @@ respond() {
   . "$practice/ask.sh"
   begin_command
   printf %s "$4" >"$request/in"
-  ring shell "$version" "$commit" "$tools/config-shell.ini.$$" "$1" "$2" "$3"
+  ring shell "$version" "$commit" "$tools/config-shell.ini.$$" "$PWD" "$1" "$2" "$3"
   answer
 }
 

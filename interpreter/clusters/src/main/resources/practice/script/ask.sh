@@ -44,6 +44,13 @@ ring() {
   echo "${request##*/}" >"$spool/bell"
 }
 
+# take_input: what comes on standard input, for the model.
+take_input() {
+  while IFS= read -r line || [ -n "$line" ]; do
+    printf '%s\n' "$line"
+  done >"$request/in"
+}
+
 # answer: prints what the model has written, and ends with its exit status. Opened for writing, too: a process that the model's has just begun may hold the
 # last command's end of a kept folder for a moment, and closing that would look like the end of this answer. `reaper.sh` ends who waits in vain.
 answer() {

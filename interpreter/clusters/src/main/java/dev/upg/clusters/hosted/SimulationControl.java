@@ -112,13 +112,9 @@ final class SimulationControl implements ClusterControl {
     return cluster.slowFault(server).isPresent() ? List.of(NEVER_STARTS, SLOW) : List.of(NEVER_STARTS);
   }
 
-  private FaultKind kind(String fault, String server) {
-    return fault.equals(SLOW) ? cluster.slowFault(server).orElseThrow() : cluster.active.named(fault);
-  }
-
   @Override
   public void inject(String fault, String server) {
-    injected.put(fault, kind(fault, server));
+    injected.put(fault, fault.equals(SLOW) ? cluster.slowFault(server).orElseThrow() : cluster.active.named(fault));
     synchronized (processes.model()) {
       cluster.active.add(injected.get(fault), server);
     }
@@ -134,7 +130,7 @@ final class SimulationControl implements ClusterControl {
   @Override
   public void heal(String fault, String server) {
     synchronized (processes.model()) {
-      cluster.active.remove(kind(fault, server));
+      cluster.active.remove(injected.get(fault));
       cluster.healed(server);
     }
   }

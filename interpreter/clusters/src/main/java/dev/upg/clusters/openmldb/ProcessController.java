@@ -2,9 +2,9 @@ package dev.upg.clusters.openmldb;
 
 import dev.upg.clusters.openmldb.client.Client;
 import dev.upg.clusters.openmldb.client.Invocation;
-import dev.upg.clusters.openmldb.client.OpsLog;
 import dev.upg.clusters.openmldb.client.OpsTool;
 import dev.upg.clusters.openmldb.client.Site;
+import dev.upg.clusters.openmldb.http.Cluster;
 import dev.upg.clusters.openmldb.http.ComponentPort;
 import dev.upg.clusters.openmldb.model.Build;
 import dev.upg.clusters.openmldb.model.Component;
@@ -48,14 +48,14 @@ final class ProcessController extends ScriptServer {
         keep(request);
         synchronized (model) {
           model.advanceTo(clock.now());
-          var call = Invocation.of(build(words.get(1)), words.subList(2, words.size()));
+          var call = Invocation.of(build(words.get(1)), words.subList(2, words.size()), request.input());
           request.write("out", new Client(model, site).run(call));
         }
         request.answer("0");
       }
       default -> {
         keep(request);
-        new OpsTool(model, clock, site, new OpsLog(request::answer)).run(words.subList(1, words.size()));
+        new OpsTool(model, clock, site, request::answer).run(words.subList(1, words.size()));
       }
     }
   }
@@ -137,7 +137,7 @@ final class ProcessController extends ScriptServer {
       var component = model.server(name);
       if (component.serves() && !serving.isListening(name)) {
         try {
-          var port = new ComponentPort(component, model, clock);
+          var port = new ComponentPort(component, new Cluster(model, clock, site.zone()));
           serving.listens(name, port::close);
         } catch (IOException e) {
           // Somebody else has it: the component can't live without.

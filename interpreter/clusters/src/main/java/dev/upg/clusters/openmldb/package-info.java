@@ -32,8 +32,8 @@
  * <ul>
  * <li>Memory, disks, sizes: loading and sending take seconds, whatever the size. Offline data, jobs, users, names instead of addresses,
  * several taskmanagers, ZooKeeper itself, which is a port, {@code sbin}.
- * <li>What no library and no advice uses: statements but {@code SHOW COMPONENTS} and {@code SHOW TABLE STATUS}, interactive clients, several
- * partitions in one command, status pages, the apiserver's SQL, the tool's {@code scalein} and {@code scaleout}. Nor is {@code migrate}. They are refused.
+ * <li>Any statement but {@code SHOW COMPONENTS}, {@code DATABASES}, {@code TABLE STATUS}, {@code JOBS}; of the client's commands {@code migrate},
+ * {@code offlineendpoint}, {@code recoverendpoint}; of the tool's {@code scalein}, {@code scaleout}. They are refused as unknown.
  * <li>Columns of tables: all have the same two. Error codes but 300 and 301, and the words of errors that no sample has.
  * <li>No live server was looked at for any of it: none is to be had here. Releases differ by what their notes say: columns, commands, authentication; the
  * texts of 0.6.9 and 0.8.5 are else those of 0.9.

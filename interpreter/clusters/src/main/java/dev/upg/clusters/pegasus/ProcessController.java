@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -52,13 +53,16 @@ final class ProcessController extends ScriptServer {
 
   private void runShell(Request request) throws IOException, InterruptedException {
     var words = request.words();
-    boolean starts = Boolean.parseBoolean(words.get(5));
+    var input = request.input();
+    var lines = input.isEmpty() ? List.<String>of() : List.of(input.split("\n", -1));
+    var complete = input.endsWith("\n") ? lines.subList(0, lines.size() - 1) : lines;
+    boolean starts = Boolean.parseBoolean(words.get(6));
     if (starts) {
       clock.sleepAtWork(SHELL_START);
     }
-    var version = new ServerVersion(words.get(1), words.get(2));
-    var call = new ShellRequest(version, words.get(3), request.pid(), words.get(4), request.input().lines().toList());
-    var answer = shell.run(call, starts, Boolean.parseBoolean(words.get(6)));
+    var answer = shell
+        .run(new ShellRequest(new ServerVersion(words.get(1), words.get(2)), words.get(3), Path.of(words.get(4)),
+            request.pid(), words.get(5), complete), starts, Boolean.parseBoolean(words.get(7)));
     request.write("out", answer.stdout());
     request.write("err", answer.stderr());
     request.answer(String.valueOf(answer.code()));

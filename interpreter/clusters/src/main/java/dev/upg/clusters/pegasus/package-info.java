@@ -38,8 +38,7 @@
  * <li>Host names: all servers are configured by IP address, on master, too, as one that was upgraded from 2.5 is, and it shows
  * that address. What {@code server_stat} of master tells of earlier servers isn't known, nor the colours of its errors.
  * <li>HTTP, releases between those that can be asked for, other admin tools, tables that are created or dropped, backup,
- * bulk load, duplication, counters other than those of replicas. ZooKeeper is a port.
- * <li>Commands and options of the shell that no library and no advice uses, long options among them. They are refused.
+ * bulk load, duplication, {@code nodes -u} and {@code -q}, counters other than those of replicas. ZooKeeper is a port.
  * <li>{@code run.sh start} and {@code run.sh stop} aren't Pegasus' own: they stand for the scripts of a site.
  * </ul>
  */

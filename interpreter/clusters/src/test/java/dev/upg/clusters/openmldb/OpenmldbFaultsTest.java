@@ -126,10 +126,10 @@ class OpenmldbFaultsTest {
   @Test
   void aFullTabletTakesNoReplica() throws Exception {
     faults("tight-memory");
-    cluster.model().calls().addReplica("demo_db", "user_single", 0, SampleCluster.C);
+    cluster.model().calls().addReplica("demo_db", "user_single", List.of(0), SampleCluster.C);
     cluster.pass(5);
     assertEquals(OpStatus.FAILED, cluster.model().ops().getLast().status());
-    cluster.model().calls().addReplica("demo_db", "user_single", 0, SampleCluster.A);
+    cluster.model().calls().addReplica("demo_db", "user_single", List.of(0), SampleCluster.A);
     cluster.settle();
     assertEquals(OpStatus.DONE, cluster.model().ops().getLast().status());
   }
@@ -145,7 +145,7 @@ class OpenmldbFaultsTest {
   void theLeaderEndsDuringAnOperationAndIsStartedAgain() throws Exception {
     var faults = faults("nameserver-failover");
     assertEquals(Optional.empty(), faults.ends());
-    cluster.model().calls().addReplica("demo_db", "user_single", 0, SampleCluster.C);
+    cluster.model().calls().addReplica("demo_db", "user_single", List.of(0), SampleCluster.C);
     cluster.pass(2);
     assertEquals(Optional.of(component("nameserver-1")), faults.ends());
     assertEquals(Optional.of(cluster.model().now().plusSeconds(30)), faults.comesBack(component("nameserver-1")));

@@ -147,7 +147,7 @@ class OpenmldbModelTest {
 
   @Test
   void anOperationTakesItsTime() throws Refused {
-    model.calls().addReplica("demo_db", "user_single", 0, C);
+    model.calls().addReplica("demo_db", "user_single", List.of(0), C);
     var op = model.ops().getLast();
     assertEquals(OpStatus.INITED, op.status());
     assertThrows(Refused.class, () -> model.calls().changeLeader("demo_db", "user_single", 0, C));
@@ -185,7 +185,7 @@ class OpenmldbModelTest {
 
   @Test
   void anotherNameserverGoesOnWithOpenOperations() throws Refused {
-    model.calls().addReplica("demo_db", "user_single", 0, C);
+    model.calls().addReplica("demo_db", "user_single", List.of(0), C);
     cluster.pass(3);
     model.ended("nameserver-1");
     cluster.pass(9);
@@ -253,7 +253,7 @@ class OpenmldbModelTest {
 
   @Test
   void anOperationWhoseTabletIsGoneFails() throws Refused {
-    model.calls().addReplica("demo_db", "user_single", 0, C);
+    model.calls().addReplica("demo_db", "user_single", List.of(0), C);
     cluster.pass(2);
     model.ended("tablet-3");
     cluster.pass(1);

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.clusters.openmldb.client.OpsLog;
 import dev.upg.clusters.openmldb.client.OpsTool;
 import dev.upg.clusters.openmldb.model.OpStatus;
 import dev.upg.clusters.openmldb.model.OpType;
@@ -41,8 +40,7 @@ class OpsToolTest {
     var words = new ArrayList<>(List.of(folder.toString(), "--openmldb_bin_path=./bin/openmldb",
         "--zk_cluster=" + SampleCluster.SITE.zookeeper(), "--zk_root_path=/openmldb"));
     words.addAll(List.of(options));
-    new OpsTool(cluster.model(), new HandClock(cluster.model().now()), SampleCluster.SITE, new OpsLog(lines::add))
-        .run(words);
+    new OpsTool(cluster.model(), new HandClock(cluster.model().now()), SampleCluster.SITE, lines::add).run(words);
     return Integer.parseInt(lines.removeLast().substring(1));
   }
 

@@ -50,7 +50,10 @@ class SampleAnswersTest {
     assertEquals(sample("ns.showtable.one-table.stdout.txt"),
         cluster.nameserver("showtable user_single", "--database=demo_db"));
     assertEquals(sample("ns.confget_auto_failover.stdout.txt"), cluster.nameserver("confget auto_failover"));
+    assertEquals(sample("sql.show_databases.stdout.txt"), cluster.sql("SHOW DATABASES;"));
+    assertEquals(sample("sql.show_jobs_from_nameserver.stdout.txt"), cluster.sql("SHOW JOBS FROM NAMESERVER;"));
     assertEquals(sample("sql.show_table_status.user-dbs-only.stdout.txt"), cluster.sql("SHOW TABLE STATUS;"));
+    assertEquals(sample("sql.error.job-not-found.stdout.txt"), cluster.sql("SHOW JOB 99;"));
     assertEquals(sample("tablet.gettablestatus.one.stdout.txt"), cluster.tablet("gettablestatus 7 1"));
   }
 
@@ -98,7 +101,7 @@ class SampleAnswersTest {
     assertEquals(sample("ns.showopstatus.demo_db.6-after-post-upgrade.stdout.txt"),
         cluster.nameserver("showopstatus", "--database=demo_db"));
     cluster.model().calls().deleteOps("done");
-    assertEquals(List.of(), cluster.model().ops());
+    assertEquals(sample("sql.show_jobs_from_nameserver.empty.stdout.txt"), cluster.sql("SHOW JOBS FROM NAMESERVER;"));
   }
 
   @Test
@@ -182,11 +185,9 @@ class SampleAnswersTest {
   }
 
   @Test
-  void whatIsNotModelledIsRefused() {
-    assertEquals("unsupported cmd\n", cluster.tablet("getfollower 8 0"));
-    assertEquals("ns leader: 172.24.4.39:7527\nBad format\n",
-        cluster.nameserver("addreplica trans 0-1 " + B, "--database=demo_db"));
-    assertEquals("Error: [2000] the practice cluster doesn't know: SHOW JOBS;\n", cluster.sql("SHOW JOBS;"));
-    assertEquals("The practice cluster has no interactive client: use --cmd\n", cluster.sql(""));
+  void followers() {
+    assertEquals(sample("tablet.getfollower.single-replica.stdout.txt"), cluster.tablet("getfollower 8 0"));
+    assertEquals(sample("tablet.getfollower.ok.stdout.txt"),
+        cluster.run("--endpoint=" + SampleCluster.A, "--role=client", "", "getfollower 7 0"));
   }
 }

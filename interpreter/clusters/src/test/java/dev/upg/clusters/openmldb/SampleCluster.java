@@ -109,7 +109,7 @@ public final class SampleCluster {
   public SampleCluster preUpgrade() throws Refused {
     var calls = model.calls();
     calls.set("auto_failover", "false");
-    calls.addReplica("demo_db", "user_single", 0, C);
+    calls.addReplica("demo_db", "user_single", List.of(0), C);
     settle();
     move("__INTERNAL_DB", "PRE_AGG_META_INFO", 0, C, B);
     move("INFORMATION_SCHEMA", "GLOBAL_VARIABLES", 0, A, B);
@@ -126,7 +126,7 @@ public final class SampleCluster {
     move("INFORMATION_SCHEMA", "GLOBAL_VARIABLES", 0, B, A);
     move("demo_db", "trans", 1, B, C);
     move("demo_db", "user_single", 0, B, C);
-    calls.deleteReplica("demo_db", "user_single", 0, C);
+    calls.deleteReplica("demo_db", "user_single", List.of(0), C);
     settle();
     calls.set("auto_failover", "true");
     return this;
@@ -162,6 +162,6 @@ public final class SampleCluster {
   public String run(String first, String second, String third, String command, String... more) {
     var words = new ArrayList<>(List.of(first, second, third, "--interactive=false", "--cmd=" + command));
     words.addAll(List.of(more));
-    return new Client(model, SITE).run(Invocation.of(BUILD, words));
+    return new Client(model, SITE).run(Invocation.of(BUILD, words, ""));
   }
 }

@@ -29,9 +29,9 @@ public final class Chunk {
   }
 
   /** One transaction: all of these replicas take it. */
-  void write(Row row, List<String> nodes, Instant now) {
+  void write(List<Row> written, List<String> nodes, Instant now) {
     version++;
-    rows.add(row);
+    rows.addAll(written);
     lastUpdated = now;
     nodes.forEach(node -> replicas.put(node, version));
   }

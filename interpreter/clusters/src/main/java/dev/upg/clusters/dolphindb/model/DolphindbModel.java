@@ -116,14 +116,14 @@ public final class DolphindbModel extends Model<Mode, Member> {
     return raft.elections();
   }
 
-  /** Writes a row into the practice table, by way of this data node. */
-  public void insert(Member through, Chunk.Row row) throws Refused {
+  /** Writes rows into the practice table, by way of this data node. */
+  public void insert(Member through, List<Chunk.Row> rows) throws Refused {
     if (!through.serves()) {
       throw new Refused("<DataNodeNotReady>" + through.site());
     }
     if (leader().isEmpty()) {
       throw new Refused("<ControllerNotAvail>");
     }
-    storage.insert(row, alive(), now());
+    storage.insert(rows, alive(), now());
   }
 }

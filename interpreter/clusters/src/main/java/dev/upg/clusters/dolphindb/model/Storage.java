@@ -119,20 +119,22 @@ public final class Storage {
     }
   }
 
-  void insert(Chunk.Row row, List<String> serving, Instant at) throws Refused {
+  void insert(List<Chunk.Row> rows, List<String> serving, Instant at) throws Refused {
     if (serving.size() < REPLICATION_FACTOR) {
       throw new Refused("The number of data nodes on line is less than dfsReplicationFactor");
     }
-    var file = file(LocalDate.ofInstant(row.time(), ZoneOffset.UTC));
-    var chunk = chunks.stream().filter(one -> one.file().equals(file)).findFirst()
-        .orElseGet(() -> created(file, serving, at));
-    var current = live(chunk).stream().filter(serving::contains)
-        .filter(node -> chunk.replicas().get(node) == chunk.version()).toList();
-    if (current.isEmpty()) {
-      throw new Refused(
-          "No available replica for the chunk " + chunk.id() + " is found on the controller. RefId:S01012");
+    for (var row : rows) {
+      var file = file(LocalDate.ofInstant(row.time(), ZoneOffset.UTC));
+      var chunk = chunks.stream().filter(one -> one.file().equals(file)).findFirst()
+          .orElseGet(() -> created(file, serving, at));
+      var current = live(chunk).stream().filter(serving::contains)
+          .filter(node -> chunk.replicas().get(node) == chunk.version()).toList();
+      if (current.isEmpty()) {
+        throw new Refused(
+            "No available replica for the chunk " + chunk.id() + " is found on the controller. RefId:S01012");
+      }
+      chunk.write(List.of(row), current, at);
     }
-    chunk.write(row, current, at);
   }
 
   private Chunk created(String file, List<String> serving, Instant at) {

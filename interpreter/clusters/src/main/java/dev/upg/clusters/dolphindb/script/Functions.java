@@ -196,7 +196,7 @@ public record Functions(DolphindbModel model, Site site, Consumer<Member> start,
 
   /** {@code tableInsert(loadTable("dfs://stock", "stock"), time, name, id)}. */
   private Integer insert(Member on, List<Object> arguments) throws Refused {
-    model.insert(on, new Chunk.Row((Instant) arguments.get(1), (Long) arguments.get(3)));
+    model.insert(on, List.of(new Chunk.Row((Instant) arguments.get(1), (Long) arguments.get(3))));
     return 1;
   }
 }

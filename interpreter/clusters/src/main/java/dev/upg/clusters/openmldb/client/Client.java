@@ -7,9 +7,6 @@ import java.util.Arrays;
 public record Client(OpenmldbModel model, Site site) {
   /** What it prints. To be called with the model's monitor held. */
   public String run(Invocation call) {
-    if (call.flag("cmd").isEmpty()) {
-      return "The practice cluster has no interactive client: use --cmd\n";
-    }
     return switch (call.flag("role")) {
       case "ns_client" -> nameserver(call);
       case "client" -> new TabletClient(model).run(call);
@@ -26,7 +23,11 @@ public record Client(OpenmldbModel model, Site site) {
       }
     }
     var client = new NameserverClient(model, site.zone(), call);
-    return client.prefix() + client.run(call.flag("cmd"));
+    if (call.hasCommand()) {
+      return client.prefix() + client.run(call.flag("cmd"));
+    }
+    var line = call.input().lines().findFirst().orElse("");
+    return client.prefix() + "Welcome to openmldb with version " + call.build() + "\n" + client.run(line);
   }
 
   /** Why the cluster can't be reached by way of ZooKeeper; empty: it can. */

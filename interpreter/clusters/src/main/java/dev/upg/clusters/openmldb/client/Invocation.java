@@ -10,20 +10,25 @@ import java.util.Map;
  *
  * @param build of the program that was called
  * @param flags by name, without dashes
+ * @param input of a call without {@code --cmd}
  */
-public record Invocation(Build build, Map<String, String> flags) {
+public record Invocation(Build build, Map<String, String> flags, String input) {
   /** @param words as given to the program; {@code --name=value}, or {@code --name} for true */
-  public static Invocation of(Build build, List<String> words) {
+  public static Invocation of(Build build, List<String> words, String input) {
     var flags = new HashMap<String, String>();
     for (var word : words) {
       var parts = word.replaceFirst("^--?", "").split("=", 2);
       flags.put(parts[0], parts.length > 1 ? parts[1] : "true");
     }
-    return new Invocation(build, flags);
+    return new Invocation(build, flags, input);
   }
 
   String flag(String name) {
     return flags.getOrDefault(name, "");
+  }
+
+  boolean hasCommand() {
+    return flags.containsKey("cmd");
   }
 
   /** The words of a command; there may be more than one blank between them. */

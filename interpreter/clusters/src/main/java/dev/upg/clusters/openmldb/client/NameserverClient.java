@@ -14,6 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** {@code --role=ns_client}. */
 final class NameserverClient {
@@ -48,7 +49,8 @@ final class NameserverClient {
         case "showtable" -> showTables(words);
         case "showopstatus" -> showOps(words);
         case "confget" -> get();
-        case "confset", "changeleader", "recovertable", "addreplica", "delreplica", "updatetablealive", "deleteop" ->
+        case "confset", "changeleader", "recovertable", "addreplica", "delreplica", "updatetablealive", "cancelop",
+            "deleteop" ->
           change(words);
         default -> "unsupported cmd\n";
       };
@@ -69,7 +71,7 @@ final class NameserverClient {
       case "delreplica" -> "Fail to delreplica. error msg:";
       case "updatetablealive" -> "Fail to update table alive. error msg: ";
       // A guess: no sample has these words.
-      case "deleteop" -> "Fail to delete op. error msg: ";
+      case "cancelop", "deleteop" -> "Fail to " + command.replace("op", " op") + ". error msg: ";
       default -> "Fail to show tablets. error msg: ";
     };
   }
@@ -182,16 +184,23 @@ final class NameserverClient {
         return "recover table ok\n";
       }
       case "addreplica" -> {
-        calls.addReplica(db, words.get(1), Integer.parseInt(words.get(2)), words.get(3));
+        calls.addReplica(db, words.get(1), pids(words.get(2)), words.get(3));
         return "AddReplica ok\n";
       }
       case "delreplica" -> {
-        calls.deleteReplica(db, words.get(1), Integer.parseInt(words.get(2)), words.get(3));
+        calls.deleteReplica(db, words.get(1), pids(words.get(2)), words.get(3));
         return "DelReplica ok\n";
       }
       case "updatetablealive" -> {
-        calls.updateAlive(db, words.get(1), Integer.parseInt(words.get(2)), words.get(3), words.get(4).equals("yes"));
+        var pids = words.get(2).equals("*")
+            ? calls.table(db, words.get(1)).partitions().stream().map(one -> one.id().pid()).toList()
+            : pids(words.get(2));
+        calls.updateAlive(db, words.get(1), pids, words.get(3), words.get(4).equals("yes"));
         return "update ok\n";
+      }
+      case "cancelop" -> {
+        calls.cancelOp(Integer.parseInt(words.get(1)));
+        return "Cancel op ok\n";
       }
       default -> {
         if (!call.build().isAtLeast("0.8.5")) {
@@ -201,5 +210,14 @@ final class NameserverClient {
         return "Delete op ok\n";
       }
     }
+  }
+
+  /** {@code 0}, {@code 0,2}, {@code 1-10}. */
+  private static List<Integer> pids(String text) {
+    var range = text.split("-");
+    if (range.length == 2) {
+      return IntStream.rangeClosed(Integer.parseInt(range[0]), Integer.parseInt(range[1])).boxed().toList();
+    }
+    return List.of(text.split(",")).stream().map(Integer::parseInt).toList();
   }
 }

@@ -35,7 +35,8 @@ final class OpsExecutor {
 
   /** Finds the leader, which stays the same for the whole run, and the tablets. */
   void connect() throws OpsFailure, IOException {
-    var zk = options.clientFlags("ns_client");
+    var zk = List.of("--zk_cluster=" + options.zookeeper(), "--zk_root_path=" + options.root(), "--role=ns_client",
+        "--interactive=false");
     var nameservers = rows(run(zk, "showns"));
     leader = nameservers.stream().filter(row -> row.getLast().equals("leader")).map(List::getFirst).findFirst()
         .orElseThrow(() -> new OpsFailure.Crash("AttributeError: 'Executor' object has no attribute 'ns_leader'"));
@@ -52,7 +53,7 @@ final class OpsExecutor {
     String text;
     synchronized (model) {
       model.advanceTo(clock.now());
-      text = client.run(Invocation.of(new Build("0.9.2", ""), words));
+      text = client.run(Invocation.of(new Build("0.9.2", ""), words, ""));
     }
     log.info(text);
     return text;
@@ -171,7 +172,8 @@ final class OpsExecutor {
   }
 
   List<List<String>> tableStatus(String like) throws OpsFailure, IOException {
-    var text = run(options.clientFlags("sql_client"), "show table status like '" + like + "';");
+    var text = run(List.of("--zk_cluster=" + options.zookeeper(), "--zk_root_path=" + options.root(),
+        "--role=sql_client", "--interactive=false"), "show table status like '" + like + "';");
     if (text.contains("failed") || text.startsWith("ERROR: Failed")) {
       throw new OpsFailure("show table status failed");
     }

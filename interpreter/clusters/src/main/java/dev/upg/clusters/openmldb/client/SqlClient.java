@@ -1,35 +1,50 @@
 package dev.upg.clusters.openmldb.client;
 
-import dev.upg.clusters.openmldb.model.Build;
-import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.Health;
 import dev.upg.clusters.openmldb.model.OpenmldbModel;
-import dev.upg.clusters.openmldb.model.Partition;
-import dev.upg.clusters.openmldb.model.Role;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.commons.lang3.StringUtils;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** {@code --role=sql_client}. */
 record SqlClient(OpenmldbModel model, Site site) {
   private static final int PREVIEW = 100;
-  /** Components tell when they connected in UTC+8, whatever the machine's zone. */
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss")
-      .withZone(ZoneOffset.ofHours(8));
-  private static final String NULL = "NULL";
 
   String run(Invocation call) {
     if (!Client.trouble(call, model, site).isEmpty() || model.leader().isEmpty()) {
       return "ERROR: Failed to connect to db\n";
     }
-    var statement = call.flag("cmd");
-    var text = result(statement, call.flag("database"), call.build()).map(PlainTable::printResult)
+    var text = new StringBuilder(call.build().isAtLeast("0.8.4") ? brokenTables() : "");
+    for (var statement : call.hasCommand() ? List.of(call.flag("cmd")) : statements(call.input())) {
+      text.append(run(statement, call));
+    }
+    return text.toString();
+  }
+
+  private static List<String> statements(String input) {
+    var statements = new ArrayList<String>();
+    var open = new StringBuilder();
+    input.lines().filter(line -> !line.startsWith("/")).forEach(line -> {
+      open.append(line).append(' ');
+      if (line.stripTrailing().endsWith(";")) {
+        statements.add(open.toString());
+        open.setLength(0);
+      }
+    });
+    return statements;
+  }
+
+  private String run(String statement, Invocation call) {
+    var words = Invocation.words(statement.replace(";", "").toUpperCase(Locale.ROOT));
+    if (words.size() == 3 && words.subList(0, 2).equals(List.of("SHOW", "JOB"))) {
+      return "Error: [2000] Job not found: " + words.get(2) + "\n";
+    }
+    return new SqlViews(model, site.zone()).run(statement, call.flag("database"), call.build())
+        .map(result -> ResultTable.print(result.columns(), result.rows()))
         .orElse("Error: [2000] the practice cluster doesn't know: " + statement.strip() + "\n");
-    return (call.build().isAtLeast("0.8.4") ? brokenTables() : "") + text;
   }
 
   /** What the client tells of unhealthy tables before it does anything. */
@@ -51,52 +66,34 @@ record SqlClient(OpenmldbModel model, Site site) {
     return text.isEmpty() ? "" : text + "HINT: Use `openmldb_tool inspect` to get full report.\n";
   }
 
-  /** The result of a statement; empty: the practice cluster doesn't know it. */
-  private Optional<PlainTable> result(String statement, String database, Build build) {
-    var words = statement.strip().replaceFirst(";$", "").strip().toLowerCase(Locale.ROOT).replaceAll("\\s+", " ");
-    if (words.startsWith("show table status")) {
-      var like = Optional.ofNullable(StringUtils.substringBetween(statement, "'"));
-      return Optional.of(tableStatus(like.map(SqlClient::pattern), database, build));
+  /** The table of {@code sql_client}; a cell may have several lines. */
+  private static final class ResultTable {
+    private ResultTable() {}
+
+    static String print(List<String> header, List<List<String>> rows) {
+      var widths = IntStream.range(0, header.size())
+          .map(i -> Stream.concat(Stream.of(header), rows.stream()).flatMap(row -> row.get(i).lines())
+              .mapToInt(String::length).max().orElse(0))
+          .toArray();
+      var ruler = IntStream.of(widths).mapToObj(width -> " " + "-".repeat(width + 2)).collect(Collectors.joining())
+          + " \n";
+      var text = new StringBuilder(ruler).append(print(header, widths)).append(ruler);
+      rows.forEach(row -> text.append(print(row, widths)));
+      return text.append(rows.isEmpty() ? "" : ruler).append('\n').append(rows.size()).append(" rows in set\n")
+          .toString();
     }
-    return words.equals("show components") ? Optional.of(components()) : Optional.empty();
-  }
 
-  private PlainTable components() {
-    var result = new PlainTable("Endpoint", "Role", "Connect_time", "Status", "Ns_role");
-    model.tablets().forEach(view -> result.row(view.endpoint(), "tablet", TIME.format(view.since()),
-        view.isHealthy() ? "online" : "offline", NULL));
-    var nameservers = model.registeredNameservers();
-    nameservers.forEach(one -> result.row(one.endpoint(), "nameserver", TIME.format(one.connected()), "online",
-        one == nameservers.getFirst() ? "master" : "standby"));
-    model.of(Role.TASKMANAGER).stream().filter(Component::isRegistered)
-        .forEach(one -> result.row(one.endpoint(), "taskmanager", TIME.format(one.connected()), "online", NULL));
-    return result;
-  }
-
-  /**
-   * @param like pattern of database names
-   * @param database the current one, or empty: all that aren't internal
-   * @param build of the client, which names the columns
-   */
-  private PlainTable tableStatus(Optional<Pattern> like, String database, Build build) {
-    var result = new PlainTable("Table_id", "Table_name", "Database_name", "Storage_type", "Rows", "Memory_data_size",
-        "Disk_data_size", "Partition", "Partition_unalive", "Replica", "Offline_path", "Offline_format",
-        build.isAtLeast("0.8.2") ? "Offline_symbolic_paths" : "Offline_deep_copy", "Warnings");
-    for (var table : model.tables()) {
-      if (like.map(pattern -> pattern.matcher(table.db()).matches())
-          .orElse(database.isEmpty() ? !table.isInternal() : table.db().equals(database))) {
-        long rows = table.partitions().stream().mapToLong(partition -> table.rows(partition.offset())).sum();
-        result.row(table.tid(), table.name(), table.db(), table.onDisk() ? "hdd" : "memory", rows,
-            rows * table.rowBytes(), table.partitions().stream().mapToLong(Partition::diskUsed).sum(),
-            table.partitions().size(), Health.unalive(table), table.replicaNum(), NULL, NULL, NULL,
-            String.join("\n", model.health().warnings(table)));
+    private static String print(List<String> row, int[] widths) {
+      int height = row.stream().mapToInt(cell -> (int) cell.lines().count()).max().orElse(1);
+      var text = new StringBuilder();
+      for (int line = 0; line < Math.max(1, height); line++) {
+        for (int i = 0; i < widths.length; i++) {
+          var part = row.get(i).lines().skip(line).findFirst().orElse("");
+          text.append("  ").append(part).append(" ".repeat(widths[i] + 1 - part.length()));
+        }
+        text.append(" \n");
       }
+      return text.toString();
     }
-    return result;
-  }
-
-  private static Pattern pattern(String like) {
-    return Pattern.compile(like.chars().mapToObj(Character::toString)
-        .map(one -> one.equals("%") ? ".*" : one.equals("_") ? "." : Pattern.quote(one)).collect(Collectors.joining()));
   }
 }

@@ -4,6 +4,7 @@ import dev.upg.clusters.openmldb.model.OpenmldbModel;
 import dev.upg.clusters.openmldb.model.PartitionId;
 import dev.upg.clusters.openmldb.model.Tablet;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /** {@code --role=client}: one tablet. */
@@ -14,16 +15,20 @@ record TabletClient(OpenmldbModel model) {
   }
 
   String run(Invocation call) {
-    var words = Invocation.words(call.flag("cmd"));
-    if (!words.getFirst().equals("gettablestatus")) {
-      return "unsupported cmd\n";
-    }
+    var command = call.hasCommand() ? call.flag("cmd") : call.input().lines().findFirst().orElse("");
+    var words = Invocation.words(command);
+    var welcome = call.hasCommand() ? "" : "Welcome to openmldb with version " + call.build() + "\n";
+    var tablet = model.tablet(call.flag("endpoint")).filter(one -> one.component().serves());
     try {
-      return model.tablet(call.flag("endpoint")).filter(one -> one.component().serves())
-          .map(one -> status(one, wanted(words)))
-          .orElse("gettablestatus failed, error msg: " + refused(call.flag("endpoint")) + "\n");
-    } catch (NumberFormatException e) {
-      return "Bad format\n";
+      return welcome + switch (words.getFirst()) {
+        case "gettablestatus" -> tablet.map(one -> status(one, wanted(words)))
+            .orElse("gettablestatus failed, error msg: " + refused(call.flag("endpoint")) + "\n");
+        case "getfollower" -> tablet.map(one -> followers(one, wanted(words).orElseThrow()))
+            .orElse("get failed, error msg: " + refused(call.flag("endpoint")) + "\n");
+        default -> "unsupported cmd\n";
+      };
+    } catch (NumberFormatException | NoSuchElementException e) {
+      return welcome + "Bad format\n";
     }
   }
 
@@ -44,6 +49,20 @@ record TabletClient(OpenmldbModel model) {
             Amounts.bytes(table.memory(copy.offset())), "kNoCompress", table.onDisk() ? 0 : 1);
       }
     });
+    return text.print();
+  }
+
+  private String followers(Tablet tablet, PartitionId id) {
+    var copy = tablet.copy(id).filter(one -> one.isLeader());
+    if (copy.isEmpty() || copy.get().followers().isEmpty()) {
+      return "get failed, error msg: has no follower\n";
+    }
+    var text = new PlainTable("#", "tid", "pid", "leader_offset", "follower", "offset");
+    int number = 0;
+    for (var follower : copy.get().followers()) {
+      long offset = model.tablet(follower).flatMap(one -> one.copy(id)).map(one -> one.offset()).orElse(0L);
+      text.row(number++, id.tid(), id.pid(), copy.get().offset(), follower, offset);
+    }
     return text.print();
   }
 }

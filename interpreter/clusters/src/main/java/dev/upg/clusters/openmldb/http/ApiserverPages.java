@@ -1,24 +1,75 @@
 package dev.upg.clusters.openmldb.http;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.upg.clusters.openmldb.client.SqlViews;
 import dev.upg.clusters.openmldb.model.Component;
-import dev.upg.clusters.openmldb.model.OpenmldbModel;
+import dev.upg.clusters.openmldb.model.Refused;
+import java.util.List;
+import java.util.Set;
 
 /**
- * The REST interface of an apiserver: only its list of databases. The HTTP status stays 200; the code tells: -1, as OpenMLDB's sources
- * have it for what is wrong with a request. The words of the failures are in no source here.
+ * The REST interface of an apiserver. The HTTP status stays 200; the code tells: -1, as OpenMLDB's sources have it for what is wrong with a
+ * request. The words of {@code Invalid mode} are theirs, those of the other failures are in no source here.
  */
 final class ApiserverPages extends Pages {
-  ApiserverPages(Component component, OpenmldbModel model) {
-    super(component, model, "/");
+  private static final Set<String> MODES = Set.of("online", "onsync", "offsync", "offasync");
+
+  ApiserverPages(Component component, Cluster cluster) {
+    super(component, cluster);
   }
 
   @Override
-  Reply method(String name, Call call) {
-    if (!name.equals("dbs")) {
+  String service() {
+    return "/";
+  }
+
+  @Override
+  boolean needsAuthorization() {
+    return false;
+  }
+
+  @Override
+  Reply method(String name, Call call) throws Refused, JsonProcessingException {
+    var parts = name.split("/");
+    if (call.method().equals("POST") && name.equals("refresh")) {
+      return Reply.ok();
+    }
+    if (!parts[0].equals("dbs")) {
       return Reply.code(-1, "unsupported url path");
     }
-    return model.leader().isEmpty()
-        ? Reply.code(-1, "fail to reach the nameserver")
-        : Reply.ok("dbs", model.databases());
+    if (model.leader().isEmpty()) {
+      return Reply.code(-1, "fail to reach the nameserver");
+    }
+    if (call.method().equals("POST") && parts.length == 2) {
+      return sql(parts[1], call);
+    }
+    return switch (parts.length) {
+      case 1 -> Reply.ok("dbs", model.databases());
+      case 3 -> Reply.ok("tables",
+          model.tables().stream().filter(table -> table.db().equals(parts[1])).map(TableJson::of).toList());
+      default -> Reply.code(-1, "unsupported url path");
+    };
+  }
+
+  private Reply sql(String db, Call call) throws JsonProcessingException {
+    var body = call.json();
+    if (!MODES.contains(body.path("mode").asText())) {
+      return Reply.code(-1, "Invalid mode " + body.path("mode").asText());
+    }
+    var views = new SqlViews(model, cluster.zone());
+    var sql = body.path("sql").asText();
+    var found = views.run(sql, db, component.version());
+    if (found.isEmpty()) {
+      return Reply.code(-1, "the practice cluster doesn't know: " + sql);
+    }
+    return Reply.ok("data", Reply.object().putPOJO("schema", found.get().types())
+        .putPOJO("data", found.get().types().contains("Timestamp") ? components(views) : found.get().rows()));
+  }
+
+  /** With milliseconds, where the client shows a text. */
+  private static List<List<Object>> components(SqlViews views) {
+    return views.connected().stream()
+        .map(one -> List.<Object>of(one.endpoint(), one.role(), one.at().toEpochMilli(), one.status(), one.nsRole()))
+        .toList();
   }
 }

@@ -3,9 +3,7 @@ package dev.upg.clusters.openmldb.http;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.upg.clusters.openmldb.model.Component;
-import dev.upg.clusters.openmldb.model.OpenmldbModel;
 import dev.upg.practice.FreePorts;
-import dev.upg.run.clock.Clock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -20,24 +18,26 @@ public final class ComponentPort implements AutoCloseable {
   private final CountDownLatch closing = new CountDownLatch(1);
 
   /** @throws IOException when the port is in use */
-  public ComponentPort(Component component, OpenmldbModel model, Clock clock) throws IOException {
+  public ComponentPort(Component component, Cluster cluster) throws IOException {
     var words = component.endpoint().split(":");
     server = FreePorts.open(Integer.parseInt(words[1]), address -> HttpServer.create(address, 50));
-    var pages = Pages.of(component, model);
+    var pages = Pages.of(component, cluster);
     threads = Executors.newCachedThreadPool(
         Thread.ofPlatform().daemon().name("practice-http-" + component.name()).factory());
     server.setExecutor(threads);
-    server.createContext("/", exchange -> serve(exchange, pages, clock));
+    server.createContext("/", exchange -> serve(exchange, pages));
     server.start();
   }
 
-  private void serve(HttpExchange exchange, Pages pages, Clock clock) throws IOException {
+  private void serve(HttpExchange exchange, Pages pages) throws IOException {
     try (exchange) {
       var headers = exchange.getRequestHeaders();
-      var call = new Call(exchange.getRequestURI().getPath(), headers.containsKey("Authorization"),
-          Optional.ofNullable(headers.getFirst("Content-Type")).orElse(""),
+      var uri = exchange.getRequestURI();
+      var call = new Call(exchange.getRequestMethod(), uri.getPath(), Optional.ofNullable(uri.getQuery()).orElse(""),
+          headers.containsKey("Authorization"), Optional.ofNullable(headers.getFirst("Content-Type")).orElse(""),
+          Optional.ofNullable(headers.getFirst("User-Agent")).orElse(""),
           new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-      var reply = pages.answer(call, clock.now());
+      var reply = pages.answer(call);
       if (reply.equals(Reply.SILENCE)) {
         closing.await();
         return;

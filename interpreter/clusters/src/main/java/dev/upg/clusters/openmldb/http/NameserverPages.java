@@ -5,17 +5,23 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.Op;
-import dev.upg.clusters.openmldb.model.OpenmldbModel;
 import dev.upg.clusters.openmldb.model.Refused;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Calls of a nameserver. A standby refuses them all. */
 final class NameserverPages extends Pages {
-  NameserverPages(Component component, OpenmldbModel model) {
-    super(component, model, "/NameServer/");
+  NameserverPages(Component component, Cluster cluster) {
+    super(component, cluster);
+  }
+
+  @Override
+  String service() {
+    return "/NameServer/";
   }
 
   @Override
@@ -81,9 +87,6 @@ final class NameserverPages extends Pages {
   }
 
   private Reply change(String name, JsonNode body) throws Refused {
-    if (body.has("pid_group")) {
-      throw new Refused(-1, "the practice cluster doesn't know pid_group");
-    }
     var calls = model.calls();
     var db = body.path("db").asText();
     var table = body.path("name").asText();
@@ -99,12 +102,18 @@ final class NameserverPages extends Pages {
         }
       }
       case "RecoverTable" -> calls.recoverTable(db, table, pid, endpoint);
-      case "AddReplicaNS" -> calls.addReplica(db, table, pid, endpoint);
-      case "DelReplicaNS" -> calls.deleteReplica(db, table, pid, endpoint);
-      case "UpdateTableAliveStatus" -> calls.updateAlive(db, table, pid, endpoint,
+      case "AddReplicaNS" -> calls.addReplica(db, table, pids(body), endpoint);
+      case "DelReplicaNS" -> calls.deleteReplica(db, table, pids(body), endpoint);
+      case "UpdateTableAliveStatus" -> calls.updateAlive(db, table, List.of(pid), endpoint,
           body.path("is_alive").asBoolean());
       default -> calls.cancelOp(body.path("op_id").asInt());
     }
     return Reply.ok();
+  }
+
+  private static List<Integer> pids(JsonNode body) {
+    var pids = new ArrayList<Integer>();
+    body.path("pid_group").forEach(one -> pids.add(one.asInt()));
+    return pids.isEmpty() ? List.of(body.path("pid").asInt()) : pids;
   }
 }

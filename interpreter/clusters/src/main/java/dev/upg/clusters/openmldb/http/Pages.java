@@ -4,34 +4,31 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.OpenmldbModel;
 import dev.upg.clusters.openmldb.model.Refused;
-import dev.upg.clusters.openmldb.model.Role;
-import java.time.Instant;
 
 /** The pages of one component. */
 abstract class Pages {
   final Component component;
+  final Cluster cluster;
   final OpenmldbModel model;
-  /** What the paths of its calls begin with: {@code /NameServer/}. */
-  final String service;
 
-  Pages(Component component, OpenmldbModel model, String service) {
+  Pages(Component component, Cluster cluster) {
     this.component = component;
-    this.model = model;
-    this.service = service;
+    this.cluster = cluster;
+    this.model = cluster.model();
   }
 
-  static Pages of(Component component, OpenmldbModel model) {
+  static Pages of(Component component, Cluster cluster) {
     return switch (component.role()) {
-      case NAMESERVER -> new NameserverPages(component, model);
-      case TABLET -> new TabletPages(component, model);
-      case APISERVER -> new ApiserverPages(component, model);
-      case TASKMANAGER -> new TaskmanagerPages(component, model);
+      case NAMESERVER -> new NameserverPages(component, cluster);
+      case TABLET -> new TabletPages(component, cluster);
+      case APISERVER -> new ApiserverPages(component, cluster);
+      case TASKMANAGER -> new TaskmanagerPages(component, cluster);
     };
   }
 
-  Reply answer(Call call, Instant now) {
+  Reply answer(Call call) {
     synchronized (model) {
-      model.advanceTo(now);
+      model.advanceTo(cluster.clock().now());
       if (!component.serves()) {
         return Reply.CUT;
       }
@@ -51,22 +48,40 @@ abstract class Pages {
     return switch (call.path()) {
       case "/health" -> Reply.text("OK");
       case "/version" -> Reply.text(component.version().toString());
+      case "/status" -> status(call);
       default -> {
-        if (!call.path().startsWith(service)) {
+        if (!call.path().startsWith(service())) {
           yield unknown(call.path());
         }
-        // Since 0.9 calls without an Authorization header are cut off; what it says doesn't matter.
-        if (!call.authorized() && component.role() != Role.APISERVER && component.version().isAtLeast("0.9.0")) {
+        if (!call.authorized() && needsAuthorization() && component.version().isAtLeast("0.9.0")) {
           yield Reply.CUT;
         }
-        yield method(call.path().substring(service.length()), call);
+        yield method(call.path().substring(service().length()), call);
       }
     };
+  }
+
+  /** {@code /NameServer/}. */
+  abstract String service();
+
+  /** Whether calls without an Authorization header are cut off, since 0.9; what it says doesn't matter. */
+  boolean needsAuthorization() {
+    return true;
   }
 
   abstract Reply method(String name, Call call) throws Refused, JsonProcessingException;
 
   Reply unknown(String path) {
     return Reply.failed(404, "[" + component.endpoint() + "][E1002]Fail to find method on `" + path + "'");
+  }
+
+  /** Text for curl and for a client that doesn't name itself, HTML for any other. */
+  private Reply status(Call call) {
+    var text = "version: " + component.version() + "\nnon_service_error: 0\nconnection_count: 1\n"
+        + "max_concurrency: unlimited\nconcurrency: 1\n";
+    boolean plain = call.agent().isEmpty() || call.agent().startsWith("curl") || call.query().contains("console=1");
+    return plain
+        ? Reply.text(text)
+        : Reply.html("<!DOCTYPE html><html><head></head><body>" + text.replace("\n", "<br>\n") + "</body></html>\n");
   }
 }

@@ -14,6 +14,10 @@ record Reply(int status, String type, String body) {
     return new Reply(200, "text/plain", body);
   }
 
+  static Reply html(String body) {
+    return new Reply(200, "text/html", body);
+  }
+
   static Reply failed(int status, String body) {
     return new Reply(status, "text/plain", body);
   }

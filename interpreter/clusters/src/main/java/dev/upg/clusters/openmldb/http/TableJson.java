@@ -41,8 +41,8 @@ final class TableJson {
           .put("diskused", partition.diskUsed());
     }
     one.putArray("term_offset").addObject().put("term", partition.term()).put("offset", 0);
-    return one.put("record_cnt", table.rows(partition.offset()))
-        .put("record_byte_size", table.memory(partition.offset()))
+    long offset = partition.leader().map(leader -> leader.offset()).orElse(0L);
+    return one.put("record_cnt", table.rows(offset)).put("record_byte_size", table.memory(offset))
         .put("diskused", partition.diskUsed());
   }
 

@@ -5,15 +5,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.Copy;
-import dev.upg.clusters.openmldb.model.OpenmldbModel;
 import dev.upg.clusters.openmldb.model.PartitionId;
 import dev.upg.clusters.openmldb.model.Refused;
 import java.util.Map;
 
 /** Calls of a tablet. */
 final class TabletPages extends Pages {
-  TabletPages(Component component, OpenmldbModel model) {
-    super(component, model, "/TabletServer/");
+  TabletPages(Component component, Cluster cluster) {
+    super(component, cluster);
+  }
+
+  @Override
+  String service() {
+    return "/TabletServer/";
   }
 
   @Override

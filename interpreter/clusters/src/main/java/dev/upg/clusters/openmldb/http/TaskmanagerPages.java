@@ -2,8 +2,8 @@ package dev.upg.clusters.openmldb.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.upg.clusters.openmldb.model.Component;
-import dev.upg.clusters.openmldb.model.OpenmldbModel;
 import dev.upg.clusters.openmldb.model.Refused;
+import java.time.Duration;
 
 /**
  * The brpc-java server of a taskmanager: without care for those who ask it wrongly. That {@code /version} hangs, another content type is hung
@@ -12,14 +12,19 @@ import dev.upg.clusters.openmldb.model.Refused;
 final class TaskmanagerPages extends Pages {
   private static final int SHORT_COMMIT = 7;
 
-  TaskmanagerPages(Component component, OpenmldbModel model) {
-    super(component, model, "/openmldb.taskmanager.TaskManagerServer/");
+  TaskmanagerPages(Component component, Cluster cluster) {
+    super(component, cluster);
+  }
+
+  @Override
+  String service() {
+    return "/openmldb.taskmanager.TaskManagerServer/";
   }
 
   @Override
   Reply page(Call call) throws Refused, JsonProcessingException {
     if (call.path().equals("/") || call.path().equals("/status")) {
-      return Reply.failed(404, "the practice cluster has no status page");
+      return Reply.html(status());
     }
     if (call.path().equals("/version")) {
       return Reply.SILENCE;
@@ -27,8 +32,8 @@ final class TaskmanagerPages extends Pages {
     if (!call.contentType().startsWith("application/json")) {
       return Reply.CUT;
     }
-    return call.path().startsWith(service)
-        ? method(call.path().substring(service.length()), call)
+    return call.path().startsWith(service())
+        ? method(call.path().substring(service().length()), call)
         : Reply.failed(400, "");
   }
 
@@ -67,5 +72,13 @@ final class TaskmanagerPages extends Pages {
   private static String shortened(String build) {
     int end = build.indexOf('-') + 1 + SHORT_COMMIT;
     return build.substring(0, Math.min(end, build.length()));
+  }
+
+  private String status() {
+    var up = Duration.between(component.since(), model.now());
+    var port = component.endpoint().split(":")[1];
+    return "<html><head><meta http-equiv=\"Content-Type\" content=\"text/html; charset=utf-8\"></head>Server online: "
+        + up.toDays() + " days " + up.toHoursPart() + " hours " + (up.toMinutesPart() * 60 + up.toSecondsPart())
+        + " seconds<br>RPC port:" + port + "<br>Http management port:" + port + "<br>";
   }
 }

@@ -1,5 +1,6 @@
 package dev.upg.clusters.openmldb.model;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -54,34 +55,46 @@ public record NameserverCalls(OpenmldbModel model) {
     model.queue(OpType.RECOVER_TABLE, table, partition(table, pid), endpoint);
   }
 
-  public void addReplica(String db, String name, int pid, String endpoint) throws Refused {
+  public void addReplica(String db, String name, List<Integer> pids, String endpoint) throws Refused {
     refuseUnhealthy(endpoint);
     var table = table(db, name);
-    var partition = table.partition(pid).orElseThrow(Refused::invalid);
-    if (partition.replica(endpoint).isPresent()) {
-      throw new Refused(317, "pid " + pid + " is exist in " + endpoint);
+    for (var pid : pids) {
+      if (table.partition(pid).orElseThrow(Refused::invalid).replica(endpoint).isPresent()) {
+        throw new Refused(317, "pid " + pid + " is exist in " + endpoint);
+      }
     }
-    model.queue(OpType.ADD_REPLICA, table, partition, endpoint);
+    for (var pid : pids) {
+      model.queue(OpType.ADD_REPLICA, table, partition(table, pid), endpoint);
+    }
   }
 
   /** An old leader that wasn't recovered is refused, too. */
-  public void deleteReplica(String db, String name, int pid, String endpoint) throws Refused {
+  public void deleteReplica(String db, String name, List<Integer> pids, String endpoint) throws Refused {
     var table = table(db, name);
     refuseUnhealthy(endpoint);
-    var partition = table.partition(pid).orElseThrow(() -> new Refused(307, "max pid is greater than partition size"));
-    var replica = partition.replica(endpoint)
-        .orElseThrow(() -> new Refused(308, "pid " + pid + " is not in " + endpoint));
-    if (replica.isLeader()) {
-      throw new Refused(102, "can not del leader. pid " + pid + " endpoint " + endpoint);
+    for (var pid : pids) {
+      var replica = table.partition(pid)
+          .orElseThrow(() -> new Refused(307, "max pid is greater than partition size")).replica(endpoint)
+          .orElseThrow(() -> new Refused(308, "pid " + pid + " is not in " + endpoint));
+      if (replica.isLeader()) {
+        throw new Refused(102, "can not del leader. pid " + pid + " endpoint " + endpoint);
+      }
     }
-    model.queue(OpType.DEL_REPLICA, table, partition, endpoint);
+    for (var pid : pids) {
+      model.queue(OpType.DEL_REPLICA, table, partition(table, pid), endpoint);
+    }
   }
 
-  public void updateAlive(String db, String name, int pid, String endpoint, boolean alive) throws Refused {
+  /** @param pids of the table's partitions that are marked */
+  public void updateAlive(String db, String name, List<Integer> pids, String endpoint, boolean alive) throws Refused {
     refuseWithFailover();
     refuseUnknown(endpoint);
-    table(db, name).partition(pid).flatMap(one -> one.replica(endpoint))
-        .orElseThrow(() -> new Refused(321, "no pid has update")).alive(alive);
+    var marked = table(db, name).partitions().stream().filter(one -> pids.contains(one.id().pid()))
+        .flatMap(one -> one.replica(endpoint).stream()).toList();
+    if (marked.isEmpty()) {
+      throw new Refused(321, "no pid has update");
+    }
+    marked.forEach(one -> one.alive(alive));
   }
 
   public void cancelOp(int id) throws Refused {

@@ -59,11 +59,6 @@ public final class Partition {
     return replicas.stream().filter(one -> one.isLeader() && one.isAlive()).findFirst();
   }
 
-  /** The leader's, as the nameserver heard it last; 0 without one. */
-  public long offset() {
-    return leader().map(Replica::offset).orElse(0L);
-  }
-
   public Optional<Replica> replica(String endpoint) {
     return replicas.stream().filter(one -> one.endpoint().equals(endpoint)).findFirst();
   }

@@ -38,11 +38,6 @@ public final class Cluster {
     return replicas;
   }
 
-  /** The replica servers that the leader counts as alive. */
-  public List<Address> living() {
-    return replicas.stream().filter(ReplicaServer::alive).map(ReplicaServer::address).toList();
-  }
-
   public List<Table> tables() {
     return tables;
   }

@@ -149,7 +149,7 @@ public final class PegasusModel extends Model<Role, ServerState> {
         table.partitions().forEach(partition -> reconfiguration.cureSecondary(table, partition, current, now));
       }
     }
-    var alive = cluster.living();
+    var alive = cluster.replicas().stream().filter(ReplicaServer::alive).map(ReplicaServer::address).toList();
     var balanceable = cluster.healthy() && alive.size() == knownReplicaServers().size();
     current.setPlan(balanceable ? BalancePlan.of(cluster.tables(), alive) : BalancePlan.EMPTY);
     if (effectiveLevel(current) == MetaLevel.LIVELY) {
@@ -179,6 +179,18 @@ public final class PegasusModel extends Model<Role, ServerState> {
       return REFUSED;
     }
     partition.get().queue().addAll(actions);
+    return OK;
+  }
+
+  /** Does the action now. Returns {@link #OK}, or {@link #REFUSED} when the partition is unknown. */
+  public String force(Gpid id, Action action) {
+    var partition = cluster.partition(id);
+    if (partition.isEmpty()) {
+      return REFUSED;
+    }
+    partition.get().queue().clear();
+    partition.get().queue().add(action);
+    reconfiguration.workOff(partition.get(), now());
     return OK;
   }
 

@@ -165,7 +165,8 @@ final class Reconfiguration {
     if (!emergency && drop.get().at().plusMillis(leader.assignDelayMs).isAfter(now)) {
       return Optional.empty();
     }
-    return cluster.living().stream().filter(node -> !partition.has(node) && !leader.blackList.contains(node))
+    return cluster.replicas().stream().filter(ReplicaServer::alive).map(ReplicaServer::address)
+        .filter(node -> !partition.has(node) && !leader.blackList.contains(node))
         .min(Comparator.comparingInt(cluster::replicasOf));
   }
 }

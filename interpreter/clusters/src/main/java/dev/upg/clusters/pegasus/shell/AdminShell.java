@@ -2,6 +2,7 @@ package dev.upg.clusters.pegasus.shell;
 
 import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.run.clock.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -10,6 +11,7 @@ import java.util.List;
  * and remote commands, that of each server its own replies. Thread-safe.
  */
 public record AdminShell(PegasusModel model, Clock clock, ShellListener listener) {
+  private static final Duration NAME_PATIENCE = Duration.ofSeconds(1);
   /**
    * Width of the command names in help texts: that of the longest name of the real shell, and two blanks. As seen of 2.1 to
    * 2.5; in other releases it may be another.
@@ -43,8 +45,8 @@ public record AdminShell(PegasusModel model, Clock clock, ShellListener listener
   /** The same for some of the lines of a shell that stays open: it starts before the first, and exits after the last. */
   public ShellAnswer run(ShellRequest request, boolean starts, boolean exits) throws InterruptedException {
     var metas = new MetaLink(model, clock, request.version(), request.metas());
-    var console = new Console();
-    if (!metas.resolves()) {
+    var console = new Console(request.directory());
+    if (metas.unresolvable().isPresent()) {
       return new ShellAnswer("", "./run.sh: line 1: " + request.pid() + " Aborted                 ./pegasus_shell\n",
           ABORTED);
     }
@@ -75,7 +77,7 @@ public record AdminShell(PegasusModel model, Clock clock, ShellListener listener
     if (request.version().number().startsWith("2.4.")) {
       warnings(request.pid(), clock.now(), console);
     }
-    var name = metas.ask(Query.NAME, leader -> model.cluster().config().clusterName()).orElse("unknown");
+    var name = metas.ask(NAME_PATIENCE, leader -> model.cluster().config().clusterName()).orElse("unknown");
     console.line("Pegasus Shell " + request.version().number());
     console.line("Type \"help\" for more information.");
     console.line("Type \"Ctrl-D\" or \"Ctrl-C\" to exit the shell.");
@@ -99,7 +101,9 @@ public record AdminShell(PegasusModel model, Clock clock, ShellListener listener
       throws InterruptedException {
     var command = COMMANDS.stream().filter(candidate -> candidate.name.equals(words.getFirst())).findFirst();
     if (command.isPresent()) {
-      if (!accepts(command.get(), words.subList(1, words.size()), metas, console)) {
+      var options = command.get().parse(words.subList(1, words.size()));
+      console.error(options.error());
+      if (options.failed() || !command.get().run(options, metas, console)) {
         console.out("USAGE: " + usage(command.get().name, command.get().usage));
       }
       return;
@@ -107,6 +111,7 @@ public record AdminShell(PegasusModel model, Clock clock, ShellListener listener
     switch (words.getFirst()) {
       case "help" -> help(console);
       case "version" -> console.line("Pegasus Shell " + request.version());
+      case "escape_all" -> console.errorLine("Current escape_all: false.");
       case "use" -> {
         console.table = words.size() > 1 ? words.get(1) : "";
         console.errorLine("OK");
@@ -115,16 +120,6 @@ public record AdminShell(PegasusModel model, Clock clock, ShellListener listener
         console.line("ERROR: invalid subcommand '" + words.getFirst() + "'");
         help(console);
       }
-    }
-  }
-
-  private static boolean accepts(ShellCommand command, List<String> arguments, MetaLink metas, Console console)
-      throws InterruptedException {
-    try {
-      return command.run(command.parse(arguments), metas, console);
-    } catch (Options.Invalid e) {
-      console.errorLine(command.name + ": " + e.getMessage());
-      return false;
     }
   }
 

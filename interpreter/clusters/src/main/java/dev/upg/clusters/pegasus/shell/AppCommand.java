@@ -2,16 +2,18 @@ package dev.upg.clusters.pegasus.shell;
 
 import dev.upg.clusters.pegasus.model.Address;
 import dev.upg.clusters.pegasus.model.Partition;
-import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.clusters.pegasus.model.Table;
 import dev.upg.clusters.pegasus.shell.Report.Align;
+import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** {@code app}: one table and, with {@code -d}, its partitions. */
 final class AppCommand extends ShellCommand {
   AppCommand() {
-    super("app", "dj", "<app_name> [-d|--detailed] [-r|--resolve_ip] [-o|--output file_name]", "[-j|--json]");
+    super("app", List.of("d=detailed", "r=resolve_ip", "o=output:", "j=json"),
+        "<app_name> [-d|--detailed] [-r|--resolve_ip] [-o|--output file_name]", "[-j|--json]");
   }
 
   @Override
@@ -20,20 +22,32 @@ final class AppCommand extends ShellCommand {
       return false;
     }
     var app = options.operands().getFirst();
-    var failure = "query app " + app + " failed, error=";
-    console.out(metas.answer(Query.LIST, leader -> metas.model().cluster().table(app)
-        .map(table -> report(table, options).print(options)).orElse(failure + PegasusModel.NOT_FOUND + "\n"), failure));
+    var answer = metas.ask(NodesCommand.PATIENCE,
+        leader -> metas.model().cluster().tables().stream().filter(table -> table.name().equals(app))
+            .map(table -> report(table, options, metas)).toList());
+    if (answer.isEmpty()) {
+      console.line("query app " + app + " failed, error=" + Failures.ofLists(metas));
+    } else if (answer.get().isEmpty()) {
+      console.line("query app " + app + " failed, error=ERR_OBJECT_NOT_FOUND");
+    } else {
+      console.print(answer.get().getFirst(), options);
+    }
     return true;
   }
 
-  private static Report report(Table table, Options options) {
+  private static Report report(Table table, Options options, MetaLink metas) {
     var report = new Report();
-    report.values("parameters").put("app_name", table.name()).put("detailed", options.has('d'));
+    var parameters = report.values("parameters").put("app_name", table.name());
+    if (options.has('o')) {
+      parameters.put("out_file", options.value('o'));
+    }
+    parameters.put("detailed", options.has('d'));
     report.values("general").put("app_name", table.name()).put("app_id", table.id())
         .put("partition_count", table.partitions().size()).put("max_replica_count", table.replicaCount());
     if (options.has('d')) {
-      replicas(report, table);
-      nodes(report, table);
+      Function<Address, String> shown = node -> metas.shown(node, options);
+      replicas(report, table, shown);
+      nodes(report, table, shown);
       var whole = LsCommand.count(table, table::healthy);
       report.values("healthy").put("fully_healthy_partition_count", whole)
           .put("unhealthy_partition_count", table.partitions().size() - whole)
@@ -43,17 +57,17 @@ final class AppCommand extends ShellCommand {
     return report;
   }
 
-  private static void replicas(Report report, Table table) {
+  private static void replicas(Report report, Table table, Function<Address, String> shown) {
     var rows = report.columns("replicas").column(Align.LEFT, "pidx", "ballot", "replica_count", "primary",
         "secondaries");
     for (var partition : table.partitions()) {
       rows.row(partition.id().index(), partition.ballot(), partition.replicas() + "/" + table.replicaCount(),
-          partition.primary().map(Address::toString).orElse("-"),
-          partition.secondaries().stream().map(Address::toString).collect(Collectors.joining(",", "[", "]")));
+          partition.primary().map(shown).orElse("-"), partition.secondaries().stream()
+              .map(shown).collect(Collectors.joining(",", "[", "]")));
     }
   }
 
-  private static void nodes(Report report, Table table) {
+  private static void nodes(Report report, Table table, Function<Address, String> shown) {
     var rows = report.columns("nodes").column(Align.LEFT, "node", "primary", "secondary", "total");
     var members = new TreeSet<Address>();
     for (var partition : table.partitions()) {
@@ -63,7 +77,7 @@ final class AppCommand extends ShellCommand {
     for (var node : members) {
       var primaries = LsCommand.count(table, partition -> partition.isPrimary(node));
       var secondaries = LsCommand.count(table, partition -> partition.isSecondary(node));
-      rows.row(node, primaries, secondaries, primaries + secondaries);
+      rows.row(shown.apply(node), primaries, secondaries, primaries + secondaries);
     }
     var primaries = LsCommand.count(table, partition -> partition.primary().isPresent());
     var all = table.partitions().stream().mapToLong(Partition::replicas).sum();

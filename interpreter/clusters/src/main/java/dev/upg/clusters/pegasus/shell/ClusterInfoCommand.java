@@ -1,59 +1,85 @@
 package dev.upg.clusters.pegasus.shell;
 
-import dev.upg.clusters.pegasus.model.Address;
 import dev.upg.clusters.pegasus.model.Leader;
 import dev.upg.clusters.pegasus.model.PegasusModel;
-import dev.upg.clusters.pegasus.model.Role;
+import dev.upg.clusters.pegasus.model.ReplicaServer;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** {@code cluster_info}: the meta servers, the leader, what it is doing. */
 final class ClusterInfoCommand extends ShellCommand {
+  static final Duration PATIENCE = Duration.ofSeconds(11);
+
   ClusterInfoCommand() {
-    super("cluster_info", "j", "[-r|--resolve_ip] [-o|--output file_name] [-j|--json]");
+    super("cluster_info", List.of("r=resolve_ip", "o=output:", "j=json"),
+        "[-r|--resolve_ip] [-o|--output file_name] [-j|--json]");
   }
 
   @Override
   boolean run(Options options, MetaLink metas, Console console) throws InterruptedException {
-    console.out(metas.answer(Query.CLUSTER_INFO, leader -> report(metas.model(), leader).print(options),
-        "get cluster info failed, error="));
+    var report = metas.ask(PATIENCE, leader -> report(metas, leader, options));
+    if (report.isPresent()) {
+      console.print(report.get(), options);
+    } else {
+      console.line("get cluster info failed, error=" + Failures.ofClusterInfo(metas));
+    }
     return true;
   }
 
-  private static Report report(PegasusModel model, Leader leader) {
+  private static Report report(MetaLink metas, Leader leader, Options options) {
+    var model = metas.model();
     var report = new Report();
     var config = model.cluster().config();
     var values = report.values("cluster_info")
         .put("meta_servers",
-            model.of(Role.META).stream().map(meta -> meta.address().toString()).collect(Collectors.joining(",")))
-        .put("primary_meta_server", leader.server().address())
+            model.cluster().metas().stream().map(meta -> metas.shown(meta.address(), options)).collect(Collectors.joining(",")))
+        .put("primary_meta_server", metas.shown(leader.server().address(), options))
         .put("zookeeper_hosts", config.zookeeperHosts()).put("zookeeper_root", config.zookeeperRoot())
         .put("meta_function_level", model.effectiveLevel(leader).word())
-        .put("balance_operation_count", operations(leader))
-        .put("primary_replica_count_stddev", deviation(model, model.cluster()::primariesOf))
-        .put("total_replica_count_stddev", deviation(model, model.cluster()::replicasOf));
+        .put("balance_operation_count", operations(leader, "detail"))
+        .put("primary_replica_count_stddev", deviation(model, server -> model.cluster().primariesOf(server.address())))
+        .put("total_replica_count_stddev", deviation(model, server -> model.cluster().replicasOf(server.address())));
     if (!leader.server().version().isBefore(2, 2)) {
       values.put("cluster_name", config.clusterName());
     }
     return report;
   }
 
-  private static String operations(Leader leader) {
+  /**
+   * As the leader tells it; the object of those after 2.5 is derived from {@code shell.master.cluster_info} for one count, too.
+   *
+   * @param kind {@code detail}, or one of the counts
+   */
+  static String operations(Leader leader, String kind) {
     var moves = leader.plan().moves().size();
-    return leader.server().version().speaksJson()
-        ? ReplyJson.print(new TreeMap<>(Map.of("copy_pri", 0, "copy_sec", 0, "move_pri", moves, "total", moves)))
-        : "move_pri=" + moves + ",copy_pri=0,copy_sec=0,total=" + moves;
+    if (leader.server().version().speaksJson()) {
+      var told = new TreeMap<>(Map.of("copy_pri", 0, "copy_sec", 0, "move_pri", moves, "total", moves));
+      told.keySet().removeIf(name -> !kind.equals("detail") && !kind.equals(name));
+      return ReplyJson.print(told);
+    }
+    return switch (kind) {
+      case "detail" -> "move_pri=" + moves + ",copy_pri=0,copy_sec=0,total=" + moves;
+      case "copy_pri", "copy_sec" -> kind + "=0";
+      default -> kind + "=" + moves;
+    };
   }
 
   /** Over the servers that are alive. */
-  private static String deviation(PegasusModel model, ToIntFunction<Address> count) {
-    var counts = model.cluster().living().stream().mapToInt(count).toArray();
-    var mean = IntStream.of(counts).average().orElse(0);
-    var variance = IntStream.of(counts).mapToDouble(value -> (value - mean) * (value - mean)).average().orElse(0);
-    return String.format(Locale.ROOT, "%.2f", Math.sqrt(variance));
+  private static String deviation(PegasusModel model, ToIntFunction<ReplicaServer> count) {
+    var counts = model.cluster().replicas().stream().filter(ReplicaServer::alive).mapToInt(count).toArray();
+    var mean = 0.0;
+    for (var value : counts) {
+      mean += (double) value / counts.length;
+    }
+    var squares = 0.0;
+    for (var value : counts) {
+      squares += (value - mean) * (value - mean) / counts.length;
+    }
+    return String.format(Locale.ROOT, "%.2f", Math.sqrt(squares));
   }
 }

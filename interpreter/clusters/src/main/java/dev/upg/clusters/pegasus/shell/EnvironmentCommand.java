@@ -1,13 +1,16 @@
 package dev.upg.clusters.pegasus.shell;
 
 import dev.upg.clusters.pegasus.model.PegasusModel;
+import dev.upg.clusters.pegasus.model.Table;
+import java.util.List;
+import java.util.Optional;
 
 /** {@code get_app_envs} and {@code set_app_envs}, of the table that {@code use} named. */
 final class EnvironmentCommand extends ShellCommand {
   private final boolean sets;
 
   EnvironmentCommand(boolean sets) {
-    super(sets ? "set_app_envs" : "get_app_envs", sets ? "" : "j",
+    super(sets ? "set_app_envs" : "get_app_envs", sets ? List.of() : List.of("j=json"),
         sets ? "<key> <value> [key value...]" : "[-j|--json]");
     this.sets = sets;
   }
@@ -17,15 +20,14 @@ final class EnvironmentCommand extends ShellCommand {
     if (sets && (options.operands().isEmpty() || options.operands().size() % 2 > 0)) {
       return false;
     }
-    var model = metas.model();
-    var table = model.cluster().table(console.table);
-    boolean answered = metas.ask(Query.CONTROL, leader -> leader).isPresent();
-    if (!answered || table.isEmpty()) {
-      var why = answered ? PegasusModel.NOT_FOUND : metas.error(Query.CONTROL);
+    var found = metas.ask(ClusterInfoCommand.PATIENCE, leader -> table(metas.model(), console.table));
+    if (found.isEmpty() || found.get().isEmpty()) {
+      var why = found.isEmpty() ? Failures.ofControl(metas) : PegasusModel.NOT_FOUND;
       console.errorLine((sets ? "set app envs" : "get app envs") + " failed with error " + why + "!");
       return true;
     }
-    int id = table.get().id();
+    var model = metas.model();
+    int id = found.get().get().id();
     synchronized (model) {
       if (sets) {
         for (var i = 0; i < options.operands().size(); i += 2) {
@@ -38,9 +40,13 @@ final class EnvironmentCommand extends ShellCommand {
         var report = new Report();
         var values = report.values("app_envs");
         model.environments().of(id).forEach(values::put);
-        console.out(report.print(options));
+        console.print(report, options);
       }
     }
     return true;
+  }
+
+  private static Optional<Table> table(PegasusModel model, String name) {
+    return model.cluster().tables().stream().filter(table -> table.name().equals(name)).findFirst();
   }
 }

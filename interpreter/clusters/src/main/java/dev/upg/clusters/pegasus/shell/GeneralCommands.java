@@ -3,11 +3,14 @@ package dev.upg.clusters.pegasus.shell;
 import dev.upg.clusters.pegasus.model.ReplicaCounts;
 import dev.upg.clusters.pegasus.model.ReplicaServer;
 import dev.upg.clusters.pegasus.model.ServerState;
-import dev.upg.clusters.pegasus.model.ServerVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Remote commands that every server has. */
 final class GeneralCommands {
@@ -28,23 +31,36 @@ final class GeneralCommands {
 
   private GeneralCommands() {}
 
-  /** Empty when it isn't one of them. After 2.5, metrics have taken the place of {@code server-stat}. */
-  static Optional<String> reply(ServerState process, Optional<ReplicaServer> replica, String command) {
+  /** Empty when it isn't one of them. */
+  static Optional<String> reply(ServerState process, Optional<ReplicaServer> replica, String command,
+      List<String> arguments) {
+    if (process.version().speaksJson()) {
+      return later(process, command);
+    }
+    var counts = replica.map(ReplicaServer::counts);
     return switch (command) {
-      case "server-info" -> Optional.of(information(process.version(), Names.time(process.since())));
+      case "server-info" ->
+        Optional.of("Pegasus Server " + process.version() + ", Started at " + Names.time(process.since()));
       case "flush-log" -> Optional.of("Flush done.");
-      case "server-stat" -> process.version().speaksJson()
-          ? Optional.empty()
-          : Optional.of(replica.map(server -> statistics(server.counts())).orElseGet(GeneralCommands::noStatistics));
+      case "server-stat" ->
+        Optional.of(counts.map(GeneralCommands::statistics).orElseGet(GeneralCommands::noStatistics));
+      case "perf-counters" -> counters(counts, process, arguments, GeneralCommands::basicExpression);
+      case "perf-counters-by-substr" -> counters(counts, process, arguments, text -> name -> name.contains(text));
+      case "perf-counters-by-prefix" -> counters(counts, process, arguments, text -> name -> name.startsWith(text));
+      case "perf-counters-by-postfix" -> counters(counts, process, arguments, text -> name -> name.endsWith(text));
       default -> Optional.empty();
     };
   }
 
-  private static String information(ServerVersion version, String started) {
-    return version.speaksJson()
-        ? "{\"build_type\":\"Release\",\"git_SHA\":\"" + version.commit() + "\",\"start_time\":\"" + started
-            + "\",\"version\":\"" + version.number() + "\"}"
-        : "Pegasus Server " + version + ", Started at " + started;
+  /** Servers after 2.5: metrics have taken the place of counters (facts on generation G3). */
+  private static Optional<String> later(ServerState process, String command) {
+    return switch (command) {
+      case "server-info" -> Optional.of("{\"build_type\":\"Release\",\"git_SHA\":\"" + process.version().commit()
+          + "\",\"start_time\":\"" + Names.time(process.since()) + "\",\"version\":\""
+          + process.version().number() + "\"}");
+      case "flush-log" -> Optional.of("Flush done.");
+      default -> Optional.empty();
+    };
   }
 
   /** What the practice cluster doesn't model reads 0. */
@@ -64,5 +80,23 @@ final class GeneralCommands {
 
   private static String noStatistics() {
     return COUNTERS.stream().sorted().map(name -> name + "=not_found").collect(Collectors.joining(", "));
+  }
+
+  private static Optional<String> counters(Optional<ReplicaCounts> counts, ServerState process, List<String> arguments,
+      Function<String, Predicate<String>> form) {
+    var values = counts.map(now -> List.of(now.serving(), now.opening(), now.closing())).orElse(List.of());
+    var shown = IntStream.range(0, values.size())
+        .filter(i -> arguments.isEmpty() || arguments.stream().anyMatch(text -> form.apply(text).test(COUNTERS.get(i))))
+        .mapToObj(i -> "{\"name\":\"" + COUNTERS.get(i) + "\",\"type\":\"NUMBER\",\"value\":" + values.get(i) + ".0}")
+        .toList();
+    var taken = counts.map(ReplicaCounts::taken).orElse(process.since());
+    return Optional
+        .of("{\"result\":\"OK\",\"timestamp\":" + taken.getEpochSecond() + ",\"timestamp_str\":\"" + Names.time(taken)
+            + "\",\"counters\":[" + String.join(",", shown) + "]}");
+  }
+
+  /** A POSIX basic expression: in it brackets, braces, plus, question mark and bar are plain characters. */
+  private static Predicate<String> basicExpression(String text) {
+    return Pattern.compile(text.replaceAll("[(){}+?|]", "\\\\$0")).asPredicate();
   }
 }

@@ -9,21 +9,22 @@ final class LevelCommand extends ShellCommand {
   private final boolean sets;
 
   LevelCommand(boolean sets) {
-    super(sets ? "set_meta_level" : "get_meta_level", "", sets ? "<stopped|blind|freezed|steady|lively>" : "");
+    super(sets ? "set_meta_level" : "get_meta_level", List.of(), sets ? "<stopped|blind|freezed|steady|lively>" : "");
     this.sets = sets;
   }
 
   /** These two don't read options. */
   @Override
   Options parse(List<String> arguments) {
-    return new Options(Map.of(), arguments);
+    return new Options(Map.of(), arguments, "");
   }
 
   @Override
   boolean run(Options options, MetaLink metas, Console console) throws InterruptedException {
     if (!sets) {
-      console.out(metas.answer(Query.CONTROL, leader -> "current meta level is fl_" + leader.level().word() + "\n",
-          "get meta level got error "));
+      var level = metas.ask(ClusterInfoCommand.PATIENCE, leader -> leader.level().word());
+      console.line(level.map(word -> "current meta level is fl_" + word)
+          .orElseGet(() -> "get meta level got error " + Failures.ofControl(metas)));
       return true;
     }
     var arguments = options.operands();
@@ -35,10 +36,9 @@ final class LevelCommand extends ShellCommand {
       console.errorLine("parse " + arguments.getFirst() + " as meta function level failed");
       return false;
     }
-    console.out(metas.answer(Query.CONTROL, leader -> {
-      var old = metas.model().setLevel(leader, level.get());
-      return "control meta level ok, the old level is fl_" + old.word() + "\n";
-    }, "control meta level got error "));
+    var old = metas.ask(ClusterInfoCommand.PATIENCE, leader -> metas.model().setLevel(leader, level.get()).word());
+    console.line(old.map(word -> "control meta level ok, the old level is fl_" + word)
+        .orElseGet(() -> "control meta level got error " + Failures.ofControl(metas)));
     return true;
   }
 }

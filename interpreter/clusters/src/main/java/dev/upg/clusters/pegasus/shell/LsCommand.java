@@ -4,21 +4,34 @@ import dev.upg.clusters.pegasus.model.Partition;
 import dev.upg.clusters.pegasus.model.ServerVersion;
 import dev.upg.clusters.pegasus.model.Table;
 import dev.upg.clusters.pegasus.shell.Report.Align;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** {@code ls}: the tables. All tables of the model are available. */
 final class LsCommand extends ShellCommand {
   LsCommand() {
-    super("ls", "adj", "[-a|-all] [-d|--detailed] [-j|--json]",
+    super("ls", List.of("a=all", "d=detailed", "j=json", "o=output:", "s=status:"),
+        "[-a|-all] [-d|--detailed] [-j|--json]",
         "[-o|--output file_name][-s|--status all|available|creating|dropping|dropped]");
   }
 
   @Override
   boolean run(Options options, MetaLink metas, Console console) throws InterruptedException {
-    console.out(metas.answer(Query.LIST,
-        leader -> report(metas.model().cluster().tables(), options, metas.shell()).print(options),
-        "list apps failed, error="));
+    var status = options.value('s');
+    if (options.has('s') && !Set.of("all", "available", "creating", "dropping", "dropped").contains(status)) {
+      console.error("parse " + status + " as app_status::type failed");
+      return false;
+    }
+    var shown = !options.has('s') || status.equals("all") || status.equals("available");
+    var report = metas.ask(NodesCommand.PATIENCE,
+        leader -> report(shown ? metas.model().cluster().tables() : List.of(), options, metas.shell()));
+    if (report.isPresent()) {
+      console.print(report.get(), options);
+    } else {
+      console.line("list apps failed, error=" + Failures.ofLists(metas));
+    }
     return true;
   }
 
@@ -31,8 +44,13 @@ final class LsCommand extends ShellCommand {
       general.column(Align.LEFT, "atomic_idempotent");
     }
     for (var table : tables) {
-      general.row(table.id(), "AVAILABLE", table.name(), "pegasus", table.partitions().size(), table.replicaCount(),
-          true, Names.time(table.created()).replace(' ', '_'), "-", "-", 0, false);
+      var cells = new ArrayList<Object>(List.of(table.id(), "AVAILABLE", table.name(), "pegasus",
+          table.partitions().size(), table.replicaCount(), true, Names.time(table.created()).replace(' ', '_'), "-",
+          "-", 0));
+      if (shell.speaksJson()) {
+        cells.add(false);
+      }
+      general.row(cells.toArray());
     }
     var detailed = options.has('d') && !tables.isEmpty();
     if (detailed) {

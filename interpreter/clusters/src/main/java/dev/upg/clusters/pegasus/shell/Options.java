@@ -1,58 +1,22 @@
 package dev.upg.clusters.pegasus.shell;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The short options of one command line, read as GNU {@code getopt} does: they may stand anywhere, and may be joined.
+ * The options of one command line, read as GNU {@code getopt_long} does: options may stand anywhere, short ones may be joined.
  *
- * @param given letter to value, or to the empty string where the option takes none
+ * @param given short letter to value, or to the empty string where the option takes none
  * @param operands what isn't an option
+ * @param error the words of getopt, or empty
  */
-record Options(Map<Character, String> given, List<String> operands) {
-  /** An option that the command doesn't take. */
-  static final class Invalid extends Exception {
-    private static final long serialVersionUID = 1;
+record Options(Map<Character, String> given, List<String> operands, String error) {
 
-    Invalid(String message) {
-      super(message);
-    }
-  }
-
-  /**
-   * @param letters the options that are modelled, each followed by {@code :} if it takes a value
-   * @param usage the help, which has all options of the real command
-   */
-  static Options parse(List<String> arguments, String letters, String usage) throws Invalid {
-    var options = new Options(new HashMap<>(), new ArrayList<>());
-    var rest = new ArrayList<>(arguments);
-    while (!rest.isEmpty()) {
-      var word = rest.removeFirst();
-      if (!word.startsWith("-") || word.equals("-")) {
-        options.operands.add(word);
-        continue;
-      }
-      char letter = word.charAt(1);
-      var tail = word.substring(2);
-      if (letter == ':' || letters.indexOf(letter) < 0) {
-        throw new Invalid(letter == '-' || usage.contains("-" + letter + "|")
-            ? "the practice cluster doesn't model the option '" + word + "'"
-            : "invalid option -- '" + letter + "'");
-      }
-      if (!letters.contains(letter + ":")) {
-        options.given.put(letter, "");
-        if (!tail.isEmpty()) {
-          rest.addFirst("-" + tail);
-        }
-      } else if (tail.isEmpty() && rest.isEmpty()) {
-        throw new Invalid("option requires an argument -- '" + letter + "'");
-      } else {
-        options.given.put(letter, tail.isEmpty() ? rest.removeFirst() : tail);
-      }
-    }
-    return options;
+  /** @param spec for each option {@code letter=long-name}, with a final {@code :} where it takes a value */
+  static Options parse(String command, List<String> arguments, List<String> spec) {
+    return new Parser(command, spec).parse(arguments);
   }
 
   boolean has(char option) {
@@ -61,5 +25,80 @@ record Options(Map<Character, String> given, List<String> operands) {
 
   String value(char option) {
     return given.getOrDefault(option, "");
+  }
+
+  boolean failed() {
+    return !error.isEmpty();
+  }
+
+  private static final class Parser {
+    private final String command;
+    private final Map<Character, Boolean> takesValue = new LinkedHashMap<>();
+    private final Map<String, Character> names = new LinkedHashMap<>();
+    private final Map<Character, String> given = new LinkedHashMap<>();
+    private final List<String> operands = new ArrayList<>();
+    private String error = "";
+
+    Parser(String command, List<String> spec) {
+      this.command = command;
+      for (var option : spec) {
+        var value = option.endsWith(":");
+        takesValue.put(option.charAt(0), value);
+        names.put(option.substring(2, option.length() - (value ? 1 : 0)), option.charAt(0));
+      }
+    }
+
+    Options parse(List<String> arguments) {
+      var rest = new ArrayList<>(arguments);
+      while (!rest.isEmpty() && error.isEmpty()) {
+        var word = rest.removeFirst();
+        if (word.equals("--")) {
+          operands.addAll(rest);
+          rest.clear();
+        } else if (word.startsWith("--")) {
+          longOption(word.substring(2), rest);
+        } else if (word.startsWith("-") && word.length() > 1) {
+          shortOptions(word.substring(1), rest);
+        } else {
+          operands.add(word);
+        }
+      }
+      return new Options(given, List.copyOf(operands), error);
+    }
+
+    private void longOption(String word, List<String> rest) {
+      var equals = word.indexOf('=');
+      var name = equals < 0 ? word : word.substring(0, equals);
+      var letter = names.get(name);
+      if (letter == null) {
+        error = command + ": unrecognized option '--" + name + "'\n";
+      } else if (!takesValue.get(letter)) {
+        given.put(letter, "");
+      } else if (equals >= 0) {
+        given.put(letter, word.substring(equals + 1));
+      } else if (rest.isEmpty()) {
+        error = command + ": option '--" + name + "' requires an argument\n";
+      } else {
+        given.put(letter, rest.removeFirst());
+      }
+    }
+
+    private void shortOptions(String letters, List<String> rest) {
+      for (var i = 0; i < letters.length() && error.isEmpty(); i++) {
+        var letter = letters.charAt(i);
+        if (!takesValue.containsKey(letter)) {
+          error = command + ": invalid option -- '" + letter + "'\n";
+        } else if (!takesValue.get(letter)) {
+          given.put(letter, "");
+        } else if (i + 1 < letters.length()) {
+          given.put(letter, letters.substring(i + 1));
+          return;
+        } else if (rest.isEmpty()) {
+          error = command + ": option requires an argument -- '" + letter + "'\n";
+        } else {
+          given.put(letter, rest.removeFirst());
+        }
+      }
+    }
   }
 }

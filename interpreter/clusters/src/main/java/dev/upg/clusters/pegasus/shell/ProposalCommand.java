@@ -7,16 +7,17 @@ import dev.upg.clusters.pegasus.model.BalanceType;
 import dev.upg.clusters.pegasus.model.Gpid;
 import java.util.List;
 
-/** {@code balance} and {@code propose}: both queue actions for one partition. */
+/** {@code balance} and {@code propose}: both queue actions for one partition; only {@code propose -f} acts at once. */
 final class ProposalCommand extends ShellCommand {
-  static final ShellCommand BALANCE = new ProposalCommand("balance", "g:p:f:t:",
+  static final ShellCommand BALANCE = new ProposalCommand("balance", List.of("g=gpid:", "p=type:", "f=from:", "t=to:"),
       "<-g|--gpid appid.pidx> <-p|--type move_pri|copy_pri|copy_sec>", "<-f|--from from_address> <-t|--to to_address>");
-  static final ShellCommand PROPOSE = new ProposalCommand("propose", "g:p:t:n:", "[-f|--force] <-g|--gpid appid.pidx>",
+  static final ShellCommand PROPOSE = new ProposalCommand("propose",
+      List.of("f=force", "g=gpid:", "p=type:", "t=target:", "n=node:"), "[-f|--force] <-g|--gpid appid.pidx>",
       "<-p|--type ASSIGN_PRIMARY|ADD_SECONDARY|DOWNGRADE_TO_INACTIVE...>",
       "<-t|--target node_to_exec_command> <-n|--node node_to_be_affected>");
 
-  private ProposalCommand(String name, String letters, String... usage) {
-    super(name, letters, usage);
+  private ProposalCommand(String name, List<String> spec, String... usage) {
+    super(name, spec, usage);
   }
 
   @Override
@@ -39,11 +40,11 @@ final class ProposalCommand extends ShellCommand {
     if (type.isEmpty()) {
       return false;
     }
-    var result = metas.ask(Query.CONTROL, leader -> {
+    var result = metas.ask(ClusterInfoCommand.PATIENCE, leader -> {
       var primary = metas.model().cluster().partition(gpid).flatMap(partition -> partition.primary()).orElse(from);
       return metas.model().propose(gpid, type.get().actions(from, to, primary));
     });
-    console.line("send balance proposal result: " + result.orElseGet(() -> metas.error(Query.CONTROL)));
+    console.line("send balance proposal result: " + result.orElseGet(() -> Failures.ofControl(metas)));
     return true;
   }
 
@@ -56,8 +57,9 @@ final class ProposalCommand extends ShellCommand {
       return false;
     }
     var action = new Action(type.get(), target, node);
-    var result = metas.ask(Query.CONTROL, leader -> metas.model().propose(gpid, List.of(action)));
-    console.line("send proposal response: " + result.orElseGet(() -> metas.error(Query.CONTROL)));
+    var result = metas.ask(ClusterInfoCommand.PATIENCE,
+        leader -> options.has('f') ? metas.model().force(gpid, action) : metas.model().propose(gpid, List.of(action)));
+    console.line("send proposal response: " + result.orElseGet(() -> Failures.ofControl(metas)));
     return true;
   }
 }

@@ -1,13 +1,14 @@
 package dev.upg.clusters.pegasus.shell;
 
 import dev.upg.clusters.pegasus.model.Address;
+import dev.upg.clusters.pegasus.model.ReplicaServer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.commons.lang3.StringUtils;
 
 /** {@code remote_command} and the commands that are one: {@code server_info}, {@code server_stat}, {@code flush_log}. */
 final class RemoteCommand extends ShellCommand {
@@ -17,11 +18,12 @@ final class RemoteCommand extends ShellCommand {
 
   /** @param fixed the command that is always sent; empty: the one given */
   RemoteCommand(String name, String fixed, String... usage) {
-    super(name, "t:l:", usage);
+    super(name, List.of("t=node_type:", "l=node_list:", "r=resolve_ip"), usage);
     this.fixed = fixed;
   }
 
-  private record Call(String role, Address node) {}
+  /** @param shown the address as it is printed */
+  private record Call(String role, Address node, String shown) {}
 
   @Override
   boolean run(Options options, MetaLink metas, Console console) throws InterruptedException {
@@ -41,7 +43,7 @@ final class RemoteCommand extends ShellCommand {
     var calls = new ArrayList<Call>();
     if (options.has('l')
         ? named(options, calls, metas, console)
-        : byType(type, calls, metas, console)) {
+        : byType(type, options, calls, metas, console)) {
       var command = fixed.isEmpty() ? options.operands() : List.of(fixed);
       send(calls, command, metas, console);
     }
@@ -50,31 +52,33 @@ final class RemoteCommand extends ShellCommand {
 
   /** Later shells print such errors in colour, and their exact form isn't known: here they have the words of the earlier ones. */
   private static boolean named(Options options, List<Call> calls, MetaLink metas, Console console) {
-    for (var text : StringUtils.split(options.value('l'), ',')) {
+    for (var text : Arrays.stream(options.value('l').split(",")).filter(part -> !part.isEmpty()).toList()) {
       var address = Names.read(text, metas.shell());
       if (address.isEmpty()) {
         console.errorLine("parse " + text + " as a ip:port node failed");
         return false;
       }
-      calls.add(new Call("user-specified", address.get()));
+      calls.add(new Call("user-specified", address.get(), metas.shown(address.get(), options)));
     }
     return true;
   }
 
-  private static boolean byType(String type, List<Call> calls, MetaLink metas, Console console)
+  private static boolean byType(String type, Options options, List<Call> calls, MetaLink metas, Console console)
       throws InterruptedException {
     if (!type.equals("replica-server")) {
-      metas.addresses().forEach(node -> calls.add(new Call("meta-server", node)));
+      metas.addresses().forEach(node -> calls.add(new Call("meta-server", node, metas.shown(node, options))));
     }
     if (type.equals("meta-server")) {
       return true;
     }
-    var alive = metas.ask(Query.LIST, leader -> metas.model().cluster().living());
+    var alive = metas.ask(NodesCommand.PATIENCE,
+        leader -> metas.model().cluster().replicas().stream().filter(ReplicaServer::alive).map(ReplicaServer::address)
+            .map(node -> new Call("replica-server", node, metas.shown(node, options))).toList());
     if (alive.isEmpty()) {
-      console.errorLine("ERROR: list node failed: " + metas.error(Query.LIST));
+      console.errorLine("ERROR: list node failed: " + Failures.ofLists(metas));
       return false;
     }
-    alive.get().forEach(node -> calls.add(new Call("replica-server", node)));
+    calls.addAll(alive.get());
     return true;
   }
 
@@ -84,7 +88,7 @@ final class RemoteCommand extends ShellCommand {
     var json = metas.shell().speaksJson();
     var statistics = json && name.equals("server_stat");
     var arguments = command.subList(1, command.size());
-    var endpoint = new RemoteEndpoint(metas.model(), metas);
+    var endpoint = new RemoteEndpoint(metas);
     var lines = new StringBuilder();
     var details = new TreeMap<String, Object>();
     var failed = 0;
@@ -96,11 +100,12 @@ final class RemoteCommand extends ShellCommand {
       failed += reply.answered() ? 0 : 1;
       timedOut |= reply.timedOut();
       if (json) {
-        details.put(call.node().toString(), new TreeMap<>(
+        details.put(call.shown(), new TreeMap<>(
             Map.of("acked", reply.answered(), "message", ReplyJson.value(reply.text()), "role", call.role())));
       } else {
-        lines.append("CALL [" + call.role() + "] [" + call.node() + "] " + (reply.answered() ? "succeed: " : "failed: ")
-            + reply.text() + "\n");
+        lines
+            .append("CALL [" + call.role() + "] [" + call.shown() + "] " + (reply.answered() ? "succeed: " : "failed: ")
+                + reply.text() + "\n");
       }
     }
     if (timedOut) {
@@ -112,8 +117,9 @@ final class RemoteCommand extends ShellCommand {
           Map.of("command", sent, "details", details, "failed_count", failed, "succeed_count",
               calls.size() - failed))));
     } else {
-      console.errorLine("COMMAND: " + String.join(" ", command) + "\n\n" + lines + "\nSucceed count: "
-          + (calls.size() - failed) + "\nFailed count: " + failed);
+      console.error(
+          "COMMAND: " + String.join(" ", command) + "\n\n" + lines + "\nSucceed count: " + (calls.size() - failed)
+              + "\nFailed count: " + failed + "\n");
     }
   }
 }

@@ -11,15 +11,23 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** The remote commands as the servers answer them. */
-record RemoteEndpoint(PegasusModel model, MetaLink metas) {
+final class RemoteEndpoint {
   /** @param timedOut it costs the caller the time of a call that isn't answered */
   record Reply(boolean answered, boolean timedOut, String text) {}
+
+  private final PegasusModel model;
+  private final MetaLink metas;
+
+  RemoteEndpoint(MetaLink metas) {
+    this.model = metas.model();
+    this.metas = metas;
+  }
 
   Reply call(Address node, String command, List<String> arguments) {
     synchronized (model) {
       metas.catchUp();
       var meta = model.cluster().metas().stream().filter(server -> server.address().equals(node)).findFirst();
-      var replica = model.cluster().replica(node);
+      var replica = model.cluster().replicas().stream().filter(server -> server.address().equals(node)).findFirst();
       var process = meta.map(MetaServer::process).or(() -> replica.map(ReplicaServer::process));
       if (process.filter(ServerState::running).isEmpty()) {
         var silent = replica.filter(ReplicaServer::alive).isPresent()
@@ -30,7 +38,7 @@ record RemoteEndpoint(PegasusModel model, MetaLink metas) {
         return new Reply(false, true, "ERR_TIMEOUT");
       }
       var unknown = "unknown command '" + command + "'";
-      return new Reply(true, false, GeneralCommands.reply(process.get(), replica, command)
+      return new Reply(true, false, GeneralCommands.reply(process.get(), replica, command, arguments)
           .or(() -> meta.flatMap(server -> ofMeta(server, command, arguments)))
           .or(() -> replica.flatMap(server -> ofReplica(server, command, arguments))).orElse(unknown));
     }
@@ -43,7 +51,7 @@ record RemoteEndpoint(PegasusModel model, MetaLink metas) {
   Reply statistics(Address node) {
     synchronized (model) {
       metas.catchUp();
-      var server = model.cluster().replica(node);
+      var server = model.cluster().replicas().stream().filter(replica -> replica.address().equals(node)).findFirst();
       if (server.filter(replica -> replica.process().running()).isEmpty()) {
         return new Reply(false, false, "ERR_NETWORK_FAILURE");
       }
@@ -80,6 +88,8 @@ record RemoteEndpoint(PegasusModel model, MetaLink metas) {
       case "meta.lb.only_move_primary" -> setting.flag(leader.onlyMovePrimary, value -> leader.onlyMovePrimary = value);
       case "meta.lb.assign_secondary_black_list" ->
         setting.addresses(leader.blackList, value -> leader.blackList = value);
+      case "meta.lb.get_balance_operation_count" -> ClusterInfoCommand.operations(leader,
+          arguments.isEmpty() ? "total" : arguments.getFirst());
       default -> null;
     });
   }

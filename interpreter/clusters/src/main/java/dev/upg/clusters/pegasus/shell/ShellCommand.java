@@ -7,17 +7,17 @@ abstract class ShellCommand {
   final String name;
   /** What follows the name in the help, one element a line. */
   final List<String> usage;
-  private final String letters;
+  private final List<String> spec;
 
-  /** @param letters its options, as {@link Options#parse} takes them */
-  ShellCommand(String name, String letters, String... usage) {
+  /** @param spec its options, as {@link Options#parse} takes them */
+  ShellCommand(String name, List<String> spec, String... usage) {
     this.name = name;
-    this.letters = letters;
+    this.spec = spec;
     this.usage = List.of(usage);
   }
 
-  Options parse(List<String> arguments) throws Options.Invalid {
-    return Options.parse(arguments, letters, String.join(" ", usage));
+  Options parse(List<String> arguments) {
+    return Options.parse(name, arguments, spec);
   }
 
   /** Runs it with options that could be parsed. Returns false when they are wrong: the shell then shows the usage. */

@@ -46,7 +46,7 @@ class DolphindbModelTest {
   private boolean write() {
     try {
       model.insert(model.of(Mode.DATANODE).stream().filter(Member::serves).findFirst().orElseThrow(),
-          new Chunk.Row(model.now(), lastId + 1));
+          List.of(new Chunk.Row(model.now(), lastId + 1)));
       lastId++;
       return true;
     } catch (Refused e) {
@@ -137,7 +137,7 @@ class DolphindbModelTest {
   void withFewerDataNodesThanReplicasNothingCanBeWritten() {
     stop("node43");
     stop("node44");
-    assertThrows(Refused.class, () -> model.insert(model.server("node45"), new Chunk.Row(start, 1)));
+    assertThrows(Refused.class, () -> model.insert(model.server("node45"), List.of(new Chunk.Row(start, 1))));
     assertEquals(2, model.mostDown());
   }
 

@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.upg.clusters.openmldb.SampleCluster;
 import dev.upg.clusters.openmldb.model.OpStatus;
 import dev.upg.clusters.openmldb.model.OpType;
+import dev.upg.clusters.pegasus.HandClock;
+import dev.upg.run.clock.Clock;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,11 +22,14 @@ class SampleRepliesTest {
   private final SampleCluster cluster = new SampleCluster();
 
   private Reply ask(String component, Call call) {
-    return Pages.of(cluster.model().server(component), cluster.model()).answer(call, cluster.model().now());
+    Clock clock = new HandClock(cluster.model().now());
+    return Pages
+        .of(cluster.model().server(component), new Cluster(cluster.model(), clock, SampleCluster.SITE.zone()))
+        .answer(call);
   }
 
   private static Call post(String path, String body) {
-    return new Call(path, true, "application/json", body);
+    return new Call("POST", path, "", true, "application/json", "curl/8", body);
   }
 
   private void answers(String sample, String component, String path, String body) {
@@ -113,8 +118,8 @@ class SampleRepliesTest {
     fresh.remember(11, OpType.CHANGE_LEADER, "trans", 1, OpStatus.DONE, "2025-03-10T10:00:19", 2);
     fresh.remember(52, OpType.READD, "trans", 0, OpStatus.FAILED, "2025-03-10T10:04:29", 31);
     var reply = Pages.of(fresh.model().server("nameserver-1"),
-        fresh.model())
-        .answer(post("/NameServer/ShowOPStatus", "{}"), fresh.model().now());
+        new Cluster(fresh.model(), new HandClock(fresh.model().now()), SampleCluster.SITE.zone()))
+        .answer(post("/NameServer/ShowOPStatus", "{}"));
     assertEquals(sample("http.ns.ShowOPStatus.json"), reply.body());
   }
 
@@ -130,8 +135,11 @@ class SampleRepliesTest {
   @Test
   void anApiserver() {
     assertEquals(sample("http.apiserver.dbs.json"),
-        ask("apiserver-1", new Call("/dbs", false, "", "")).body());
-    assertEquals(Reply.code(-1, "unsupported url path"), ask("apiserver-1", post("/dbs/demo_db", "{}")));
+        ask("apiserver-1", new Call("GET", "/dbs", "", false, "", "", "")).body());
+    answers("apiserver.error.json", "apiserver-1", "/dbs/demo_db", "{\"mode\":\"foo\",\"sql\":\"show components\"}");
+    answers("apiserver.refresh.json", "apiserver-1", "/refresh", "");
+    answers("apiserver.sql.show_components.json", "apiserver-1", "/dbs/demo_db",
+        "{\"mode\":\"online\",\"sql\":\"show components\"}");
   }
 
   @Test
@@ -143,8 +151,8 @@ class SampleRepliesTest {
     answers("taskmanager.ShowJobs.json", "taskmanager-1", service + "ShowJobs", "{}");
     assertEquals("{\n  \"code\": 0\n}",
         ask("taskmanager-1", post(service + "ShowJobs", "{\"unfinished\":true}")).body());
-    assertEquals(Reply.CUT, ask("taskmanager-1", new Call(service + "GetVersion", true, "", "")));
-    assertEquals(Reply.SILENCE, ask("taskmanager-1", new Call("/version", true, "", "")));
+    assertEquals(Reply.CUT, ask("taskmanager-1", new Call("POST", service + "GetVersion", "", true, "", "", "")));
+    assertEquals(Reply.SILENCE, ask("taskmanager-1", new Call("GET", "/version", "", true, "", "", "")));
     assertEquals(400, ask("taskmanager-1", post(service + "Foo", "{}")).status());
   }
 
@@ -152,9 +160,12 @@ class SampleRepliesTest {
   void whatEveryServerTells() {
     answers("version.txt", "tablet-2", "/version", "");
     answers("health.txt", "tablet-2", "/health", "");
-    assertEquals(404, ask("tablet-2", post("/status", "")).status());
+    assertTrue(ask("tablet-2", post("/status", "")).body()
+        .startsWith(sample("http.status.tablet.txt").lines().findFirst().orElseThrow() + "\n"));
+    assertTrue(ask("tablet-2", new Call("GET", "/status", "", true, "", "Java-http-client/25", "")).body()
+        .startsWith("<!DOCTYPE html>"));
     assertEquals(Reply.CUT,
-        ask("tablet-2", new Call("/TabletServer/GetTableStatus", false, "application/json", "{}")));
+        ask("tablet-2", new Call("POST", "/TabletServer/GetTableStatus", "", false, "application/json", "", "{}")));
     assertEquals(404, ask("tablet-2", post("/TabletServer/Foo", "{}")).status());
   }
 }

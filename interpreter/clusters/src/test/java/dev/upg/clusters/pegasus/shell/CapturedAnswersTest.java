@@ -8,13 +8,16 @@ import dev.upg.clusters.pegasus.HandClock;
 import dev.upg.clusters.pegasus.model.PegasusConfig;
 import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.clusters.pegasus.model.ServerVersion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Whole answers of the shell beside those of a real one. */
 class CapturedAnswersTest {
@@ -27,6 +30,9 @@ class CapturedAnswersTest {
       "/pegasus/onebox/127.0.0.1", Duration.ofSeconds(10), Duration.ofSeconds(9), Duration.ZERO, 5,
       Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofSeconds(600), Duration.ofSeconds(10), 300_000, false,
       10, 65, 1, 1);
+
+  @TempDir
+  Path directory;
 
   /** Five servers, one session after the other as they were captured: settings of one are seen by the next. */
   @TestFactory
@@ -45,23 +51,37 @@ class CapturedAnswersTest {
   }
 
   private void compare(AdminShell shell, String sample, String metas, List<String> lines) throws Exception {
-    var answer = shell.run(new ShellRequest(VERSION, CONFIG_FILE, 1, metas, lines));
+    var answer = shell.run(new ShellRequest(VERSION, CONFIG_FILE, directory, 1, metas, lines));
     assertEquals(masked(SampleCluster.read(sample + ".stdout")), masked(answer.stdout()));
     assertEquals(masked(SampleCluster.read(sample + ".stderr")), masked(answer.stderr()));
     assertEquals(0, answer.code());
+    assertEquals(SampleCluster.read(sample + ".file"), written());
   }
 
-  /** Process ids and the present time differ from call to call. */
+  private String written() throws IOException {
+    try (var files = Files.list(directory)) {
+      var file = files.findFirst();
+      var text = file.isPresent() ? Files.readString(file.get()) : "";
+      if (file.isPresent()) {
+        Files.delete(file.get());
+      }
+      return text;
+    }
+  }
+
+  /** Process ids and the present time differ from call to call, and epoch seconds with the time zone. */
   private static String masked(String text) {
     return text.replaceAll("(?m)^W[-\\d]+ [:.\\d]+ \\(\\d+ \\d+\\)", "W<time>")
-        .replaceAll("config-shell.ini.\\d+", "config-shell.ini.N");
+        .replaceAll("config-shell.ini.\\d+", "config-shell.ini.N")
+        .replaceAll("\"timestamp\":\\d+", "\"timestamp\":N")
+        .replaceAll("\"timestamp_str\":\"[^\"]*\"", "\"timestamp_str\":T");
   }
 
   @Test
   void warnsBeforeTheBannerInTheFormOfTheRealShell() throws Exception {
     var clock = new HandClock(SampleCluster.local("2026-11-20 23:06:44").plusNanos(84_561_598));
     var shell = new AdminShell(killed(clock), clock, ShellListener.NONE);
-    var request = new ShellRequest(VERSION, CONFIG_FILE, 17903, METAS, List.of());
+    var request = new ShellRequest(VERSION, CONFIG_FILE, directory, 17903, METAS, List.of());
     var sample = SampleCluster.read("min-5/nodes-s-alive.stdout").lines().limit(2).toList();
     var warnings = shell.run(request).stdout().lines().limit(2).toList();
     assertEquals(sample.getFirst().replaceAll("\\(\\d+ ", "("), warnings.getFirst().replaceAll("\\(\\d+ ", "("));
@@ -71,7 +91,7 @@ class CapturedAnswersTest {
   @Test
   void shellOf25WarnsOfNothing() throws Exception {
     var clock = new HandClock(SampleCluster.local("2026-11-20 23:06:44"));
-    var request = new ShellRequest(new ServerVersion("2.5.0", "0"), CONFIG_FILE, 1, METAS, List.of());
+    var request = new ShellRequest(new ServerVersion("2.5.0", "0"), CONFIG_FILE, directory, 1, METAS, List.of());
     var stdout = new AdminShell(killed(clock), clock, ShellListener.NONE).run(request).stdout();
     assertEquals("Pegasus Shell 2.5.0", stdout.lines().findFirst().orElseThrow());
   }
@@ -80,7 +100,7 @@ class CapturedAnswersTest {
   @Test
   void unknownCommandShowsTheHelp() throws Exception {
     var clock = new HandClock(SampleCluster.local("2026-11-20 23:06:44"));
-    var request = new ShellRequest(VERSION, CONFIG_FILE, 1, METAS, List.of("bogus_command"));
+    var request = new ShellRequest(VERSION, CONFIG_FILE, directory, 1, METAS, List.of("bogus_command"));
     var lines = new AdminShell(killed(clock), clock, ShellListener.NONE).run(request).stdout().lines().skip(9).toList();
     assertEquals("ERROR: invalid subcommand 'bogus_command'", lines.get(0));
     assertEquals("Usage:", lines.get(1));
@@ -93,7 +113,7 @@ class CapturedAnswersTest {
   void environmentsAndCompactionsLookAsCaptured() throws Exception {
     var clock = new HandClock(SampleCluster.local("2026-11-21 00:00:00"));
     var shell = new AdminShell(killed(clock), clock, ShellListener.NONE);
-    var answer = shell.run(new ShellRequest(VERSION, CONFIG_FILE, 1, METAS, List.of("use temp",
+    var answer = shell.run(new ShellRequest(VERSION, CONFIG_FILE, directory, 1, METAS, List.of("use temp",
         "get_app_envs -j", "set_app_envs manual_compact.once.trigger_time 1797618161")));
     assertEquals(List.of("{}", "set app envs succeed", "dsn exit with code 0"),
         answer.stdout().lines().skip(9).toList());
@@ -145,28 +165,23 @@ class CapturedAnswersTest {
         .filler(2, "usertable", 8, started)
         .model(PegasusConfig.production("c3", "127.0.0.1:22181"), "127.0.1.11:34601", VERSION, started, started);
     var shell = new AdminShell(model, clock, ShellListener.NONE);
-    var counters = "remote_command -l " + node + " server-stat";
-    shell.run(new ShellRequest(VERSION, CONFIG_FILE, 1, "127.0.1.11:34601",
+    var counters = "remote_command -l " + node + " perf-counters '.*replica(Count)'";
+    shell.run(new ShellRequest(VERSION, CONFIG_FILE, directory, 1, "127.0.1.11:34601",
         List.of("remote_command -l " + node + " replica.kill_partition")));
     clock.sleep(Duration.ofSeconds(9));
-    assertEquals(captured("prod-3/ha-09-replica-count-0.stderr"), counts(errors(shell, "127.0.1.11:34601", counters)));
+    assertEquals(epochMasked(SampleCluster.read("prod-3/ha-09-replica-count-0.stderr")),
+        epochMasked(errors(shell, "127.0.1.11:34601", counters)));
     clock.sleep(Duration.ofSeconds(1));
-    assertEquals(captured("prod-3/ha-09-replica-count-6.stderr"), counts(errors(shell, "127.0.1.11:34601", counters)));
+    assertEquals(epochMasked(SampleCluster.read("prod-3/ha-09-replica-count-6.stderr")),
+        epochMasked(errors(shell, "127.0.1.11:34601", counters)));
   }
 
-  /** The closing, opening and serving replicas in a capture of {@code perf-counters}. */
-  private static List<String> captured(String sample) {
-    return Stream.of("closing.", "opening.", "").map(kind -> StringUtils.substringBetween(SampleCluster.read(sample),
-        "stub*" + kind + "replica(Count)\",\"type\":\"NUMBER\",\"value\":", ".")).toList();
-  }
-
-  private static List<String> counts(String statistics) {
-    return Stream.of("closing", "opening", "serving")
-        .map(kind -> StringUtils.substringBetween(statistics, kind + "_replica_count=", ",")).toList();
+  private static String epochMasked(String text) {
+    return text.replaceAll("\"timestamp\":\\d+", "\"timestamp\":N");
   }
 
   private String errors(AdminShell shell, String metas, String line) throws Exception {
-    var text = shell.run(new ShellRequest(VERSION, CONFIG_FILE, 1, metas, List.of(line))).stderr();
+    var text = shell.run(new ShellRequest(VERSION, CONFIG_FILE, directory, 1, metas, List.of(line))).stderr();
     assertNotEquals("", text);
     return text;
   }

@@ -6,10 +6,12 @@ import dev.upg.clusters.pegasus.HandClock;
 import dev.upg.clusters.pegasus.model.PegasusConfig;
 import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.clusters.pegasus.model.ServerVersion;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Answers of a cluster under maintenance beside those derived from Pegasus' formatting rules. */
 class DerivedAnswersTest {
@@ -18,6 +20,9 @@ class DerivedAnswersTest {
   private static final String LEADER = "10.0.0.1:34601";
   private static final String NODE = "10.0.0.13:34801";
   private static final ServerVersion VERSION = new ServerVersion("2.4.0", "8bdca79a7d2eb08a5ef2a6b8d29a2a6a5ab5c2a1");
+
+  @TempDir
+  Path directory;
 
   private final HandClock clock = new HandClock(SampleCluster.local("2024-03-01 12:00:00"));
   private final PegasusModel model = model(clock.now());
@@ -41,7 +46,7 @@ class DerivedAnswersTest {
   }
 
   private ShellAnswer run(String... lines) throws InterruptedException {
-    return shell.run(new ShellRequest(VERSION, "/opt/pegasus-tools/config-shell.ini.12345", 12345, METAS,
+    return shell.run(new ShellRequest(VERSION, "/opt/pegasus-tools/config-shell.ini.12345", directory, 12345, METAS,
         List.of(lines)));
   }
 

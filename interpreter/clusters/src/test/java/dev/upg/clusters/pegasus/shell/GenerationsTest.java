@@ -7,9 +7,11 @@ import dev.upg.clusters.pegasus.HandClock;
 import dev.upg.clusters.pegasus.model.PegasusConfig;
 import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.clusters.pegasus.model.ServerVersion;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +24,9 @@ class GenerationsTest {
   private static final String LEADER = "meta1.example.com:34601";
   private static final String NODE = "rs3.example.com:34801";
   private static final String LIMIT = "meta.lb.add_secondary_max_count_for_one_node";
+
+  @TempDir
+  private Path directory;
 
   private final HandClock clock = new HandClock(SampleCluster.local("2026-03-14 12:00:00"));
 
@@ -61,7 +66,7 @@ class GenerationsTest {
   private ShellAnswer run(PegasusModel model, ServerVersion shell, String line) throws InterruptedException {
     var metas = model.cluster().metas().stream().map(meta -> meta.address().toString()).reduce((a, b) -> a + "," + b);
     return new AdminShell(model, clock, ShellListener.NONE).run(new ShellRequest(shell, "/opt/config-shell.ini.1",
-        1, metas.orElseThrow(), List.of(line)));
+        directory, 1, metas.orElseThrow(), List.of(line)));
   }
 
   private String answer(PegasusModel model, ServerVersion shell, String line) throws InterruptedException {
@@ -136,8 +141,8 @@ class GenerationsTest {
     assertTrue(run(model, LAST, "server_info -l 10.0.0.13:34801").stderr().contains("succeed: {\"build_type\":"
         + "\"Release\",\"git_SHA\":\"db756dcdf24e2af6169659a67548501ed61f106c\",\"start_time\":\"2026-03-14 09:42:00\","
         + "\"version\":\"2.6.0-SNAPSHOT\"}\n"));
-    assertTrue(run(model, LAST, "remote_command -l 10.0.0.13:34801 server-stat").stderr()
-        .contains("succeed: unknown command 'server-stat'"));
+    assertTrue(run(model, LAST, "remote_command -l 10.0.0.13:34801 perf-counters x").stderr()
+        .contains("succeed: unknown command 'perf-counters'"));
   }
 
   @Test

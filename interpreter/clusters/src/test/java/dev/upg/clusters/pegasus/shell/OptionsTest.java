@@ -1,7 +1,7 @@
 package dev.upg.clusters.pegasus.shell;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -9,37 +9,37 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class OptionsTest {
-  private static Options parse(String... words) throws Options.Invalid {
-    return Options.parse(List.of(words), "djo:", "[-d|--detailed] [-j|--json] [-o|--output file] [-q|--qps]");
-  }
-
-  private static String refusal(String word) {
-    return assertThrows(Options.Invalid.class, () -> parse(word)).getMessage();
+  private static Options parse(String... words) {
+    return Options.parse("nodes", List.of(words), List.of("d=detailed", "j=json", "o=output:"));
   }
 
   @Test
-  void optionsMayStandAnywhereAndBeJoined() throws Exception {
-    var options = parse("temp", "-dj", "-o", "file", "more");
+  void optionsMayStandAnywhereAndBeJoined() {
+    var options = parse("temp", "-dj", "--output", "file", "more");
     assertTrue(options.has('d') && options.has('j'));
     assertEquals("file", options.value('o'));
     assertEquals(List.of("temp", "more"), options.operands());
   }
 
   @Test
-  void valueMayBeJoined() throws Exception {
+  void valueMayBeJoined() {
     assertEquals("file", parse("-ofile").value('o'));
+    assertEquals("file", parse("--output=file").value('o'));
   }
 
   @Test
-  void anOptionThatIsNotModelledIsRefused() {
-    assertEquals("the practice cluster doesn't model the option '-q'", refusal("-q"));
-    assertEquals("the practice cluster doesn't model the option '--json'", refusal("--json"));
+  void nothingIsAnOptionAfterTwoDashes() {
+    var options = parse("--", "-d");
+    assertFalse(options.has('d'));
+    assertEquals(List.of("-d"), options.operands());
   }
 
   @Test
   void errorsHaveTheWordsOfGetopt() {
-    assertEquals("invalid option -- 'z'", refusal("-z"));
-    assertEquals("option requires an argument -- 'o'", refusal("-do"));
+    assertEquals("nodes: invalid option -- 'z'\n", parse("-z").error());
+    assertEquals("nodes: unrecognized option '--zoo'\n", parse("--zoo").error());
+    assertEquals("nodes: option requires an argument -- 'o'\n", parse("-do").error());
+    assertEquals("nodes: option '--output' requires an argument\n", parse("--output").error());
   }
 
   @Test
