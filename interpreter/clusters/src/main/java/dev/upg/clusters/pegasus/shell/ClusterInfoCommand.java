@@ -37,7 +37,8 @@ final class ClusterInfoCommand extends ShellCommand {
     var config = model.cluster().config();
     var values = report.values("cluster_info")
         .put("meta_servers",
-            model.cluster().metas().stream().map(meta -> metas.shown(meta.address(), options)).collect(Collectors.joining(",")))
+            model.cluster().metas().stream().map(meta -> metas.shown(meta.address(), options))
+                .collect(Collectors.joining(",")))
         .put("primary_meta_server", metas.shown(leader.server().address(), options))
         .put("zookeeper_hosts", config.zookeeperHosts()).put("zookeeper_root", config.zookeeperRoot())
         .put("meta_function_level", model.effectiveLevel(leader).word())
