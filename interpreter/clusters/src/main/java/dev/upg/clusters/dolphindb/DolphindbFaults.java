@@ -63,7 +63,7 @@ record DolphindbFaults(ActiveFaults faults, Release old) {
     return model.storage().chunks().stream().filter(chunk -> chunk.replicas().containsKey(member.name())).findFirst();
   }
 
-  /** When a node is told to end. */
+  /** Called when a node is asked to stop. */
   void stops(Member member, DolphindbModel model) {
     if (member.role() == Mode.DATANODE && faults.strikesOnce(Fault.ELECTION)) {
       model.leaderLosesItsLead();

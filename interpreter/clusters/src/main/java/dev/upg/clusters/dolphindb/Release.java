@@ -15,7 +15,7 @@ record Release(String number, String date) {
           new Release("3.00.5", "2026.02.11")),
       release -> List.of(release.number));
 
-  /** Its first three parts, by which plug-ins are told apart. */
+  /** Its first three parts, which identify the matching plugins. */
   String feature() {
     return String.join(".", List.of(number.split("\\.")).subList(0, 3));
   }

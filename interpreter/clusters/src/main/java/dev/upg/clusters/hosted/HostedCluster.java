@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /**
  * A practice cluster on SSH hosts of this machine. Should this process die without closing it, a small process of its own ends the
- * servers and removes the folder; closing must not be done in a shutdown hook, as a run may still have settings to put back then.
+ * servers and removes the folder; closing must not be done in a shutdown hook, as a run may still have settings to restore then.
  */
 public abstract class HostedCluster implements PracticeCluster {
   /**
