@@ -16,7 +16,8 @@ final class Batches {
    * @param failures the same before the others
    */
   static Count count(Count items, List<Evaluated> sizes, long before, long failures) {
-    var known = sizes.stream().flatMap(size -> size.value().only().stream()).toList();
+    var known = sizes.stream().flatMap(size -> size.value().only().stream())
+        .filter(size -> !(size instanceof Value.None)).toList();
     return switch (items) {
       case Count.AtMost(var most) when known.size() == sizes.size() ->
         new Count.AtMost(count(most, known, before, failures));

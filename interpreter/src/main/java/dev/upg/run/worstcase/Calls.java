@@ -124,7 +124,8 @@ final class Calls {
     var values = new ArrayList<Value>();
     for (int i = 0; i < arguments.size(); i++) {
       boolean mayBeNone = function.signature().parameters().get(i).type() instanceof Type.OptionalOf;
-      arguments.get(i).only().filter(value -> mayBeNone || !(value instanceof Value.None)).ifPresent(values::add);
+      arguments.get(i).only().filter(value -> mayBeNone || value.parts().noneMatch(Value.None.class::isInstance))
+          .ifPresent(values::add);
     }
     return function.signature().kind().effect() != Effect.PURE || java == null || values.size() < arguments.size()
         ? Optional.empty()

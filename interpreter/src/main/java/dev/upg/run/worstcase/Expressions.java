@@ -259,17 +259,24 @@ record Expressions(Analysis analysis) {
     }
     if (left instanceof AbstractValue.Known(var lefts) && right instanceof AbstractValue.Known(var rights)
         && (long) lefts.size() * rights.size() <= AbstractValue.MANY) {
-      boolean compares = binary.operator() == BinaryOperator.EQUAL || binary.operator() == BinaryOperator.NOT_EQUAL
-          || binary.operator() == BinaryOperator.IN || binary.operator() == BinaryOperator.NOT_IN;
-      var others = compares ? rights.values() : present(rights);
-      return AbstractValue.oneOf((compares ? lefts.values() : present(lefts)).stream().flatMap(one -> others.stream()
-          .flatMap(other -> result(binary, one, other))).toList());
+      return AbstractValue.oneOf(lefts.values().stream().flatMap(one -> rights.values().stream()
+          .filter(other -> accepts(binary.operator(), one, other)).flatMap(other -> result(binary, one, other)))
+          .toList());
     }
     var leftText = left.shown();
     var rightText = right.shown();
     return leftText.isPresent() && rightText.isPresent() && isArithmetic(binary.operator())
         ? new AbstractValue.Named("(" + leftText.get() + " " + binary.operator().symbol() + " " + rightText.get() + ")")
         : Texts.unknown(binary.span());
+  }
+
+  /** Where an operator can't take {@code none}, the program has ruled it out before. */
+  private static boolean accepts(BinaryOperator operator, Value left, Value right) {
+    return switch (operator) {
+      case EQUAL, NOT_EQUAL -> true;
+      case IN, NOT_IN -> right instanceof Value.Str ? left instanceof Value.Str : !(right instanceof Value.None);
+      default -> !(left instanceof Value.None || right instanceof Value.None);
+    };
   }
 
   /** Empty where computing it fails: the run ends there. */

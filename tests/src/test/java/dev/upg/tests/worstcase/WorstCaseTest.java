@@ -187,6 +187,20 @@ final class WorstCaseTest {
     assertEquals("1s", WorstCase.usual(program, Natives.all()).whole().toString());
   }
 
+  /** The run ends at the {@code require}, but the analysis reads on. */
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {"int | foreach n in [1, 2, 3] batch x { pause 1s } | 3s",
+      "percent | foreach n in [1, 2, 3] batch [1, x] { pause 1s } | 3s",
+      "int | foreach n in [1, 2, 3] parallel x { pause 1s } | 3s",
+      "list<string> | if \"a\" in x { pause 1s } | 1s", "string | if x in \"abc\" { pause 1s } | 1s",
+      "int | if [x].sum() > 1 { pause 1s } | 1s", "int | if ([x, 1].max() ?? 0) > 1 { pause 1s } | 1s",
+      "int | if -x > 1 { pause 1s } | 1s", "string | if x.size() > 1 { pause 1s } | 1s"})
+  void aValueThatIsNoneAfterItsCheckCountsAsUnknown(String type, String statement, String expected) {
+    var program = checked("playbook \"x\"\nparam x: " + type + "? = none\nrequire x != none\n" + statement + "\n",
+        FOLDER.resolve("none.upg"));
+    assertEquals(expected, WorstCase.usual(program, Natives.all()).whole().toString());
+  }
+
   private static CheckedProgram checked(String text, Path file) {
     var compilation = Programs.compile(text, file);
     assertEquals("", Programs.rendered(compilation.diagnostics()), text);
