@@ -20,12 +20,28 @@ import java.util.Set;
  * @param leftOut nodes that a loop's {@code where} left out, by node the loop as written
  * @param unreadable lines that couldn't be read
  * @param lost events that couldn't be written
+ * @param isRunning whether its last process is still at work, which only the journal can say
  */
 public record Evidence(List<Process> processes, Optional<String> practice, List<Span> visits, List<Span> steps,
     List<Command> commands, List<Wait> waits, List<Span> scopes, List<Guard> guards,
     Map<String, RunEvent.VersionSeen> versions, List<Problem> problems, List<RunEvent.Decided> decisions,
     List<Remark> remarks, List<RunEvent.Measured> measurements, Map<String, String> leftOut, long unreadable,
-    long lost) {
+    long lost, boolean isRunning) {
+
+  public Evidence running() {
+    return new Evidence(processes, practice, visits, steps, commands, waits, scopes, guards, versions, problems,
+        decisions, remarks, measurements, leftOut, unreadable, lost, true);
+  }
+
+  /** Whether it has no end because its process is still at it. */
+  public boolean isInProgress(Time time) {
+    return isRunning && time.end().isEmpty() && time.process() == processes.size() - 1;
+  }
+
+  /** Its result in words, also while it is in progress. */
+  public String outcome(Span span) {
+    return isInProgress(span.time()) ? "in progress" : span.outcome();
+  }
 
   /** Of a run that kept none. */
   public boolean isEmpty() {
@@ -66,7 +82,7 @@ public record Evidence(List<Process> processes, Optional<String> practice, List<
    * From when to when, in which process.
    *
    * @param process its place in {@link Evidence#processes}
-   * @param end empty when the process died before
+   * @param end empty when the process died before, or is still at it
    * @param took as the terminal showed it; empty with {@code end}
    */
   public record Time(int process, Instant start, Optional<Instant> end, Optional<Duration> took) {

@@ -122,7 +122,7 @@ public final class EvidenceReader {
   private Evidence evidence() {
     return new Evidence(List.copyOf(processes), practice, intervals.visits.all, intervals.steps.all,
         intervals.commands.all, intervals.waits.all, intervals.scopes.all, intervals.guards.all, versions, problems,
-        decisions, remarks, List.copyOf(measurements.values()), leftOut, unreadable, lost);
+        decisions, remarks, List.copyOf(measurements.values()), leftOut, unreadable, lost, false);
   }
 
   private Evidence.Problem problem(JsonNode event, Instant at, boolean asked) {

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param node empty outside a loop over nodes
  * @param title what the terminal calls it
  * @param source the condition or the call as written; empty for a turn or a step
- * @param outcome its result in words
+ * @param outcome its result in words; reports show {@link Evidence#outcome}
  */
 public record Span(Evidence.Time time, Optional<String> node, String title, String source, Result result,
     String outcome) {

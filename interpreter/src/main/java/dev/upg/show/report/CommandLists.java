@@ -107,7 +107,7 @@ final class CommandLists {
     var often = repeats.size() + " times until " + times.clock(repeats.getLast().time().start()) + ", same output";
     html.open("details", "class", command.changes() ? "cmd change" : "cmd").open("summary")
         .text("time", times.clock(command.time().start()))
-        .text("span", span.outcome(), "class", span.isOk() ? "exit" : "exit other")
+        .text("span", evidence.outcome(span), "class", span.isOk() ? "exit" : "exit other")
         .text("span", command.changes() ? "change" : "probe", "class", "kind").text("code", span.title())
         .text("span", repeats.size() > 1 ? often : once, "class", "dim").close();
     if (listed.get(command)) {

@@ -3,6 +3,7 @@ package dev.upg.show.report;
 import dev.upg.language.source.Resources;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.history.Change;
+import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Reason;
 import java.io.PrintWriter;
 import java.time.ZoneId;
@@ -78,12 +79,14 @@ public final class HtmlReport {
     html.text("h3", "The whole rehearsal").text("pre", rehearsal, "style", "white-space:pre-wrap").close();
   }
 
-  private static String label(Change.Outcome outcome) {
-    return switch (outcome) {
+  private static String label(Change change, RunRecord record) {
+    boolean isInProgress = record.state() == RunRecord.State.RUNNING
+        && record.processes().stream().noneMatch(process -> process.at().isAfter(change.at()));
+    return switch (change.outcome()) {
       case COMPLETED -> "done";
       case FAILED, NEVER_RAN -> "failed";
       case SKIPPED -> "skipped";
-      case UNKNOWN -> "interrupted";
+      case UNKNOWN -> isInProgress ? "in progress" : "interrupted";
     };
   }
 
@@ -149,10 +152,11 @@ public final class HtmlReport {
     if (!report.evidence().isEmpty() || report.record().isEmpty()) {
       return;
     }
+    var record = report.record().get();
     html.section("changes", "Changes recorded in the journal").table(List.of("started", "node", "change", "result"),
-        () -> report.record().get().nodes().forEach(node -> node.changes().forEach(change -> html.row(
+        () -> record.nodes().forEach(node -> node.changes().forEach(change -> html.row(
             times.withZone(change.at()), change.intent().node().orElse(node.name()), change.intent().title(),
-            label(change.outcome()) + (change.why().isEmpty() ? "" : ": " + Reason.describe(change.why()))))))
+            label(change, record) + (change.why().isEmpty() ? "" : ": " + Reason.describe(change.why()))))))
         .close();
   }
 }

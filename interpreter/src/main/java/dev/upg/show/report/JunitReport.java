@@ -23,6 +23,7 @@ public record JunitReport(RunReport report) {
   /** Steps outside of loops over nodes. */
   private static final String RUN = "run";
   private static final String WHOLE_NODE = "the node as a whole";
+  private static final String NOT_OVER = "it isn't over";
 
   private enum Result { PASSED, FAILED, ERROR, SKIPPED }
 
@@ -94,7 +95,7 @@ public record JunitReport(RunReport report) {
     };
     var message = switch (report.state()) {
       case SUCCEEDED -> "";
-      case RUNNING -> "it isn't over";
+      case RUNNING -> NOT_OVER;
       case DIED -> report.record().filter(RunRecord::isEndUnknown).isPresent()
           ? "the end of the journal is unknown"
           : "the process died before the run's end";
@@ -137,6 +138,9 @@ public record JunitReport(RunReport report) {
     var givenUp = node.flatMap(this::givenUp);
     if (givenUp.isPresent() && !last.isOk()) {
       return new Case(of, title, took, Result.SKIPPED, givenUp.get(), "");
+    }
+    if (report.evidence().isInProgress(last.time())) {
+      return new Case(of, title, took, Result.SKIPPED, NOT_OVER, "");
     }
     if (last.succeeded().isEmpty()) {
       return new Case(of, title, took, Result.ERROR, "cut: its process ended before it", "");

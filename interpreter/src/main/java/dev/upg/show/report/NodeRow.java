@@ -100,7 +100,8 @@ record NodeRow(String name, Result result, String status, Optional<String> befor
     var took = visits.isEmpty() ? Optional.<Duration>empty() : Optional.of(evidence.took(visits));
     Map<String, String> steps = new LinkedHashMap<>();
     evidence.steps().stream().filter(step -> step.node().equals(Optional.of(node)))
-        .forEach(step -> steps.put(step.title(), step.title() + (step.isOk() ? "" : " (" + step.outcome() + ")")));
+        .forEach(step -> steps.put(step.title(),
+            step.title() + (step.isOk() ? "" : " (" + evidence.outcome(step) + ")")));
     var why = result == Result.LEFT_OUT ? evidence.leftOut().get(node) : "";
     return new NodeRow(node, result, status, versions.flatMap(RunEvent.VersionSeen::before),
         versions.flatMap(RunEvent.VersionSeen::after), took, List.copyOf(steps.values()), why,

@@ -34,7 +34,7 @@ record Remarks(RunReport report, Times times, Html html) {
     var span = guard.span();
     var failed = "failed after " + TimeText.of(report.evidence().took(span.time())) + ": ";
     item(span.time().start(), span.node(), span.title() + ": " + (span.result() == Span.Result.FAILED ? failed : "")
-        + span.outcome() + ", checked every " + TimeText.of(guard.every()));
+        + report.evidence().outcome(span) + ", checked every " + TimeText.of(guard.every()));
   }
 
   private <T> void list(String id, String title, List<T> items, Consumer<T> item) {

@@ -55,13 +55,21 @@ public record RunReport(String run, String title, State state, String why, Optio
    * @param damage why there is no record
    * @param made the time by this machine's clock, which a practice run's isn't
    */
-  public static RunReport of(String run, Optional<RunRecord> record, String damage, Evidence evidence, Instant made,
+  public static RunReport of(String run, Optional<RunRecord> record, String damage, Evidence read, Instant made,
       String upg) {
+    var evidence = record.filter(known -> isRunning(known, read)).isPresent() ? read.running() : read;
     return new RunReport(run, record.map(known -> known.opened().facts().getOrDefault("title", "")).orElse(""),
         record.map(known -> State.valueOf(known.state().name())).orElse(State.DAMAGED),
         record.map(RunRecord::why).orElse(damage), record, evidence, NodeRow.of(record, evidence), notKnown(record,
             evidence),
         made, upg);
+  }
+
+  /** Whether the last process of the evidence is at work. A later one may have recorded no events. */
+  private static boolean isRunning(RunRecord record, Evidence evidence) {
+    return record.state() == RunRecord.State.RUNNING && !evidence.isEmpty() && !record.processes().isEmpty()
+        && evidence.processes().getLast().facts().map(facts -> facts.pid() == record.processes().getLast().pid())
+            .orElse(true);
   }
 
   /** Whether it stopped at a question that nobody could answer. */
@@ -172,9 +180,8 @@ public record RunReport(String run, String title, State state, String why, Optio
     record.filter(known -> known.processes().size() > evidence.processes().size()).ifPresent(
         known -> sentences.add(count(known.processes().size() - evidence.processes().size(), "process")
             + " of this run recorded no events."));
-    boolean isRunning = record.filter(known -> known.state() == RunRecord.State.RUNNING).isPresent();
     for (int i = 0; i < evidence.processes().size(); i++) {
-      if (evidence.processes().get(i).end().isEmpty() && !(isRunning && i == evidence.processes().size() - 1)) {
+      if (evidence.processes().get(i).end().isEmpty() && !(evidence.isRunning() && i == evidence.processes().size() - 1)) {
         sentences.add("The event log of process " + (i + 1) + " stops early, so work in progress at that point has no "
             + "result.");
       }

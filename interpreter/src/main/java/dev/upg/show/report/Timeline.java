@@ -98,13 +98,20 @@ final class Timeline {
 
   private void legend() {
     html.open("p", "class", "legend");
-    for (var kind : List.of("step done:step ok", "failed:step bad", "interrupted:step cut", "wait:wait",
-        "change:cmd",
-        "temporary setting:scope")) {
-      var parts = kind.split(":");
-      html.open("span").open("i", "class", "key " + parts[1]).close().write(parts[0]).close();
+    key("step ok", "step done");
+    if (evidence.isRunning()) {
+      key("step live", "in progress");
     }
+    key("step bad", "failed");
+    key("step cut", "interrupted");
+    key("wait", "wait");
+    key("cmd", "change");
+    key("scope", "temporary setting");
     html.close();
+  }
+
+  private void key(String style, String meaning) {
+    html.open("span").open("i", "class", "key " + style).close().write(meaning).close();
   }
 
   private void picture() {
@@ -145,16 +152,15 @@ final class Timeline {
     var time = span.time();
     var x = axis.at(time.process(), time.start());
     var width = axis.at(time.process(), evidence.end(time)) - x;
-    html.open("rect", "class", kind + " " + style(span), "x", percent(x), "width", percent(width), "y", y, "height",
-        height);
+    var style = style(span, evidence);
+    html.open("rect", "class", kind + " " + style, "x", percent(x), "width", percent(width), "y", y, "height", height);
     html.text("title", span.title() + ": " + times.clock(time.start()) + " for " + TimeText.of(evidence.took(time))
-        + ", " + span.outcome()).close();
+        + ", " + evidence.outcome(span)).close();
     int room = (int) (width * CHARACTERS);
     if (isLabeled && room >= READABLE) {
       // In a narrow window, a picture within the picture cuts its text off at its edge.
       html.open("svg", "x", percent(x), "width", percent(width), "y", y, "height", height);
-      html.text("text", Cells.cut(span.title(), room, "…"), "class", "label " + style(span), "x", 4, "y", height - 2)
-          .close();
+      html.text("text", Cells.cut(span.title(), room, "…"), "class", "label " + style, "x", 4, "y", height - 2).close();
     }
   }
 
@@ -174,7 +180,8 @@ final class Timeline {
     html.open("details").text("summary", "Steps and settings as a table")
         .table(List.of("started", "duration", "node", "what", "result"),
             () -> rows.stream().limit(ROWS).forEach(span -> html.row(times.clock(span.time().start()),
-                TimeText.of(evidence.took(span.time())), span.node().orElse(""), span.title(), span.outcome())))
+                TimeText.of(evidence.took(span.time())), span.node().orElse(""), span.title(),
+                evidence.outcome(span))))
         .more(rows.size() - ROWS, "row").close();
   }
 
@@ -198,7 +205,10 @@ final class Timeline {
   }
 
   /** The CSS class of its result. */
-  static String style(Span span) {
+  static String style(Span span, Evidence evidence) {
+    if (evidence.isInProgress(span.time())) {
+      return "live";
+    }
     return switch (span.result()) {
       case OK -> "ok";
       case FAILED -> "bad";

@@ -52,7 +52,7 @@ record WaitPlots(Evidence evidence, Times times, Html html) {
   private void row(Wait wait) {
     var span = wait.span();
     html.row(times.clock(span.time().start()), span.node().orElse(""), TimeText.of(took(wait)),
-        TimeText.of(wait.timeout()), Integer.toString(wait.checks()), span.outcome(), span.title());
+        TimeText.of(wait.timeout()), Integer.toString(wait.checks()), evidence.outcome(span), span.title());
   }
 
   /** All bars of a chart have one scale, and so have all lines. */
@@ -67,10 +67,10 @@ record WaitPlots(Evidence evidence, Times times, Html html) {
     html.open("div", "class", "wide").open("table");
     for (var wait : waits) {
       var span = wait.span();
-      html.open("tr", "class", Timeline.style(span)).label("td", span.node().orElse("whole run"))
+      html.open("tr", "class", Timeline.style(span, evidence)).label("td", span.node().orElse("whole run"))
           .label("td", times.clock(span.time().start())).open("td");
       bar(wait, longest, highest);
-      html.close().label("td", TimeText.of(took(wait))).label("td", span.outcome())
+      html.close().label("td", TimeText.of(took(wait))).label("td", evidence.outcome(span))
           .label("td", progress(wait, heading)).close();
     }
     html.close().close().more(kind.waits().size() - BARS, "wait").close();

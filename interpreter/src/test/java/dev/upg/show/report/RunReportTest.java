@@ -22,6 +22,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -57,6 +58,32 @@ final class RunReportTest {
         () -> Golden.compare(EXPECTED.resolve(base + ".xml"), junit),
         () -> Golden.compare(EXPECTED.resolve(base + ".html"),
             html.replaceFirst("(?s)<style>.*</style>", "<style></style>")));
+  }
+
+  /** The first process died at kv-1; the second is at work on kv-2. */
+  @Test
+  void theOpenWorkOfARunningProcessIsInProgress() throws IOException {
+    var report = new Tales(folder).told("running");
+    var html = html(report);
+    assertAll(() -> assertTrue(html.contains("<td>restart kv-1</td><td>interrupted</td>"), html),
+        () -> assertTrue(html.contains("<td>restart kv-2</td><td>in progress</td>")),
+        () -> assertTrue(html.contains("restart kv-2 (in progress)")),
+        () -> assertEquals(List.of(), html.lines().filter(line -> line.contains("kv-2") || line.contains("lag(node)"))
+            .filter(line -> line.contains("interrupted") || line.matches(".*class=\"\\w+ (cut|bad)\".*")).toList()),
+        () -> assertEquals(1, junit(report).lines().filter(line -> line.contains("its process ended")).count()));
+  }
+
+  @Test
+  void theOpenWorkOfAnEarlierProcessStaysInterrupted() throws IOException {
+    var html = html(new Tales(folder).told("resuming"));
+    assertTrue(html.contains("<td>restart kv-1</td><td>interrupted</td>"), html);
+    assertTrue(html.contains("The event log of process 1 stops early"), html);
+  }
+
+  @Test
+  void anOpenChangeInTheJournalOfARunningProcessIsInProgress() throws IOException {
+    var html = html(new Tales(folder).told("running without evidence"));
+    assertTrue(html.contains("<td>./kv restart</td><td>in progress</td>"), html);
   }
 
   @Test

@@ -71,12 +71,33 @@ final class Tales {
         nodes(Entry.Node.State.STARTED, "kv-1");
         yield ended("aborted", "The run was stopped", 102);
       }
+      case "running" -> {
+        begin(0, "run");
+        add(0, work("kv-1", 1, true).subList(0, 7));
+        begin(100, "resume");
+        add(100, work("kv-2", 101, true).stream().limit(11).filter(event -> !(event instanceof RunEvent.CommandEnded))
+            .toList());
+        nodes(Entry.Node.State.STARTED, "kv-2");
+        yield report(true);
+      }
+      case "resuming" -> {
+        begin(0, "run");
+        add(0, work("kv-1", 1, true).subList(0, 7));
+        nodes(Entry.Node.State.STARTED, "kv-1");
+        begin(100, "resume");
+        yield report(true);
+      }
+      case "running without evidence" -> {
+        begin(0, "run");
+        nodes(Entry.Node.State.STARTED, "kv-1");
+        yield report(true);
+      }
       case "cut" -> {
         begin(0, "run");
         var all = work("kv-1", 1, true);
         add(0, all.subList(0, all.size() - 6));
         nodes(Entry.Node.State.STARTED, "kv-1");
-        yield report();
+        yield report(false);
       }
       case "hostile" -> {
         begin(0, "run");
@@ -163,11 +184,11 @@ final class Tales {
 
   private RunReport ended(String outcome, String why, int at) throws IOException {
     entries.add(new Entry.Ended(at(at), outcome, why, Optional.empty(), Optional.empty(), List.of()));
-    return report();
+    return report(false);
   }
 
-  private RunReport report() throws IOException {
-    var record = RunRecord.of(new RunFolder(Path.of("20261121-140211-abcd")), entries, false);
+  private RunReport report(boolean isRunning) throws IOException {
+    var record = RunRecord.of(new RunFolder(Path.of("20261121-140211-abcd")), entries, isRunning);
     return RunReport.of("20261121-140211-abcd", Optional.of(record), "",
         EvidenceReader.read(new RunFolder(file.getParent())), at(9000), "upg 1");
   }
