@@ -17,6 +17,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,7 +145,8 @@ final class ResumeCommandTest extends CommandsInFolder {
     }
     for (int format : List.of(0, JournalFile.FORMAT + 1)) {
       var run = RunFolder.create(folder, Instant.now(), ZoneOffset.UTC);
-      JournalFile.create(run.journal(), new Entry.Opened(Instant.EPOCH, format, "another", Map.of(), Map.of())).close();
+      JournalFile.create(run.journal(), new Entry.Opened(Instant.EPOCH, format, "another", Map.of(), Map.of(),
+          Optional.empty())).close();
       shown.append(run("resume").shown("resume"));
     }
     Golden.compare(Path.of("src/test/resources/cli/resume.txt"),

@@ -143,7 +143,7 @@ final class ResumedSecretsTest extends CommandsInFolder {
     Files.write(latest().journal(), new byte[0]);
     var opened = opened(entries);
     try (var journal = JournalFile.create(latest().journal(), new Entry.Opened(opened.at(), opened.format(), opened
-        .upg(), opened.identity(), opened.facts()))) {
+        .upg(), opened.identity(), opened.facts(), Optional.empty()))) {
       for (var entry : entries.subList(1, entries.size())) {
         journal.write(entry);
       }

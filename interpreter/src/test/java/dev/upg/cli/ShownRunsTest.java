@@ -8,6 +8,7 @@ import dev.upg.Gate;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.cli.terminal.Person;
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
@@ -209,7 +210,7 @@ final class ShownRunsTest extends CommandsInFolder {
     journal(journal -> {
       journal.keep(new Entry.Began(AT, "run", "ops", "control", 1));
       journal.keep(new Entry.Planned(AT, Place.parse("1"), List.of("web-1")));
-      journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.STARTED));
+      journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.STARTED, false));
       journal.keep(intent("1[web-1]/0#0"));
       journal.keep(intent("1[web-1]/1#0"));
       journal.keep(new Entry.Dropped(AT, Place.parse("1[web-1]/1#0"), Reason.NOT_STARTED));
@@ -225,7 +226,7 @@ final class ShownRunsTest extends CommandsInFolder {
   void aStoredReasonIsDescribedButUnchangedInJson() throws IOException {
     journal(journal -> {
       journal.keep(new Entry.Began(AT, "run", "ops", "control", 1));
-      journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.STARTED));
+      journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.STARTED, false));
       journal.keep(intent("1[web-1]/0#0"));
       journal.keep(new Entry.Dropped(AT, Place.parse("1[web-1]/0#0"), Reason.OPERATOR_RERUNS));
     });
@@ -240,11 +241,11 @@ final class ShownRunsTest extends CommandsInFolder {
     var damaged = journal(journal -> {
       journal.keep(new Entry.Began(AT, "run", "ops", "control", 1));
       journal.keep(new Entry.Planned(AT, Place.parse("1"), List.of("web-1", "web-2")));
-      journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.STARTED));
+      journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.STARTED, false));
       journal.keep(scope());
       journal.keep(intent("1[web-1]/0#0"));
       journal.keep(new Entry.Result(AT, Place.parse("1[web-1]/0#0"), new Answer.OfCommand(0, "", "", false)));
-      journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.DONE));
+      journal.keep(new Entry.Node(AT, "web-1", Entry.Node.State.DONE, false));
     });
     var lines = new ArrayList<>(Files.readAllLines(damaged.journal()));
     lines.set(6, lines.get(6).replace("web-1", "web-9"));
@@ -255,7 +256,8 @@ final class ShownRunsTest extends CommandsInFolder {
     Files.writeString(empty.log(), "02:00:00  kv-1  ./kv restart\n");
     show("show");
     var foreign = RunFolder.create(folder, Instant.now(), ZoneOffset.UTC);
-    JournalFile.create(foreign.journal(), new Entry.Opened(AT, 7, "another", Map.of(), Map.of())).close();
+    JournalFile.create(foreign.journal(), new Entry.Opened(AT, 7, "another", Map.of(), Map.of(),
+        Optional.empty())).close();
     var gone = RunFolder.create(folder, Instant.now(), ZoneOffset.UTC);
     Files.delete(gone.journal());
     show("runs");
@@ -283,7 +285,8 @@ final class ShownRunsTest extends CommandsInFolder {
   }
 
   private static Entry.Opened opened() {
-    return new Entry.Opened(AT, JournalFile.FORMAT, "upg", Map.of(), Map.of("title", "Restart", "playbook", "a.upg"));
+    return new Entry.Opened(AT, JournalFile.FORMAT, "upg", Map.of(), Map.of("title", "Restart", "playbook", "a.upg"),
+        Optional.empty());
   }
 
   private static Entry.ScopeEntered scope() {
@@ -293,7 +296,8 @@ final class ShownRunsTest extends CommandsInFolder {
 
   private static Entry.Intent intent(String key) {
     return new Entry.Intent(AT, Place.parse(key), Optional.of("web-1"), "./kv restart", "a.upg:3", Optional.empty(),
-        List.of("0"), 60_000, "ask", Optional.empty(), Optional.empty(), Optional.empty());
+        List.of("0"), 60_000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN,
+            Optional.empty());
   }
 
   private RunFolder onlyRun() throws IOException {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
@@ -261,7 +262,8 @@ final class StoredRunsTest {
             new Controller("ci@elsewhere", "", 1), Clock.system(), notice -> {});
         var journal = paused.run(name).resume(paused.run(name).contents())) {
       journal.keep(new Entry.Intent(Instant.now(), Place.parse("9#0"), Optional.of("web-1"), "late", "a.upg:1",
-          Optional.of(job), List.of("0"), 60_000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
+          Optional.of(job), List.of("0"), 60_000, "ask", Optional.empty(), Optional.empty(), Optional.empty(),
+              ChangeMeaning.UNKNOWN, Optional.empty()));
     }
     try (var connection = database.connect(); var host = new LocalHost()) {
       connection.createStatement().execute("UPDATE upg.runs SET lease_until = now()");

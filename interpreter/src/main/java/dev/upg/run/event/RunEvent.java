@@ -83,11 +83,7 @@ public sealed interface RunEvent {
       @JsonField(written = Written.IF_SET) List<List<String>> waves,
       @JsonField(written = Written.IF_SET) List<String> upToDate,
       @JsonField(written = Written.IF_SET) int finished,
-      @JsonField(written = Written.IF_SET) String role) implements RunEvent {
-    public LoopStarted(Instant at, String loop, List<String> nodes, List<String> skipped) {
-      this(at, loop, nodes, skipped, false, List.of(), List.of(), 0, "");
-    }
-  }
+      @JsonField(written = Written.IF_SET) String role) implements RunEvent {}
 
   /** @param index from 1 */
   record NodeStarted(Instant at, String node, int index, int total) implements RunEvent {}
@@ -102,10 +98,6 @@ public sealed interface RunEvent {
       Duration took, @JsonField(written = Written.IF_SET) boolean unchanged,
       @JsonField(written = Written.IF_SET) boolean helper,
       @JsonField(written = Written.IF_SET) boolean waiting) implements RunEvent {
-    public NodeEnded(Instant at, String node, boolean succeeded, Duration took) {
-      this(at, node, succeeded, false, took, false, false, false);
-    }
-
     /** Whether this loop has done the node's own work. */
     public boolean isDone() {
       return succeeded && !unchanged && !helper;
@@ -317,10 +309,6 @@ public sealed interface RunEvent {
     /** The outcome, for people. */
     public String word() {
       return waitingFor.isPresent() ? "waiting" : outcome.name().toLowerCase(Locale.ROOT);
-    }
-
-    public RunEnded(Instant at, Outcome outcome, Duration took, Optional<ClusterStatus> status) {
-      this(at, outcome, took, status, List.of(), false, Optional.empty());
     }
   }
 

@@ -71,7 +71,7 @@ final class Scopes {
     } catch (RuntimeException first) {
       if (!began && !wasEntered && !ledger.mayHaveChanged(scope.inside().position())) {
         // Its node couldn't be reached for the first change, say: there is nothing to restore.
-        ledger.keep(now -> new Entry.ScopeLeft(now, scope.place(), scope.shown(), false, true));
+        ledger.keep(now -> new Entry.ScopeLeft(now, scope.place(), scope.shown(), false, true, ""));
         throw first;
       }
       if (stays(scope, frame)) {

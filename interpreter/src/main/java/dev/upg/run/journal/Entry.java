@@ -35,10 +35,6 @@ public sealed interface Entry {
       identity = Collections.unmodifiableMap(new LinkedHashMap<>(identity));
       facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
     }
-
-    public Opened(Instant at, int format, String upg, Map<String, String> identity, Map<String, String> facts) {
-      this(at, format, upg, identity, facts, Optional.empty());
-    }
   }
 
   /**
@@ -80,13 +76,6 @@ public sealed interface Entry {
   record Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
       List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
       Optional<String> request, ChangeMeaning meaning, Optional<String> target) implements Entry {
-    public Intent(Instant at, Place key, Optional<String> node, String what, String where, Optional<String> job,
-        List<String> accept, long timeoutMillis, String onResume, Optional<Place> within, Optional<String> comment,
-        Optional<String> request) {
-      this(at, key, node, what, where, job, accept, timeoutMillis, onResume, within, comment, request,
-          ChangeMeaning.UNKNOWN, Optional.empty());
-    }
-
     /** The same change at another place. */
     public Intent moved(Place to, Optional<Place> settledBy) {
       return new Intent(at, to, node, what, where, job, accept, timeoutMillis, onResume, settledBy, comment, request,
@@ -207,11 +196,7 @@ public sealed interface Entry {
    * @param why it wasn't restored, which may also be that its node was given up. Empty up to 0.2.0
    */
   record ScopeLeft(Instant at, Place place, String shown, boolean completed, boolean succeeded,
-      @JsonField(written = JsonField.Written.IF_SET) String why) implements Entry {
-    public ScopeLeft(Instant at, Place place, String shown, boolean completed, boolean succeeded) {
-      this(at, place, shown, completed, succeeded, "");
-    }
-  }
+      @JsonField(written = JsonField.Written.IF_SET) String why) implements Entry {}
 
   /** A {@code try} failed with this text and goes on in its {@code rescue}. */
   record Rescued(Instant at, Place place, String text) implements Entry {}
@@ -263,10 +248,6 @@ public sealed interface Entry {
   record Node(Instant at, String node, State state,
       @JsonField(written = JsonField.Written.IF_SET) boolean helper) implements Entry {
     public enum State { STARTED, DONE, FAILED }
-
-    public Node(Instant at, String node, State state) {
-      this(at, node, state, false);
-    }
   }
 
   /** A fact that belongs to no place of the program. */

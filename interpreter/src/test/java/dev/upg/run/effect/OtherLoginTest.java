@@ -3,6 +3,7 @@ package dev.upg.run.effect;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.event.Reporter;
 import dev.upg.run.journal.Entry;
@@ -69,7 +70,7 @@ final class OtherLoginTest {
     return new Reconnection(run, "n1", run.stopping()::sleep).attach(
         new Entry.Intent(Instant.EPOCH, Place.parse("0#0"), Optional.of("n1"), "stop", "a.upg:1",
             Optional.of("/home/alice/.upg/jobs/1"), List.of("0"), TIMEOUT.toMillis(), "ask", Optional.empty(),
-            Optional.empty(), Optional.empty()),
+            Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN, Optional.empty()),
         OutputListener.NONE);
   }
 

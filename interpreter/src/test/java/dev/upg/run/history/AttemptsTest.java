@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.value.Value;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.journal.Answer;
@@ -58,7 +59,7 @@ final class AttemptsTest {
     var history = History
         .of(List.of(entered, intent("0/scope0/enter/0#0"), new Entry.ScopeLeaving(AT, scope, false, false),
             intent(restore.toString()), new Entry.Result(AT, restore, new Answer.OfCommand(0, "", "", false)),
-            new Entry.ScopeLeft(AT, scope, "quiet()", false, true),
+            new Entry.ScopeLeft(AT, scope, "quiet()", false, true, ""),
             dropped("0/scope0/enter/0#0", Reason.OPERATOR_RERUNS), entered));
     assertTrue(history.scope(scope).isPresent());
     assertFalse(history.answer(restore).isPresent());
@@ -67,7 +68,7 @@ final class AttemptsTest {
   private static Entry intent(String key) {
     return new Entry.Intent(AT, Place.parse(key), Optional.of("n1"), "change", "a.upg:1", Optional.empty(),
         List.of("0"),
-        60_000, "ask", Optional.empty(), Optional.empty(), Optional.empty());
+        60_000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN, Optional.empty());
   }
 
   private static Entry dropped(String key, Reason why) {

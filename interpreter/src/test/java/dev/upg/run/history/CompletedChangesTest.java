@@ -2,6 +2,7 @@ package dev.upg.run.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
@@ -104,14 +105,15 @@ final class CompletedChangesTest {
   private void changed(String key) {
     entries.add(
         new Entry.Intent(AT, Place.parse(key), Optional.of("a"), "./start", "a.upg:1", Optional.empty(), List.of("0"),
-            1000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
+            1000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN,
+                Optional.empty()));
     entries.add(new Entry.Result(AT, Place.parse(key), new Answer.OfCommand(0, "", "", false)));
   }
 
   /** What came after a change that is made again has to show itself again. */
   @Test
   void whatIsMadeAgainTakesBackWhatWasSaidAfterIt() {
-    entries.add(new Entry.Opened(AT, JournalFile.FORMAT, "test", Map.of(), Map.of()));
+    entries.add(new Entry.Opened(AT, JournalFile.FORMAT, "test", Map.of(), Map.of(), Optional.empty()));
     changed("0/0#0");
     held("1");
     entries.add(new Entry.Done(AT, Place.parse("0")));
@@ -142,7 +144,8 @@ final class CompletedChangesTest {
     changed("0/0#0");
     entries.add(
         new Entry.Intent(AT, Place.parse("0/1#0"), Optional.of("a"), "./install", "a.upg:1", Optional.of("job"),
-            List.of("0"), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
+            List.of("0"), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN,
+                Optional.empty()));
     entries.add(new Entry.Dropped(AT, Place.parse("0"), Reason.UNDONE));
     var history = History.of(entries);
     assertEquals(1, history.open().size());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.value.Value;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
@@ -43,7 +44,7 @@ final class HistoryTest {
   void aChangeItsNodeWasNeverToldOfBeginsNothing() {
     var key = "3/body[web-1]/0#0";
     var told = List.of(new Entry.Planned(AT, Place.parse("3/body"), List.of("web-1")), new Entry.Node(AT, "web-1",
-        Entry.Node.State.STARTED), intent(key), new Entry.Dropped(AT, Place.parse(key), Reason.NOT_SENT));
+        Entry.Node.State.STARTED, false), intent(key), new Entry.Dropped(AT, Place.parse(key), Reason.NOT_SENT));
     var history = History.of(told);
     assertFalse(history.isStarted(Place.parse("3/body[web-1]")));
     assertTrue(history.open().isEmpty());
@@ -83,7 +84,7 @@ final class HistoryTest {
             "", "", false),
         intent("2/scope0/enter/0#0"), new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false, false),
         intent("2/scope0/leave/0#0"), result("2/scope0/leave/0#0"),
-        new Entry.ScopeLeft(AT, Place.parse("2/scope0"), "meta_level", false, true)));
+        new Entry.ScopeLeft(AT, Place.parse("2/scope0"), "meta_level", false, true, "")));
     var settled = cut.with(List.of(result("2/scope0/enter/0#0")));
     assertTrue(settled.scope(Place.parse("2/scope0")).isPresent());
     assertTrue(settled.answer(Place.parse("2/scope0/0#0")).isPresent());
@@ -115,7 +116,7 @@ final class HistoryTest {
         intent("2/body/0[a]/0#0"), result("2/body/0[a]/0#0"), new Entry.Done(AT, Place.parse("2/body/0[a]")),
         new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false, false), intent("2/scope0/leave/0#0"),
         result("2/scope0/leave/0#0"),
-        new Entry.ScopeLeft(AT, Place.parse("2/scope0"), "meta_level", false, true)));
+        new Entry.ScopeLeft(AT, Place.parse("2/scope0"), "meta_level", false, true, "")));
     assertTrue(history.answer(Place.parse("2/scope0/0#0")).isEmpty());
     assertTrue(history.answer(Place.parse("2/scope0/enter/0#0")).isEmpty());
     assertTrue(history.answer(Place.parse("2/scope0/leave/0#0")).isEmpty());
@@ -143,7 +144,7 @@ final class HistoryTest {
         new Entry.ScopeEntered(AT, Place.parse("2/scope0"), Optional.empty(), "meta_level", Map.of(), Optional.empty(),
             "", "", false),
         new Entry.ScopeLeaving(AT, Place.parse("2/scope0"), false, false),
-        new Entry.ScopeLeft(AT, Place.parse("2/scope0"), "meta_level", false, false)));
+        new Entry.ScopeLeft(AT, Place.parse("2/scope0"), "meta_level", false, false, "")));
     assertTrue(history.answer(Place.parse("2/scope0/0#0")).isPresent());
     assertTrue(history.answer(Place.parse("2/scope0/enter/0#0")).isEmpty());
   }
@@ -192,7 +193,7 @@ final class HistoryTest {
 
   private static Entry intent(String key) {
     return new Entry.Intent(AT, Place.parse(key), Optional.empty(), "change", "a.upg:1", Optional.empty(), List.of("0"),
-        60_000, "ask", Optional.empty(), Optional.empty(), Optional.empty());
+        60_000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN, Optional.empty());
   }
 
   private static Entry result(String key) {

@@ -2,6 +2,7 @@ package dev.upg.run.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
@@ -41,6 +42,6 @@ final class RefusalTest {
 
   private static Entry intent(Place key) {
     return new Entry.Intent(AT, key, Optional.of("a"), "./db", "a.upg:1", Optional.empty(), List.of(), 0, "",
-        Optional.empty(), Optional.empty(), Optional.empty());
+        Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN, Optional.empty());
   }
 }

@@ -44,7 +44,7 @@ final class RemainingNodesTest {
   void aLoopThatOnlyLookedStartsNothing() {
     loop("0", "a", "b");
     entries.add(new Entry.Done(AT, Place.parse("0[a]")));
-    entries.add(new Entry.Node(AT, "a", Entry.Node.State.DONE));
+    entries.add(new Entry.Node(AT, "a", Entry.Node.State.DONE, false));
     loop("1", "a", "b");
     assertEquals(List.of(NOT_TOUCHED, NOT_TOUCHED), states());
   }
@@ -106,15 +106,17 @@ final class RemainingNodesTest {
     var key = loop + "[" + node + "]/0#0";
     entries.add(
         new Entry.Intent(AT, Place.parse(key), Optional.of(node), "true", "a.upg:1", Optional.empty(), List.of("0"),
-            1000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
+            1000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN,
+                Optional.empty()));
     entries.add(new Entry.Result(AT, Place.parse(key), new Answer.OfCommand(0, "", "", false)));
     entries.add(new Entry.Done(AT, Place.parse(loop + "[" + node + "]")));
-    entries.add(new Entry.Node(AT, node, Entry.Node.State.DONE));
+    entries.add(new Entry.Node(AT, node, Entry.Node.State.DONE, false));
   }
 
   private List<ClusterStatus.State> states() {
     var all = new ArrayList<Entry>();
-    all.add(new Entry.Opened(AT, JournalFile.FORMAT, "0.1.0", Map.of("group kv", "a b", "limit", "none"), facts));
+    all.add(new Entry.Opened(AT, JournalFile.FORMAT, "0.1.0", Map.of("group kv", "a b", "limit", "none"), facts,
+        Optional.empty()));
     all.addAll(entries);
     return RunRecord.of(new RunFolder(Path.of("run")), all, false).nodes().stream().map(node -> node.status().state())
         .toList();

@@ -2,6 +2,7 @@ package dev.upg.run.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.ClusterStatus.Node;
@@ -21,7 +22,7 @@ class RunStateTest {
   private static final Instant AT = Instant.EPOCH;
 
   private final List<Entry> entries = new ArrayList<>(List.of(new Entry.Opened(AT, 1, "0.1.0", Map.of("group web",
-      "web-1 web-2 web-3", "limit", "none"), Map.of())));
+      "web-1 web-2 web-3", "limit", "none"), Map.of(), Optional.empty())));
 
   @Test
   void aNodeMayBeDownUntilAConditionHoldsThere() {
@@ -119,8 +120,8 @@ class RunStateTest {
             "100"), Optional.empty(), "", "", false));
     entries.add(new Entry.ScopeEntered(AT, Place.parse("1[web-2]/0"), Optional.of("web-2"), "drained(node)", Map.of(),
         Optional.empty(), "", "", false));
-    entries.add(new Entry.ScopeLeft(AT, Place.parse("1[web-2]/0"), "drained(node)", true, true));
-    entries.add(new Entry.ScopeLeft(AT, Place.parse("1[web-1]/0"), "drained(node)", false, false));
+    entries.add(new Entry.ScopeLeft(AT, Place.parse("1[web-2]/0"), "drained(node)", true, true, ""));
+    entries.add(new Entry.ScopeLeft(AT, Place.parse("1[web-1]/0"), "drained(node)", false, false, ""));
     assertEquals(List.of("drained(node) (on web-1, weight was 100)"), status().settings());
   }
 
@@ -128,23 +129,24 @@ class RunStateTest {
   void onlyNodesWithinTheLimitAreTold() {
     entries.set(0,
         new Entry.Opened(AT, 1, "0.1.0", Map.of("group web", "web-1 web-2 web-3", "limit", "web-2 web-3"), Map
-            .of()));
+            .of(), Optional.empty()));
     assertEquals(List.of("web-2", "web-3"), status().nodes().stream().map(Node::name).toList());
   }
 
   private void begin(String node) {
     entries.add(new Entry.Planned(AT, Place.parse("1"), List.of(node)));
-    entries.add(new Entry.Node(AT, node, Entry.Node.State.STARTED));
+    entries.add(new Entry.Node(AT, node, Entry.Node.State.STARTED, false));
   }
 
   private void finish(String node) {
     entries.add(new Entry.Done(AT, Place.parse("1[" + node + "]")));
-    entries.add(new Entry.Node(AT, node, Entry.Node.State.DONE));
+    entries.add(new Entry.Node(AT, node, Entry.Node.State.DONE, false));
   }
 
   private void change(String key, String node) {
     entries.add(new Entry.Intent(AT, Place.parse(key), Optional.of(node), "restart", "a.upg:1", Optional.empty(),
-        List.of("0"), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
+        List.of("0"), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN,
+            Optional.empty()));
   }
 
   private ClusterStatus status() {

@@ -2,6 +2,7 @@ package dev.upg.run.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Entry.Moment.Kind;
 import dev.upg.run.journal.Entry.Node.State;
@@ -102,12 +103,13 @@ final class RunTimesTest {
   }
 
   private void start(int seconds, String node) {
-    entries.add(new Entry.Node(after(seconds), node, State.STARTED));
+    entries.add(new Entry.Node(after(seconds), node, State.STARTED, false));
     entries.add(new Entry.Intent(now, Place.parse("1[" + node + "]/0#0"), Optional.of(node), "restart", "a.upg:2",
-        Optional.empty(), List.of("0"), 1, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
+        Optional.empty(), List.of("0"), 1, "ask", Optional.empty(), Optional.empty(), Optional.empty(),
+            ChangeMeaning.UNKNOWN, Optional.empty()));
   }
 
   private void end(int seconds, String node) {
-    entries.add(new Entry.Node(after(seconds), node, State.DONE));
+    entries.add(new Entry.Node(after(seconds), node, State.DONE, false));
   }
 }

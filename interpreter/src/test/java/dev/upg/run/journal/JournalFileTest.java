@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.value.Value;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -26,20 +27,20 @@ import org.junit.jupiter.api.io.TempDir;
 final class JournalFileTest {
   private static final Instant AT = Instant.parse("2026-11-21T02:00:00Z");
   private static final Entry.Opened OPENED = new Entry.Opened(AT, JournalFile.FORMAT, "0.1.0",
-      Map.of("playbook", "high-availability.upg 1f"), Map.of());
+      Map.of("playbook", "high-availability.upg 1f"), Map.of(), Optional.empty());
   private static final List<Entry> ENTRIES = List.of(
       new Entry.Began(AT, "run", "ops", "control-1", 4711),
       new Entry.Intent(AT, Place.parse("3/body[r-1]/0#0"), Optional.of("r-1"), "./run.sh stop replica", "a.upg:12",
           Optional.of("20261121-3"), List.of("0"), 60_000, "ask", Optional.empty(), Optional.of("stop the replica"),
-          Optional.empty()),
+          Optional.empty(), ChangeMeaning.UNKNOWN, Optional.empty()),
       new Entry.Result(AT, Place.parse("3/body[r-1]/0#0"), new Answer.OfCommand(0, "停止\n", "", false)),
       new Entry.Look(AT, Place.parse("3/body[r-1]/1#0"), new Answer.OfValue(Value.text("x\ny")), Optional.empty(),
           Optional.empty(), Optional.empty()),
       new Entry.Look(AT, Place.parse("3/body[r-1]/2#0"), new Answer.OfValue(new Value.Json(Optional.of(List.of(
           1L, Long.MIN_VALUE, new BigInteger("15551978751477267812"), 0.5, "1")), "$.a")), Optional.empty(),
           Optional.empty(), Optional.empty()),
-      new Entry.ScopeLeft(AT, Place.parse("3/scope0"), "cluster.meta_level(\"steady\")", true, false),
-      new Entry.Node(AT, "r-1", Entry.Node.State.DONE),
+      new Entry.ScopeLeft(AT, Place.parse("3/scope0"), "cluster.meta_level(\"steady\")", true, false, ""),
+      new Entry.Node(AT, "r-1", Entry.Node.State.DONE, false),
       new Entry.Ended(AT, "stopped", "by SIGINT", Optional.empty(), Optional.empty(), List.of()));
 
   @TempDir
@@ -154,7 +155,7 @@ final class JournalFileTest {
   @Test
   void anotherFormatIsRefusedByName() throws IOException {
     var other = folder.resolve("other");
-    JournalFile.create(other, new Entry.Opened(AT, 99, "9.0", Map.of(), Map.of())).close();
+    JournalFile.create(other, new Entry.Opened(AT, 99, "9.0", Map.of(), Map.of(), Optional.empty())).close();
     var damaged = assertThrows(DamagedJournal.class, () -> JournalFile.read(other));
     assertTrue(damaged.getMessage().contains("has unsupported format 99 (supported: 1 to 3)"), damaged
         .getMessage());

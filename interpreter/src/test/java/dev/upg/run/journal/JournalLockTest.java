@@ -30,7 +30,8 @@ final class JournalLockTest {
   void write() throws IOException {
     file = folder.resolve("run/journal");
     assertTrue(folder.resolve("run").toFile().mkdir());
-    JournalFile.create(file, new Entry.Opened(Instant.EPOCH, JournalFile.FORMAT, "test", Map.of(), Map.of())).close();
+    JournalFile.create(file, new Entry.Opened(Instant.EPOCH, JournalFile.FORMAT, "test", Map.of(), Map.of(),
+        Optional.empty())).close();
   }
 
   @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 abstract class StoreFixture {
   static final Entry.Opened OPENED = new Entry.Opened(Instant.EPOCH, JournalFile.FORMAT, "test", Map.of(),
-      Map.of("title", "重启"));
+      Map.of("title", "重启"), Optional.empty());
   static final Entry BEGAN = new Entry.Began(Instant.EPOCH, "run", "ann", "one", 1);
   /** So long that nothing is renewed or expires on its own. */
   static final StoreTimeouts LONG = new StoreTimeouts(Duration.ofHours(1), Duration.ofHours(1));

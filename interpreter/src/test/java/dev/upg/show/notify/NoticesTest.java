@@ -73,7 +73,8 @@ final class NoticesTest {
     try (var notices = new Notices(List.of(Target.of(address())), "20261128-020311-77b0", LONG)) {
       notices.on(new RunEvent.GivenUp(AT, "kv-2", "ann@ops", "disk failure", List.of("drained(node) (on kv-2)")));
       notices.on(new RunEvent.Edited(AT, List.of("kv-1"), "a.upg:7", "./kv stop", "./kv stop --wait"));
-      notices.on(new RunEvent.RunEnded(AT, Outcome.SUCCEEDED, Duration.ofMinutes(4), Optional.empty()));
+      notices.on(new RunEvent.RunEnded(AT, Outcome.SUCCEEDED, Duration.ofMinutes(4), Optional.empty(), List.of(),
+          false, Optional.empty()));
     }
     Golden.compare(EXPECTED.resolve("caveats.txt"), String.join("\n", heard) + "\n");
   }
@@ -183,13 +184,14 @@ final class NoticesTest {
     var notices = new Notices(List.of(Target.of(target)), "20261128-020311-77b0", patience);
     notices.on(new RunEvent.RunStarted(AT, "Pegasus: “rolling” upgrade", "a.upg", Optional.empty()));
     notices.on(new RunEvent.NodeStarted(AT, "replica-1", 1, 3));
-    notices.on(new RunEvent.NodeEnded(AT, "replica-1", true, Duration.ofMinutes(2)));
-    notices.on(new RunEvent.NodeEnded(AT, "replica-2", false, Duration.ofMinutes(2)));
+    notices.on(new RunEvent.NodeEnded(AT, "replica-1", true, false, Duration.ofMinutes(2), false, false, false));
+    notices.on(new RunEvent.NodeEnded(AT, "replica-2", false, false, Duration.ofMinutes(2), false, false, false));
     var failure = Diagnostic.error(Code.WAIT_TIMED_OUT, "A wait timed out on `replica-2`");
     notices.on(new RunEvent.Asked(AT, Optional.of("replica-2"), failure, true));
     notices.asked(AT, "Writes stop for two minutes.\nGo on?");
     notices.on(new RunEvent.Failed(AT, Optional.of("replica-2"), failure));
-    notices.on(new RunEvent.RunEnded(AT, Outcome.FAILED, Duration.ofMinutes(4), Optional.empty()));
+    notices.on(new RunEvent.RunEnded(AT, Outcome.FAILED, Duration.ofMinutes(4), Optional.empty(), List.of(), false,
+        Optional.empty()));
     notices.close();
     return notices.complaints();
   }

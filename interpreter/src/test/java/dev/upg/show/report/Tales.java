@@ -2,6 +2,7 @@ package dev.upg.show.report;
 
 import static dev.upg.show.view.Recorded.at;
 
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.event.RunEvent.Outcome;
 import dev.upg.run.history.RunRecord;
@@ -32,7 +33,7 @@ final class Tales {
 
   Tales(Path folder) {
     this.file = folder.resolve("evidence.jsonl");
-    entries.add(new Entry.Opened(at(0), 1, "upg 1", Map.of(), Map.of("title", "Upgrade the store")));
+    entries.add(new Entry.Opened(at(0), 1, "upg 1", Map.of(), Map.of("title", "Upgrade the store"), Optional.empty()));
   }
 
   RunReport told(String name) throws IOException {
@@ -127,7 +128,8 @@ final class Tales {
   static List<RunEvent> work(String node, int from, boolean succeeds) {
     var here = Optional.of(node);
     var condition = "lag(node) < 5";
-    return List.of(new RunEvent.LoopStarted(at(from), "node in kv", List.of(node), List.of()),
+    return List.of(new RunEvent.LoopStarted(at(from), "node in kv", List.of(node), List.of(), false, List.of(),
+        List.of(), 0, ""),
         new RunEvent.NodeStarted(at(from), node, 1, 1),
         new RunEvent.VersionSeen(at(from), node, Optional.of("1.0"), Optional.empty()),
         new RunEvent.ScopeEntered(at(from), Optional.empty(), "kv.quiet()", "", false),
@@ -148,11 +150,12 @@ final class Tales {
             false),
         new RunEvent.VersionSeen(at(from + 16), node, Optional.empty(), Optional.of("2.0")),
         new RunEvent.ScopeLeft(at(from + 16), Optional.empty(), "kv.quiet()", true, "", false, false),
-        new RunEvent.NodeEnded(at(from + 17), node, succeeds, Duration.ofSeconds(17)));
+        new RunEvent.NodeEnded(at(from + 17), node, succeeds, false, Duration.ofSeconds(17), false, false, false));
   }
 
   static List<RunEvent> end(int began, int at, Outcome outcome) {
-    return List.of(new RunEvent.RunEnded(at(at), outcome, Duration.ofSeconds(at - began), Optional.empty()));
+    return List.of(new RunEvent.RunEnded(at(at), outcome, Duration.ofSeconds(at - began), Optional.empty(), List.of(),
+        false, Optional.empty()));
   }
 
   private void begin(int at, String how) {
@@ -173,12 +176,13 @@ final class Tales {
 
   private void nodes(Entry.Node.State state, String node) {
     entries.add(new Entry.Planned(at(1), Place.parse("3"), List.of(node)));
-    entries.add(new Entry.Node(at(1), node, state));
+    entries.add(new Entry.Node(at(1), node, state, false));
     if (state == Entry.Node.State.STARTED) {
       var key = "3[" + node + "]/0#0";
       entries
           .add(new Entry.Intent(at(2), Place.parse(key), Optional.of(node), "./kv restart", "kv.upg:4",
-              Optional.empty(), List.of(), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty()));
+              Optional.empty(), List.of(), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty(),
+                  ChangeMeaning.UNKNOWN, Optional.empty()));
     }
   }
 

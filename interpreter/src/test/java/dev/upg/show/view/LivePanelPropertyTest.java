@@ -5,14 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.run.event.RunEvent;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
 
 /** Whatever the terminal's size and however far the nodes are. */
 class LivePanelPropertyTest {
@@ -35,13 +34,15 @@ class LivePanelPropertyTest {
       @ForAll List<@IntRange(min = 0, max = 3) Integer> states) {
     var names = IntStream.range(0, states.size()).mapToObj(Integer::toString).toList();
     var now = Recorded.at(0);
-    var loop = new LiveLoop(new RunEvent.LoopStarted(now, "", names, List.of()), Set.of());
+    var loop = new LiveLoop(new RunEvent.LoopStarted(now, "", names, List.of(), false, List.of(), List.of(), 0, ""),
+        Set.of());
     for (int i = 0; i < names.size(); i++) {
       if (states.get(i) > 0) {
         loop.begin(new RunEvent.NodeStarted(now, names.get(i), i + 1, names.size()));
       }
       if (states.get(i) > 1) {
-        loop.end(new RunEvent.NodeEnded(now, names.get(i), states.get(i) == 2, Duration.ofSeconds(1)));
+        loop.end(new RunEvent.NodeEnded(now, names.get(i), states.get(i) == 2, false, Duration.ofSeconds(1), false,
+            false, false));
       }
     }
     var chosen = loop.choose(lines);

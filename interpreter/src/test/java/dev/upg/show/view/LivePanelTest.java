@@ -49,7 +49,7 @@ class LivePanelTest {
     }
     later(60);
     for (int node = 1; node <= 8; node++) {
-      on(new RunEvent.NodeEnded(now, name(node), node != 3, Duration.ofSeconds(60)));
+      on(new RunEvent.NodeEnded(now, name(node), node != 3, false, Duration.ofSeconds(60), false, false, false));
     }
     for (int node = 11; node <= 14; node++) {
       on(new RunEvent.NodeStarted(now, name(node), node, 200));
@@ -72,7 +72,7 @@ class LivePanelTest {
         List.of(names.subList(0, 1), names.subList(1, 4), names.subList(4, 7)), List.of(), 0, ""), Set.of());
     loop.begin(new RunEvent.NodeStarted(now, name(1), 1, 7));
     assertEquals(Optional.of("wave 1 of 3"), loop.wave());
-    loop.end(new RunEvent.NodeEnded(now, name(1), true, Duration.ofMinutes(1)));
+    loop.end(new RunEvent.NodeEnded(now, name(1), true, false, Duration.ofMinutes(1), false, false, false));
     assertEquals(Optional.of("wave 2 of 3"), loop.wave());
     assertEquals(Optional.of(Duration.ofMinutes(2)), loop.rest(now));
   }
@@ -87,7 +87,7 @@ class LivePanelTest {
     var frames = frame("keys", screen(80, 24, true), new LivePanel.Keys(true, false, false, false))
         + frame("details, pausing", screen(80, 24, true), new LivePanel.Keys(true, true, true, false))
         + frame("stopping", screen(80, 24, true), new LivePanel.Keys(true, false, false, true));
-    on(new RunEvent.NodeEnded(now, name(1), true, Duration.ofSeconds(30)));
+    on(new RunEvent.NodeEnded(now, name(1), true, false, Duration.ofSeconds(30), false, false, false));
     on(new RunEvent.Paused(now, name(2)));
     later(7);
     frames += frame("paused", screen(80, 24, true), new LivePanel.Keys(true, false, true, false));
@@ -120,20 +120,22 @@ class LivePanelTest {
   void aLoopInsideOfALoop() {
     begin(2);
     on(new RunEvent.NodeStarted(now, name(1), 1, 2));
-    on(new RunEvent.LoopStarted(now, "foreach meta", List.of("meta-1", name(1)), List.of()));
+    on(new RunEvent.LoopStarted(now, "foreach meta", List.of("meta-1", name(1)), List.of(), false, List.of(),
+        List.of(), 0, ""));
     on(new RunEvent.NodeStarted(now, "meta-1", 1, 2));
-    on(new RunEvent.NodeEnded(now, "meta-1", true, Duration.ofSeconds(1)));
+    on(new RunEvent.NodeEnded(now, "meta-1", true, false, Duration.ofSeconds(1), false, false, false));
     on(new RunEvent.NodeStarted(now, name(1), 2, 2));
-    on(new RunEvent.NodeEnded(now, name(1), true, Duration.ofSeconds(1)));
+    on(new RunEvent.NodeEnded(now, name(1), true, false, Duration.ofSeconds(1), false, false, false));
     var loop = run.loop().orElseThrow();
     assertEquals(List.of(LiveLoop.State.AT_WORK, LiveLoop.State.TO_DO), loop.nodes().stream().map(LiveLoop.Node::state)
         .toList());
-    on(new RunEvent.LoopStarted(now, "foreach meta", List.of("meta-1", "meta-2"), List.of()));
+    on(new RunEvent.LoopStarted(now, "foreach meta", List.of("meta-1", "meta-2"), List.of(), false, List.of(),
+        List.of(), 0, ""));
     on(new RunEvent.NodeStarted(now, "meta-1", 1, 2));
-    on(new RunEvent.NodeEnded(now, "meta-1", false, Duration.ofSeconds(1)));
-    on(new RunEvent.NodeEnded(now, name(1), false, Duration.ofSeconds(2)));
+    on(new RunEvent.NodeEnded(now, "meta-1", false, false, Duration.ofSeconds(1), false, false, false));
+    on(new RunEvent.NodeEnded(now, name(1), false, false, Duration.ofSeconds(2), false, false, false));
     assertEquals(1, loop.count(LiveLoop.State.FAILED));
-    on(new RunEvent.LoopStarted(now, "foreach other", List.of("other"), List.of()));
+    on(new RunEvent.LoopStarted(now, "foreach other", List.of("other"), List.of(), false, List.of(), List.of(), 0, ""));
     assertEquals(List.of("other"), run.loop().orElseThrow().nodes().stream().map(LiveLoop.Node::name).toList());
   }
 
@@ -143,7 +145,7 @@ class LivePanelTest {
     assertEquals(Optional.empty(), run.loop().orElseThrow().rest(now));
     on(new RunEvent.NodeStarted(now, name(1), 1, 5));
     later(60);
-    on(new RunEvent.NodeEnded(now, name(1), true, Duration.ofSeconds(60)));
+    on(new RunEvent.NodeEnded(now, name(1), true, false, Duration.ofSeconds(60), false, false, false));
     on(new RunEvent.NodeStarted(now, name(2), 2, 5));
     later(20);
     assertEquals(Optional.of(Duration.ofSeconds(40 + 3 * 60)), run.loop().orElseThrow().rest(now));
@@ -160,7 +162,7 @@ class LivePanelTest {
     on(new RunEvent.RunStarted(now, "Title", "a.upg", NOBODY));
     on(new RunEvent.RunResumed(now, false, List.of(), List.of(name(1))));
     on(new RunEvent.LoopStarted(now, "foreach node", IntStream.rangeClosed(1, 4).mapToObj(LivePanelTest::name).toList(),
-        List.of()));
+        List.of(), false, List.of(), List.of(), 0, ""));
     end(1, true, 2);
     assertEquals(Optional.empty(), run.loop().orElseThrow().rest(now));
     end(2, false, 1);
@@ -175,13 +177,13 @@ class LivePanelTest {
   private void end(int number, boolean succeeded, int seconds) {
     on(new RunEvent.NodeStarted(now, name(number), number, 4));
     later(seconds);
-    on(new RunEvent.NodeEnded(now, name(number), succeeded, Duration.ofSeconds(seconds)));
+    on(new RunEvent.NodeEnded(now, name(number), succeeded, false, Duration.ofSeconds(seconds), false, false, false));
   }
 
   private void begin(int nodes) {
     on(new RunEvent.RunStarted(now, "Title", "a.upg", NOBODY));
     on(new RunEvent.LoopStarted(now, "foreach node", IntStream.rangeClosed(1, nodes).mapToObj(LivePanelTest::name)
-        .toList(), List.of()));
+        .toList(), List.of(), false, List.of(), List.of(), 0, ""));
   }
 
   private void on(RunEvent event) {

@@ -32,9 +32,10 @@ public final class Recorded {
     run.add(new RunEvent.RunStarted(at(0), "Pegasus: high-availability rolling upgrade", "ha.upg",
         Optional.of("practice Pegasus 2.4.0: 3 replica servers; 20 times faster than real")));
     run.add(new RunEvent.ScopeEntered(at(0), NOBODY, "cluster.meta_level(\"steady\")", "", false));
-    run.add(new RunEvent.LoopStarted(at(1), LOOP, List.of("replica-1", "replica-10"), List.of("replica-2")));
+    run.add(new RunEvent.LoopStarted(at(1), LOOP, List.of("replica-1", "replica-10"), List.of("replica-2"), false,
+        List.of(), List.of(), 0, ""));
     run.node("replica-1", 1, 1);
-    run.add(new RunEvent.NodeEnded(at(90), "replica-1", true, seconds(89)));
+    run.add(new RunEvent.NodeEnded(at(90), "replica-1", true, false, seconds(89), false, false, false));
     run.add(new RunEvent.GuardEntered(at(90), 50, NOBODY, "cluster.healthy()", seconds(30), false));
     run.add(new RunEvent.GuardEntered(at(90), 51, NOBODY, "cluster.lag() < 5", seconds(30), false));
     run.add(new RunEvent.NodeStarted(at(90), "replica-10", 2, 2));
@@ -49,7 +50,7 @@ public final class Recorded {
         "the disk is replaced tomorrow"));
     run.add(new RunEvent.Decided(at(93), Optional.empty(), "remote meta[0] \"sync\"", RunEvent.Decision.STOP, ""));
     run.add(new RunEvent.Failed(at(93), Optional.of("replica-10"), failure()));
-    run.add(new RunEvent.NodeEnded(at(93), "replica-10", false, seconds(3)));
+    run.add(new RunEvent.NodeEnded(at(93), "replica-10", false, false, seconds(3), false, false, false));
     run.add(new RunEvent.GuardBroken(at(93), 50, NOBODY, "cluster.healthy()", "too few replicas",
         Map.of("cluster.healthy()", "false")));
     run.add(new RunEvent.GuardLeft(at(93), 51, NOBODY, "cluster.lag() < 5"));
@@ -63,7 +64,8 @@ public final class Recorded {
     run.add(new RunEvent.Measured(at(95), "without-two-replicas", "partitions with fewer than two live replicas",
         Duration.ofMillis(29_700), parts));
     run.add(new RunEvent.CheckFailing(at(95), "replica-1", "running(node, \"replica\")"));
-    run.add(new RunEvent.RunEnded(at(95), Outcome.FAILED, seconds(95), Optional.of(status())));
+    run.add(new RunEvent.RunEnded(at(95), Outcome.FAILED, seconds(95), Optional.of(status()), List.of(), false,
+        Optional.empty()));
     return run.events;
   }
 
@@ -85,16 +87,17 @@ public final class Recorded {
   public static List<RunEvent> stopped() {
     var run = new Recorded();
     run.add(new RunEvent.RunStarted(at(0), "升级 Pegasus", "升级.upg", Optional.empty()));
-    run.add(new RunEvent.LoopStarted(at(1), "node in replica", List.of("副本-1", "副本-2", "副本-3"), List.of()));
+    run.add(new RunEvent.LoopStarted(at(1), "node in replica", List.of("副本-1", "副本-2", "副本-3"), List.of(), false,
+        List.of(), List.of(), 0, ""));
     run.node("副本-1", 1, 1);
-    run.add(new RunEvent.NodeEnded(at(90), "副本-1", true, seconds(89)));
+    run.add(new RunEvent.NodeEnded(at(90), "副本-1", true, false, seconds(89), false, false, false));
     run.add(new RunEvent.Paused(at(90), "副本-2"));
     run.add(new RunEvent.WentOn(at(90), "副本-2", Duration.ZERO));
     run.add(new RunEvent.NodeStarted(at(90), "副本-2", 2, 3));
     run.add(new RunEvent.Said(at(90), Optional.of("副本-2"), "first line\nsecond line"));
     run.add(new RunEvent.StopAsked(at(91), "Ctrl-C"));
     run.add(new RunEvent.StopAsked(at(91), "SIGTERM"));
-    run.add(new RunEvent.NodeEnded(at(92), "副本-2", false, seconds(2)));
+    run.add(new RunEvent.NodeEnded(at(92), "副本-2", false, false, seconds(2), false, false, false));
     run.add(new RunEvent.RunEnded(at(92), Outcome.STOPPED, seconds(92), Optional.empty(), List.of(
         new ClusterStatus.Node("副本-1", ClusterStatus.State.DONE, Optional.empty(), false),
         new ClusterStatus.Node("副本-2", ClusterStatus.State.UNFINISHED, Optional.empty(), false)), false,

@@ -46,7 +46,8 @@ class RunLogTest {
     var file = folder.resolve("run.log");
     try (var log = RunLog.open(new RunFolder(folder), ZoneOffset.UTC)) {
       log.on(new RunEvent.RunResumed(Instant.EPOCH, false, nodes, List.of("node-1")));
-      log.on(new RunEvent.LoopStarted(Instant.EPOCH, "foreach node in db", nodes, nodes.subList(0, 10)));
+      log.on(new RunEvent.LoopStarted(Instant.EPOCH, "foreach node in db", nodes, nodes.subList(0, 10), false,
+          List.of(), List.of(), 0, ""));
     }
     assertEquals(List.of("resuming; already done: node-1, node-2, node-3 and 1,997 more; in progress: node-1",
         "loop foreach node in db: node-1, node-2, node-3 and 1,997 more; skipped: " + String.join(", ", nodes.subList(

@@ -34,7 +34,8 @@ class TextViewTest {
   @Test
   void anEmptyLoopIsNotShown() {
     var view = view(Screen.plain(true), 0);
-    var empty = new RunEvent.LoopStarted(Recorded.at(0), "foreach tablet in copies", List.of(), List.of());
+    var empty = new RunEvent.LoopStarted(Recorded.at(0), "foreach tablet in copies", List.of(), List.of(), false,
+        List.of(), List.of(), 0, "");
     view.on(empty);
     view.on(new RunEvent.StepStarted(Recorded.at(1), Optional.of("tablet-2"), "move leaders back", false));
     view.on(empty);
@@ -207,10 +208,12 @@ class TextViewTest {
         new RunEvent.WaitPolled(Recorded.at(1), 1, Optional.of(hostile), hostile, Map.of(hostile, hostile),
             Duration.ZERO, Duration.ZERO, ""),
         new RunEvent.VersionSeen(Recorded.at(1), hostile, Optional.of(hostile), Optional.of("2")),
-        new RunEvent.LoopStarted(Recorded.at(1), hostile, List.of(hostile), List.of(hostile)),
+        new RunEvent.LoopStarted(Recorded.at(1), hostile, List.of(hostile), List.of(hostile), false, List.of(),
+            List.of(), 0, ""),
         new RunEvent.ScopeEntered(Recorded.at(1), Optional.empty(), hostile, "", false),
         new RunEvent.StopAsked(Recorded.at(1), hostile),
-        new RunEvent.RunEnded(Recorded.at(1), RunEvent.Outcome.STOPPED, Duration.ZERO, Optional.empty())),
+        new RunEvent.RunEnded(Recorded.at(1), RunEvent.Outcome.STOPPED, Duration.ZERO, Optional.empty(), List.of(),
+            false, Optional.empty())),
         Screen.plain(true), 2);
     assertTrue(written.toString().chars().noneMatch(c -> c != '\n' && Character.isISOControl(c)), escaped());
   }
@@ -222,7 +225,8 @@ class TextViewTest {
     view.alsoTimedBy(here::next);
     view.on(new RunEvent.RunStarted(Recorded.at(0), "Title", "a.upg", Optional.of("practice")));
     view.on(
-        new RunEvent.RunEnded(Recorded.at(463), RunEvent.Outcome.SUCCEEDED, Duration.ofSeconds(463), Optional.empty()));
+        new RunEvent.RunEnded(Recorded.at(463), RunEvent.Outcome.SUCCEEDED, Duration.ofSeconds(463), Optional.empty(),
+            List.of(), false, Optional.empty()));
     assertTrue(written.toString().contains("Succeeded in 7m 43s of simulated time (31s real time)."),
         written.toString());
   }
@@ -230,7 +234,8 @@ class TextViewTest {
   @Test
   void ofThousandsOfNodesTheFirstAreNamed() {
     var nodes = IntStream.rangeClosed(1, 2_000).mapToObj(i -> "node-" + i).toList();
-    show(List.of(new RunEvent.LoopStarted(Recorded.at(0), "foreach node in db", nodes, nodes.subList(0, 11))), Screen
+    show(List.of(new RunEvent.LoopStarted(Recorded.at(0), "foreach node in db", nodes, nodes.subList(0, 11), false,
+        List.of(), List.of(), 0, "")), Screen
         .plain(true), 0);
     assertTrue(written.toString().contains(
         "to do: node-1, node-2, node-3 and 1,997 more; skipped: node-1, node-2, node-3 and 8 more\n"),

@@ -6,6 +6,7 @@ import dev.upg.inventory.InventoryReader;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.library.Library;
+import dev.upg.language.meaning.ChangeMeaning;
 import dev.upg.language.source.SourceFile;
 import dev.upg.practice.CommandWatcher;
 import dev.upg.run.bind.Binder;
@@ -59,7 +60,7 @@ final class JournalCost {
         var key = "3/body[replica-1]/0#" + i;
         journal.keep(new Entry.Intent(Instant.now(), Place.parse(key), Optional.of("replica-1"),
             "./run.sh stop replica", "a.upg:12", Optional.of("20261121-140211-1f2e-1-" + i), List.of("0"), 60_000,
-            "ask", Optional.empty(), Optional.empty(), Optional.empty()));
+            "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN, Optional.empty()));
         journal
             .keep(new Entry.Result(Instant.now(), Place.parse(key), new Answer.OfCommand(0, "stopped\n", "", false)));
       }
@@ -112,7 +113,8 @@ final class JournalCost {
   private static JournalFile journal(Path folder) throws IOException {
     var file = folder.resolve("journal");
     Files.write(file, new byte[0]);
-    return JournalFile.create(file, new Entry.Opened(Instant.now(), JournalFile.FORMAT, "", Map.of(), Map.of()));
+    return JournalFile.create(file, new Entry.Opened(Instant.now(), JournalFile.FORMAT, "", Map.of(), Map.of(),
+        Optional.empty()));
   }
 
   private static Bound bound(Path folder, SshHosts hosts) throws IOException {

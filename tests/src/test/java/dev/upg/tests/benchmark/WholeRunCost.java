@@ -35,6 +35,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** How much slower a whole upgrade is with a journal than without: the high-availability one, each time on a new practice cluster. */
 final class WholeRunCost {
@@ -111,7 +112,8 @@ final class WholeRunCost {
 
   private static JournalFile journal(Path folder) throws IOException {
     var file = Files.createFile(folder.resolve("journal"));
-    return JournalFile.create(file, new Entry.Opened(Instant.now(), JournalFile.FORMAT, "", Map.of(), Map.of()));
+    return JournalFile.create(file, new Entry.Opened(Instant.now(), JournalFile.FORMAT, "", Map.of(), Map.of(),
+        Optional.empty()));
   }
 
   private static Measured median(List<Measured> measured) {

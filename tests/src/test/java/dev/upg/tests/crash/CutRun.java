@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A run with its journal, whose processes die at an entry that is named, inside of this process. */
@@ -31,7 +32,8 @@ record CutRun(Path folder, Path journal) {
   static CutRun in(Path folder, String hosts) throws IOException {
     var file = Files.write(folder.resolve("journal"), new byte[0]);
     Files.writeString(folder.resolve("hosts.ini"), hosts);
-    JournalFile.create(file, new Entry.Opened(Instant.EPOCH, JournalFile.FORMAT, "test", Map.of(), Map.of())).close();
+    JournalFile.create(file, new Entry.Opened(Instant.EPOCH, JournalFile.FORMAT, "test", Map.of(), Map.of(),
+        Optional.empty())).close();
     return new CutRun(folder, file);
   }
 

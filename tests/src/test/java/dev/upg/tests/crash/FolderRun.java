@@ -69,7 +69,8 @@ final class FolderRun {
 
   JournalFile begin() throws IOException {
     Files.write(journal, new byte[0]);
-    return JournalFile.create(journal, new Entry.Opened(Instant.EPOCH, JournalFile.FORMAT, "test", Map.of(), Map.of()));
+    return JournalFile.create(journal, new Entry.Opened(Instant.EPOCH, JournalFile.FORMAT, "test", Map.of(), Map.of(),
+        Optional.empty()));
   }
 
   Outcome run(Journal written, Connector machines, History history, int process, boolean aborting) {
