@@ -69,14 +69,13 @@ public final class ClusterLock implements AutoCloseable {
    * @param lost is told once, from another thread, when somebody has taken the lock away
    */
   public static ClusterLock take(List<LockNode> nodes, Supplier<Holder> me, Claim claim, Clock clock,
-      Consumer<String> lost) throws LockFailure, InterruptedException {
+      Consumer<String> lost) throws LockFailure.Denied, InterruptedException {
     return take(nodes, me, () -> true, claim, clock, lost);
   }
 
   /** @param isLeased whether the run's lease in its store is valid; while it isn't, a lock that has disappeared is not created again */
   public static ClusterLock take(List<LockNode> nodes, Supplier<Holder> me, BooleanSupplier isLeased, Claim claim,
-      Clock clock,
-      Consumer<String> lost) throws LockFailure, InterruptedException {
+      Clock clock, Consumer<String> lost) throws LockFailure.Denied, InterruptedException {
     nodes.forEach(node -> node.host().approach());
     var lock = new ClusterLock(nodes, me, isLeased, claim, clock);
     try {
@@ -89,7 +88,7 @@ public final class ClusterLock implements AutoCloseable {
         claim.waiting().accept(working.get().holder());
         clock.sleep(NOTICE);
       }
-    } catch (LockFailure | InterruptedException e) {
+    } catch (LockFailure.Denied | InterruptedException e) {
       // Who doesn't get all of it took nothing from anybody.
       lock.giveBack(held -> true, Optional.empty());
       throw e;
@@ -98,7 +97,7 @@ public final class ClusterLock implements AutoCloseable {
     return lock;
   }
 
-  private void takeAll() throws LockFailure, InterruptedException {
+  private void takeAll() throws LockFailure.Denied, InterruptedException {
     var reasons = new LinkedHashMap<String, String>();
     var unreached = new LinkedHashMap<String, HostFailure>();
     Optional<LockFailure.Unreadable> unreadable = Optional.empty();
@@ -115,9 +114,9 @@ public final class ClusterLock implements AutoCloseable {
         if (found.isPresent() && found.get() instanceof LockFailure.Unreadable nobodys) {
           // As a node that is down: the others say enough. The file is written anew when the lock is renewed.
           unreadable = unreadable.or(() -> Optional.of(nobodys));
-          reasons.put(file.node(), nobodys.getMessage());
+          reasons.put(file.node(), "the lock file on `" + file.node() + "` is invalid");
         } else if (found.isPresent()) {
-          throw found.get();
+          throw new LockFailure.Denied(found.get());
         }
       } catch (HostFailure e) {
         reasons.put(file.node(), e.getMessage());
@@ -129,9 +128,9 @@ public final class ClusterLock implements AutoCloseable {
     if (!isMost(files.size() - reasons.size()) && !claim.isUnknownToo()) {
       // Where too few nodes can be reached, their files are the second thing to look at.
       if (unreadable.isPresent() && isMost(files.size() - unreached.size())) {
-        throw unreadable.get();
+        throw new LockFailure.Denied(unreadable.get());
       }
-      throw new LockFailure.Unknown(reasons, unreached, files.size());
+      throw new LockFailure.Denied(new LockFailure.Unknown(reasons, unreached, files.size()));
     }
   }
 
@@ -199,26 +198,24 @@ public final class ClusterLock implements AutoCloseable {
     });
   }
 
-  /** Fails like {@link #take} if none of the nodes can be reached. Changes nothing. */
-  public static void requireOneReachable(List<LockNode> nodes) throws LockFailure.Unknown, InterruptedException {
+  /** What {@link #take} would find if none of the nodes can be reached; else empty. Changes nothing. */
+  public static Optional<LockFailure.Unknown> noneReachable(List<LockNode> nodes) throws InterruptedException {
     nodes.forEach(node -> node.host().approach());
     var reasons = new LinkedHashMap<String, String>();
     var unreached = new LinkedHashMap<String, HostFailure>();
     for (var node : nodes) {
       try {
         new LockFile(node).peek();
-        return;
+        return Optional.empty();
       } catch (HostFailure e) {
         if (!e.isBeforehand()) {
-          return;
+          return Optional.empty();
         }
         reasons.put(node.name(), e.getMessage());
         unreached.put(node.name(), e);
       }
     }
-    if (!nodes.isEmpty()) {
-      throw new LockFailure.Unknown(reasons, unreached, nodes.size());
-    }
+    return nodes.isEmpty() ? Optional.empty() : Optional.of(new LockFailure.Unknown(reasons, unreached, nodes.size()));
   }
 
   /** Who has the lock on each node that responds. Changes nothing. */

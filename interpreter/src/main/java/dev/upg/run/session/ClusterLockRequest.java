@@ -36,13 +36,12 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
 
   /** A read-only run takes no lock. Like any other, it doesn't start if the cluster can't be reached. */
   ClusterHold enterWithoutLock() throws Refused, InterruptedException {
-    try {
-      ClusterLock.requireOneReachable(nodes.ofCluster());
-      return new ClusterHold(Optional.empty(), borrowed, nodes, store, Optional.empty());
-    } catch (LockFailure.Unknown unknown) {
-      front.show(HeldCluster.told(unknown));
+    var unreachable = ClusterLock.noneReachable(nodes.ofCluster());
+    if (unreachable.isPresent()) {
+      front.show(HeldCluster.told(unreachable.get()));
       throw new Refused(RunResult.REFUSED);
     }
+    return new ClusterHold(Optional.empty(), borrowed, nodes, store, Optional.empty());
   }
 
   /**
@@ -100,13 +99,13 @@ record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes
       return Optional.of(fencing.isPresent()
           ? fencing.get().lock(holder, claim, why -> front.stop(RunEvent.StopAsked.LEASE_LOST + why))
           : ClusterLock.take(keepers, holder, claim, Clock.system(), front::stop));
-    } catch (LockFailure failure) {
-      front.show(switch (failure) {
+    } catch (LockFailure.Denied denied) {
+      front.show(switch (denied.why()) {
         case LockFailure.Held held -> List.of(HeldCluster.told(held, store));
         case LockFailure.Unreadable unreadable -> List.of(HeldCluster.told(unreadable));
         case LockFailure.Unknown unknown -> HeldCluster.told(unknown);
       });
-      if (!(failure instanceof LockFailure.Held held)) {
+      if (!(denied.why() instanceof LockFailure.Held held)) {
         throw new Refused(RunResult.REFUSED);
       }
       if (works(held) || !agrees(held.holder().run())) {

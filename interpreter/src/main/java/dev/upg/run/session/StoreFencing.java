@@ -63,7 +63,8 @@ final class StoreFencing {
     return answers.isEmpty() || !holders.isEmpty();
   }
 
-  ClusterLock lock(Supplier<Holder> me, Claim claim, Consumer<String> lost) throws LockFailure, InterruptedException {
+  ClusterLock lock(Supplier<Holder> me, Claim claim, Consumer<String> lost)
+      throws LockFailure.Denied, InterruptedException {
     var taken = ClusterLock.take(keepers,
         () -> me.get().fenced(journal.fence(), Math.max(expectedEntries, journal.durableEntries())),
         journal::isLeased, claim, Clock.system(), lost);

@@ -2,7 +2,6 @@ package dev.upg.run.lock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -32,7 +31,7 @@ final class ClusterLockTest extends LocksInFolders {
   @Test
   void theSecondIsToldWhoIsFirst() throws Exception {
     var first = take(ANN);
-    var failure = assertThrows(LockFailure.Held.class, () -> take(BO));
+    var failure = assertDenied(LockFailure.Held.class, () -> take(BO));
     assertEquals(ANN, failure.holder());
     assertFalse(failure.isStale());
     first.close();
@@ -48,7 +47,7 @@ final class ClusterLockTest extends LocksInFolders {
     assertEquals(Optional.of("it was taken over by ann@control-1, process 1"), earlier.refusal());
     earlier.close(nodes());
     assertEquals(ANN.fenced(2, 7),
-        assertThrows(LockFailure.Held.class, () -> take(ANN.fenced(1, 5), ANN.run())).holder());
+        assertDenied(LockFailure.Held.class, () -> take(ANN.fenced(1, 5), ANN.run())).holder());
     assertTrue(later.confirm() && Files.exists(file("n4")));
     later.close(List.of(node("n4")));
     assertFalse(Files.exists(file("n1")) || Files.exists(file("n4")));
@@ -75,7 +74,7 @@ final class ClusterLockTest extends LocksInFolders {
   void whoIsRefusedLeavesNothingBehind() throws Exception {
     Files.createDirectories(file("n2").getParent());
     Files.writeString(file("n2"), ANN.text() + "renewed=" + Instant.now().getEpochSecond() + "\n");
-    assertThrows(LockFailure.Held.class, () -> take(BO));
+    assertDenied(LockFailure.Held.class, () -> take(BO));
     assertFalse(Files.exists(file("n1")));
   }
 
@@ -98,10 +97,10 @@ final class ClusterLockTest extends LocksInFolders {
   @Test
   void withTooFewNodesNobodyKnows() throws Exception {
     var nodes = List.of(down("n1"), down("n2"), nodes().get(2));
-    var failure = assertThrows(LockFailure.Unknown.class,
+    var failure = assertDenied(LockFailure.Unknown.class,
         () -> ClusterLock.take(nodes, () -> ANN, claim(), clock, lost::complete));
     assertEquals(Map.of("n1", "no route", "n2", "no route"), failure.reasons());
-    assertEquals("only 1 of 3 nodes can store the cluster lock", failure.getMessage());
+    assertEquals(3, failure.nodes());
     assertFalse(Files.exists(file("n3")));
     ClusterLock.take(nodes, () -> ANN, claim(Claim.UNKNOWN), clock, lost::complete).close();
   }
@@ -109,9 +108,9 @@ final class ClusterLockTest extends LocksInFolders {
   @Test
   void aStaleLockIsTakenOverOnlyByName() throws Exception {
     lockOf("n1", ANN, 121);
-    var failure = assertThrows(LockFailure.Held.class, () -> take(BO));
+    var failure = assertDenied(LockFailure.Held.class, () -> take(BO));
     assertTrue(failure.isStale());
-    assertThrows(LockFailure.Held.class, () -> take(BO, "20261121-010101-cccc"));
+    assertDenied(LockFailure.Held.class, () -> take(BO, "20261121-010101-cccc"));
     take(BO, ANN.run()).close();
     assertEquals(List.of(), waitedFor);
   }
@@ -143,7 +142,7 @@ final class ClusterLockTest extends LocksInFolders {
   void whoIsRefusedByOneRunTakesNothingFromAnother() throws Exception {
     lockOf("n1", ANN, 1);
     lockOf("n2", CY, 1);
-    assertEquals(CY, assertThrows(LockFailure.Held.class, () -> take(BO, ANN.run())).holder());
+    assertEquals(CY, assertDenied(LockFailure.Held.class, () -> take(BO, ANN.run())).holder());
     assertEquals(List.of(), takenFrom);
     assertTrue(Files.readString(file("n1")).startsWith(ANN.text()));
     take(BO, ANN.run(), CY.run()).close();
@@ -164,7 +163,7 @@ final class ClusterLockTest extends LocksInFolders {
       Files.createDirectories(file("n3").getParent());
       Files.writeString(file("n2"), text);
       Files.writeString(file("n3"), text);
-      var failure = assertThrows(LockFailure.Unreadable.class, () -> take(BO, "?"), text);
+      var failure = assertDenied(LockFailure.Unreadable.class, () -> take(BO, "?"));
       assertEquals("n2", failure.node());
       assertEquals(text.lines().findFirst().orElse(""), failure.line());
       assertFalse(Files.exists(file("n1")));
@@ -191,7 +190,7 @@ final class ClusterLockTest extends LocksInFolders {
   @Test
   void unknownTakesNothingFromARunThatIsKnown() throws Exception {
     lockOf("n1", ANN, 1000);
-    assertThrows(LockFailure.Held.class, () -> take(BO, Claim.UNKNOWN));
+    assertDenied(LockFailure.Held.class, () -> take(BO, Claim.UNKNOWN));
   }
 
   @Test
@@ -209,7 +208,7 @@ final class ClusterLockTest extends LocksInFolders {
   @Test
   void aFolderInTheFilesPlaceIsToldAndIsNoLock() throws Exception {
     Files.createDirectories(file("n1"));
-    var failure = assertThrows(LockFailure.Unknown.class,
+    var failure = assertDenied(LockFailure.Unknown.class,
         () -> ClusterLock.take(List.of(node("n1")), () -> ANN, claim(), clock, lost::complete));
     assertTrue(failure.reasons().get("n1").endsWith("upg-lock/n1 is a directory"), failure.reasons().toString());
   }
@@ -330,7 +329,7 @@ final class ClusterLockTest extends LocksInFolders {
   @Test
   void whoStopsHalfWayTellsTheOthers() throws Exception {
     take(ANN).leave("half done: replica-3");
-    var failure = assertThrows(LockFailure.Held.class, () -> take(BO));
+    var failure = assertDenied(LockFailure.Held.class, () -> take(BO));
     assertTrue(failure.holder().stopped());
     assertEquals("half done: replica-3", failure.holder().now());
     take(BO, ANN.run()).close();
@@ -376,7 +375,7 @@ final class ClusterLockTest extends LocksInFolders {
       clock.passes(Duration.ofMinutes(3));
       assertEquals(Optional.empty(), first.refusal());
       first.leave("a setting that is still set, with a long description");
-      var held = assertThrows(LockFailure.Held.class,
+      var held = assertDenied(LockFailure.Held.class,
           () -> ClusterLock.take(nodes, () -> BO, claim(), clock, lost::complete));
       assertTrue(held.holder().stopped());
       var abort = ClusterLock.take(nodes, () -> ANN.fenced(2, 0), claim(), clock, lost::complete);
@@ -395,7 +394,7 @@ final class ClusterLockTest extends LocksInFolders {
   @Test
   void aFolderThatCannotBeWrittenIsTold() throws IOException {
     Files.createFile(folder.resolve("n1"));
-    var failure = assertThrows(LockFailure.Unknown.class,
+    var failure = assertDenied(LockFailure.Unknown.class,
         () -> ClusterLock.take(List.of(node("n1")), () -> ANN, claim(), clock, lost::complete));
     assertTrue(failure.reasons().get("n1").startsWith("can't write the lock file: mkdir: "), failure.reasons()
         .toString());

@@ -2,7 +2,6 @@ package dev.upg.run.lock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.transport.host.Host;
@@ -63,7 +62,7 @@ final class LockReleaseTest extends LocksInFolders {
   void aReleaseSaysNothingOfALaterProcessOfItsRun() throws Exception {
     releaseWithNodesDown(ANN);
     take(new Holder(ANN.run(), "ann", "control-1", 99, BO.since(), ANN.doing(), ANN.folder(), false, "")).leave("n1");
-    assertThrows(LockFailure.Held.class, () -> take(BO));
+    assertDenied(LockFailure.Held.class, () -> take(BO));
   }
 
   @Test

@@ -1,5 +1,8 @@
 package dev.upg.run.lock;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import dev.upg.run.clock.Clock;
 import dev.upg.transport.host.Command;
 import dev.upg.transport.host.CommandResult;
@@ -20,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of the cluster lock on nodes that are folders of this machine. */
@@ -44,6 +48,10 @@ abstract class LocksInFolders {
 
   ClusterLock take(Holder holder, String... takeOver) throws Exception {
     return ClusterLock.take(nodes(), () -> holder, claim(takeOver), clock, lost::complete);
+  }
+
+  static <T extends LockFailure> T assertDenied(Class<T> why, Executable taking) {
+    return assertInstanceOf(why, assertThrows(LockFailure.Denied.class, taking).why());
   }
 
   Claim claim(String... from) {
