@@ -26,8 +26,7 @@ final class FormerStates {
     switch (entry) {
       case Entry.Opened run -> {
         playbook = Optional.ofNullable(run.facts().get(WayBack.PLAYBOOK));
-        run.facts().entrySet().stream().filter(fact -> fact.getKey().startsWith(WayBack.INHERITED))
-            .forEach(fact -> inherited.add(fact.getValue()));
+        inherited.addAll(Entry.Opened.under(WayBack.INHERITED, run.facts()).values());
       }
       case Entry.VersionSeen seen when seen.before().isPresent() || seen.after().isEmpty() -> {
         var former = of(seen.node());

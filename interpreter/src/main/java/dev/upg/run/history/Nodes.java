@@ -69,8 +69,8 @@ final class Nodes {
 
   void apply(Entry entry, int index) {
     switch (entry) {
-      case Entry.Opened run -> run.identity().keySet().stream().filter(name -> name.startsWith("group "))
-          .forEach(group -> RemainingNodes.inLimit(run, group.substring("group ".length())).forEach(this::work));
+      case Entry.Opened run -> Entry.Opened.under("group ", run.identity()).keySet()
+          .forEach(group -> RemainingNodes.inLimit(run, group).forEach(this::work));
       case Entry.Planned loop -> loop.nodes().forEach(name -> inLoop(name).isExcluded = false);
       case Entry.Node turn -> turn(inLoop(turn.node()), turn);
       case Entry.GivenUp node -> inLoop(node.node()).isGivenUp = true;

@@ -37,12 +37,8 @@ public final class RemainingNodes {
   }
 
   void opened(Entry.Opened run) {
-    run.facts().forEach((name, group) -> {
-      if (name.startsWith(FACT)) {
-        loops.put(Place.parse(name.substring(FACT.length())),
-            new Loop(inLimit(run, group.replace(FILTERED, "")), false, group.endsWith(FILTERED)));
-      }
-    });
+    Entry.Opened.under(FACT, run.facts()).forEach((place, group) -> loops.put(Place.parse(place),
+        new Loop(inLimit(run, group.replace(FILTERED, "")), false, group.endsWith(FILTERED))));
   }
 
   /** A loop in a condition has no place, and one in a scope is about its setting. */

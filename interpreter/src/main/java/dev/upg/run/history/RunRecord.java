@@ -171,8 +171,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
 
   /** The secret parameters that were given on the command line: who goes on has to give them again. */
   public List<String> secrets() {
-    return opened.facts().keySet().stream().filter(name -> name.startsWith(SECRET)).map(name -> name.substring(SECRET
-        .length())).toList();
+    return List.copyOf(Entry.Opened.under(SECRET, opened.facts()).keySet());
   }
 
   /** What is typed to go on with it, or to end it. */

@@ -35,6 +35,14 @@ public sealed interface Entry {
       identity = Collections.unmodifiableMap(new LinkedHashMap<>(identity));
       facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
     }
+
+    /** The facts, or parts of an identity, whose names begin with a prefix: in order, by the rest of the name. */
+    public static Map<String, String> under(String prefix, Map<String, String> all) {
+      var found = new LinkedHashMap<String, String>();
+      all.keySet().stream().filter(name -> name.startsWith(prefix))
+          .forEach(name -> found.put(name.substring(prefix.length()), all.get(name)));
+      return found;
+    }
   }
 
   /**

@@ -35,8 +35,8 @@ record HalfDoneRuns(RunRequest request) {
   /** The same address, or the same name in the same inventory: there an address may have been changed since. */
   private boolean hasCommonNodes(Entry.Opened earlier) {
     var inventories = request.inventories().stream().map(request::absolute).toList();
-    boolean sameInventory = earlier.facts().entrySet().stream().filter(fact -> fact.getKey().startsWith("inventory "))
-        .anyMatch(fact -> inventories.contains(request.absolute(Path.of(fact.getValue()))));
+    boolean sameInventory = Entry.Opened.under("inventory ", earlier.facts()).values().stream()
+        .anyMatch(file -> inventories.contains(request.absolute(Path.of(file))));
     var nodes = request.bound().addresses();
     // This machine: only the inventory tells one cluster on it from another.
     var addresses = nodes.values().stream().filter(address -> !address.local()).map(RunIdentity::address)

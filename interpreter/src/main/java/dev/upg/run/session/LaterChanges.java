@@ -3,10 +3,10 @@ package dev.upg.run.session;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.history.RunRecord;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.Holder;
 import dev.upg.run.lock.LockFailure;
-import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,14 +62,8 @@ final class LaterChanges {
 
   /** Everybody on a node may read what is kept there, so the values are only known where the run began. */
   private static String settings(Holder holder, RunStore store) {
-    var folder = LockHolderState.here(holder, store);
-    try {
-      var facts = folder.isEmpty() ? Map.<String, String>of() : RunRecord.of(folder.get()).opened().facts();
-      var settings = facts.entrySet().stream().filter(fact -> fact.getKey().startsWith(SETTING))
-          .map(fact -> fact.getKey().substring(SETTING.length()) + "=" + fact.getValue()).toList();
-      return settings.isEmpty() ? "" : ": " + String.join(", ", settings);
-    } catch (IOException e) {
-      return "";
-    }
+    var settings = Entry.Opened.under(SETTING, LockHolderState.facts(holder, store)).entrySet().stream()
+        .map(setting -> setting.getKey() + "=" + setting.getValue()).toList();
+    return settings.isEmpty() ? "" : ": " + String.join(", ", settings);
   }
 }

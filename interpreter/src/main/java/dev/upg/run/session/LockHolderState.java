@@ -10,6 +10,7 @@ import dev.upg.run.store.PostgresStore;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /** What is known of the run that has the cluster's lock. */
@@ -51,6 +52,16 @@ enum LockHolderState {
     } catch (IOException e) {
       // Not to be read: then a person says.
       return false;
+    }
+  }
+
+  /** The facts of the holder's run; empty if its journal isn't at hand. */
+  static Map<String, String> facts(Holder holder, RunStore store) {
+    var run = here(holder, store);
+    try {
+      return run.isEmpty() ? Map.of() : run.get().contents().opened().facts();
+    } catch (IOException unreadable) {
+      return Map.of();
     }
   }
 

@@ -86,12 +86,7 @@ public record RolledBack(Continuation run, Bound bound, Path playbook) {
 
   /** Whether the run is one of its rollbacks, as far as its journal is at hand. */
   boolean isRolledBackBy(Holder other, RunStore store) {
-    try {
-      var files = LockHolderState.here(other, store);
-      return files.isPresent() && name().equals(files.get().contents().opened().facts().get(WayBack.ROLLS_BACK));
-    } catch (IOException unreadable) {
-      return false;
-    }
+    return name().equals(LockHolderState.facts(other, store).get(WayBack.ROLLS_BACK));
   }
 
   /** See {@link RolledBackRun#close}. */

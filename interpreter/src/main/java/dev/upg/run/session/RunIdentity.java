@@ -6,12 +6,11 @@ import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Acceptances;
 import dev.upg.run.bind.Bound;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Sources;
+import dev.upg.run.state.Results;
 import dev.upg.transport.host.HostAddress;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -145,8 +144,7 @@ public final class RunIdentity {
 
   /** The names of all nodes. */
   static List<String> nodes(Map<String, String> identity) {
-    return identity.keySet().stream().filter(name -> name.startsWith(NODE)).map(name -> name.substring(NODE.length()))
-        .toList();
+    return List.copyOf(Entry.Opened.under(NODE, identity).keySet());
   }
 
   public static boolean isOfLibrary(String file) {
@@ -159,10 +157,6 @@ public final class RunIdentity {
 
   /** The SHA-256, in hexadecimal digits. */
   public static String digest(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    return Results.sha256(bytes);
   }
 }

@@ -1,10 +1,10 @@
 package dev.upg.run.session;
 
 import dev.upg.run.bind.Bound;
+import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.FolderStore;
 import dev.upg.run.journal.RunStore;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,13 +34,7 @@ public record RunRequest(Bound bound, Path directory, Path playbook, List<Path> 
 
   /** The reason for each node that is dead from the start. */
   public static Map<String, String> givenUp(Map<String, String> facts) {
-    var reasons = new LinkedHashMap<String, String>();
-    facts.forEach((name, reason) -> {
-      if (name.startsWith(GIVEN_UP)) {
-        reasons.put(name.substring(GIVEN_UP.length()), reason);
-      }
-    });
-    return reasons;
+    return Entry.Opened.under(GIVEN_UP, facts);
   }
 
   /** The nodes that are given up, now or earlier. */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Records answers whole, and gives each only to the request that it answered. Thread-safe. */
 public final class Results {
-  private static final int DIGEST_BYTES = 12;
+  private static final int DIGITS = 24;
   private static final int LONG_LIST = 16;
   /** An answer with more characters isn't recorded as it is. */
   private static final int LARGE = 16 * 1024;
@@ -68,9 +68,13 @@ public final class Results {
   }
 
   public static String digest(String text) {
+    return sha256(text.getBytes(StandardCharsets.UTF_8)).substring(0, DIGITS);
+  }
+
+  /** In hexadecimal digits. */
+  public static String sha256(byte[] bytes) {
     try {
-      return HexFormat.of().formatHex(
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)), 0, DIGEST_BYTES);
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e);
     }
