@@ -64,7 +64,11 @@ public sealed interface RunEvent {
   /** These nodes ran a command before it changed, and not again. Reported before the run's end. */
   record Edited(Instant at, List<String> nodes, String where, String was, String now) implements RunEvent {
     public String text() {
-      return "Not repeated: " + String.join(", ", nodes) + " ran the old command at " + where + ": " + was
+      return "Not repeated: " + line();
+    }
+
+    public String line() {
+      return String.join(", ", nodes) + " ran the old command at " + where + ": " + was
           + (was.equals(now) ? " (with other input or environment)" : "; it is now: " + now);
     }
   }

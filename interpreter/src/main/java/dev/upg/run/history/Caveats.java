@@ -1,6 +1,7 @@
 package dev.upg.run.history;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import java.util.ArrayList;
@@ -59,8 +60,7 @@ public final class Caveats {
     } else if (event instanceof RunEvent.Remarked e) {
       add(e.title(), e.text());
     } else if (event instanceof RunEvent.Edited e) {
-      add("not repeated", String.join(", ", e.nodes()) + " ran the old command at " + e.where() + ": " + e.was()
-          + (e.was().equals(e.now()) ? " (with other input or environment)" : "; it is now: " + e.now()));
+      add("not repeated", e.line());
     }
   }
 
@@ -79,17 +79,10 @@ public final class Caveats {
 
   /** Adds {@code givenUp}, {@code accepted}, {@code edited} and {@code remarked}, unless they would be empty. */
   public static void write(RunRecord run, ObjectNode json) {
-    run.givenUp().forEach(node -> node.notRestored()
-        .forEach(json.withArray("givenUp").addObject().put("at", node.at().toString()).put("node", node.node())
-            .put("by", node.by()).put("reason", node.reason()).putArray("notRestored")::add));
-    for (var finding : run.accepted()) {
-      var one = json.withArray("accepted").addObject().put("at", finding.at().toString()).put("code", finding.code());
-      finding.node().ifPresent(node -> one.put("node", node));
-      one.put("text", finding.text()).put("reason", finding.reason());
-    }
+    run.givenUp().forEach(node -> JsonEvents.CODEC.addFields(json.withArray("givenUp").addObject(), node));
+    run.accepted().forEach(finding -> JsonEvents.CODEC.addFields(json.withArray("accepted").addObject(), finding));
     run.edited().forEach(edit -> json.withArray("edited").addObject().put("at", edit.at().toString())
         .put("node", edit.node()).put("written", edit.where()).put("was", edit.was()).put("now", edit.now()));
-    run.remarks().forEach(remark -> json.withArray("remarked").addObject().put("at", remark.at().toString())
-        .put("title", remark.title()).put("text", remark.text()));
+    run.remarks().forEach(remark -> JsonEvents.CODEC.addFields(json.withArray("remarked").addObject(), remark));
   }
 }

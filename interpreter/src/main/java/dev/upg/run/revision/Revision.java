@@ -72,15 +72,9 @@ public final class Revision {
   /** By their files. */
   private static Map<String, CheckedModule> modules(CheckedModule from) {
     var modules = new TreeMap<String, CheckedModule>();
-    collect(from, modules);
+    from.reachableModules().forEach(module -> modules.putIfAbsent(module.unit().span().file().name(), module));
+    modules.keySet().removeIf(file -> file.startsWith(Library.PREFIX));
     return modules;
-  }
-
-  private static void collect(CheckedModule module, Map<String, CheckedModule> modules) {
-    var file = module.unit().span().file().name();
-    if (!file.startsWith(Library.PREFIX) && modules.putIfAbsent(file, module) == null) {
-      module.uses().values().forEach(used -> collect(used, modules));
-    }
   }
 
   /** Those that concern a change which has run, or may have. A choice can reveal more: inside a loop, say. */
