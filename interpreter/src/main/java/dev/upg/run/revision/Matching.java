@@ -151,10 +151,10 @@ final class Matching {
       int end = inOrder.nextSetBit(i);
       int last = end < 0 ? before.size() : end;
       int until = end < 0 ? now.size() : found[end];
-      pairInOrder(unmatched(found, i, last), unmatched(origin, j, until), Edits::effect);
-      pairInOrder(unmatched(found, i, last), unmatched(origin, j, until), Edits::kind);
+      pairInOrder(unmatched(found, i, last), unmatched(origin, j, until), Part::effect);
+      pairInOrder(unmatched(found, i, last), unmatched(origin, j, until), Part::kind);
       for (int old : unmatched(found, i, last)) {
-        candidates.put(old, like(Edits.kind(before.get(old)), unmatched(origin, j, until), now, Edits::kind));
+        candidates.put(old, like(before.get(old).kind(), unmatched(origin, j, until), now, Part::kind));
       }
       i = last + 1;
       j = until + 1;
