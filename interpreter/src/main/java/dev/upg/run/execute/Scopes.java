@@ -5,11 +5,12 @@ import dev.upg.language.diagnostic.Note;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
+import dev.upg.run.clock.Clock;
 import dev.upg.run.effect.Failure;
-import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.eval.Evaluator;
 import dev.upg.run.eval.Frame;
+import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Reason;
@@ -19,18 +20,9 @@ import dev.upg.run.state.Rerun;
 import java.util.Optional;
 
 /** {@code with}: enters scopes, and leaves each one that it began to enter, in reverse order, whatever happens. */
-final class Scopes {
+record Scopes(Ledger ledger, Reporter reporter, Clock clock, HarmfulScopes harmful) {
   /** The note that names a scope whose leaving failed. */
   static final String NOT_PUT_BACK = "NOT put back";
-
-  private final RunServices run;
-  private final Ledger ledger;
-  private final HarmfulScopes harmful;
-  Scopes(RunServices run, HarmfulScopes harmful) {
-    this.harmful = harmful;
-    this.run = run;
-    this.ledger = run.ledger();
-  }
 
   Optional<Value> run(Statement.With with, Frame frame) {
     boolean isHarmful = frame.position().recorded() && with.scopes().stream().anyMatch(
@@ -116,7 +108,7 @@ final class Scopes {
   private void stay(ActiveScope scope, boolean isRepeated) {
     ledger.unfinished(scope.place(), true);
     if (!isRepeated) {
-      run.reporter().report(now -> new RunEvent.Said(now, scope.inside().node(),
+      reporter.report(now -> new RunEvent.Said(now, scope.inside().node(),
           "left in place because the block failed after a change: " + scope.open().brief()));
     }
   }
@@ -134,7 +126,7 @@ final class Scopes {
         ledger.repeat(scope.place().then(Step.Part.LEAVE), Reason.SCOPE_REENTERED);
         ledger.forget(scope.inside().position().then(Step.Part.LEAVE));
       }
-      var entered = scope.entered(run.clock().now());
+      var entered = scope.entered(clock.now());
       ledger.keep(now -> entered);
       // An interrupted change there needs no decision: it is repeated anyway.
       new EnterValues(scope).enter(reentry.isPresent() ? entering.at(entering.position().settling()) : entering);
@@ -145,7 +137,7 @@ final class Scopes {
         ledger.forget(scope.inside().position().then(Step.Part.LEAVE));
       }
     }
-    run.reporter().report(
+    reporter.report(
         now -> new RunEvent.ScopeEntered(now, scope.inside().node(), scope.shown(), scope.caption(), scope.isDetail()));
   }
 }

@@ -9,13 +9,11 @@ import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.Slots;
-import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.execute.LoopList.Item;
 import dev.upg.run.execute.NodeFailures.NodeFailure;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
-import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Rerun;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,23 +30,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Runs a loop's items, a batch or a slot at a time, and turns their failures into one. */
-final class Turns {
-  private final RunServices run;
-  private final Reporter reporter;
-  private final Ledger ledger;
-  private final NodeFailures nodeFailures;
-  private final Pause pause;
-  private final WindowCheck window;
-
-  Turns(RunServices run, NodeFailures nodeFailures, Pause pause, WindowCheck window) {
-    this.run = run;
-    this.reporter = run.reporter();
-    this.ledger = run.ledger();
-    this.nodeFailures = nodeFailures;
-    this.pause = pause;
-    this.window = window;
-  }
-
+record Turns(RunServices run, NodeFailures nodeFailures, Pause pause, WindowCheck window) {
   /**
    * A loop at work.
    *
@@ -104,7 +86,7 @@ final class Turns {
     run.stopping().checkpoint(frame);
     if (!work.isWanted.test(item)) {
       work.positions.release(item);
-      ledger.excluded(item.value().nodes().stream().map(Value.NodeRef::name).toList());
+      run.ledger().excluded(item.value().nodes().stream().map(Value.NodeRef::name).toList());
       return Optional.empty();
     }
     var inside = frame.forItem(work.loop, item.value()).at(frame.position().at(item.place()));
@@ -124,7 +106,7 @@ final class Turns {
       var gone = failure.goneNode()
           .filter(name -> item.value().nodes().stream().anyMatch(node -> node.name().equals(name)))
           .orElseThrow(() -> failure);
-      ledger.leftOut(item.place(), gone);
+      run.ledger().leftOut(item.place(), gone);
       return Optional.empty();
     }
     // Last, because a resume skips an item that is done.
@@ -137,7 +119,7 @@ final class Turns {
   private Optional<Value> onNode(Work work, Value.NodeRef node, int index, Frame frame, Runnable onFailure) {
     pause.await(node.name(), frame);
     var start = run.clock().now();
-    reporter.report(
+    run.reporter().report(
         now -> new RunEvent.NodeStarted(now, node.name(), work.finished + index + 1, work.finished + work.total));
     var recovery = nodeFailures.recovery(node.name(), frame.place());
     boolean isHelper = Purposes.isHelper(work.loop, work.frame);
@@ -146,20 +128,20 @@ final class Turns {
     boolean stopped = false;
     boolean unanswered = false;
     try {
-      ledger.write(now -> new Entry.Node(now, node.name(), Entry.Node.State.STARTED, isHelper));
+      run.ledger().write(now -> new Entry.Node(now, node.name(), Entry.Node.State.STARTED, isHelper));
       var onNode = frame.onNode(node.name());
       var returned = (work.limit > 1 ? onNode.unattended() : onNode).run(work.loop.body());
       succeeded = true;
-      ledger.unfinished(frame.place(), false);
+      run.ledger().unfinished(frame.place(), false);
       recovery.run();
-      ledger.jobs().forgetOn(run.hosts().address(node));
+      run.ledger().jobs().forgetOn(run.hosts().address(node));
       return returned;
     } catch (Stopped | Rerun stop) {
       stopped = true;
       // A node that its batch stops before it has changed anything waits for the same answer.
       unanswered = stop instanceof Rerun rerun
           ? rerun.isWaiting()
-          : work.asked.get() && !ledger.state().hasSent(frame.place());
+          : work.asked.get() && !run.ledger().state().hasSent(frame.place());
       throw stop;
     } catch (Failure failure) {
       unanswered = failure.unanswered().isPresent();
@@ -169,8 +151,8 @@ final class Turns {
       if (isGone || !continues) {
         throw failure;
       }
-      ledger.unfinished(frame.place(), true);
-      reporter.report(now -> new RunEvent.Failed(now, Optional.of(node.name()), failure.diagnostic()));
+      run.ledger().unfinished(frame.place(), true);
+      run.reporter().report(now -> new RunEvent.Failed(now, Optional.of(node.name()), failure.diagnostic()));
       return Optional.empty();
     } finally {
       boolean ended = succeeded;
@@ -179,23 +161,23 @@ final class Turns {
       if (!ended && !continues) {
         onFailure.run();
       }
-      ledger.write(
+      run.ledger().write(
           now -> new Entry.Node(now, node.name(), ended ? Entry.Node.State.DONE : Entry.Node.State.FAILED, isHelper));
-      boolean unchanged = ended && !ledger.state().hasSent(frame.place());
-      reporter.report(now -> new RunEvent.NodeEnded(now, node.name(), ended, unfinished, Duration.between(start, now),
-          unchanged, isHelper, waiting));
+      boolean unchanged = ended && !run.ledger().state().hasSent(frame.place());
+      run.reporter().report(now -> new RunEvent.NodeEnded(now, node.name(), ended, unfinished,
+          Duration.between(start, now), unchanged, isHelper, waiting));
     }
   }
 
   private void done(Place place, Frame frame) {
     if (!frame.looks()) {
-      ledger.done(frame.position().at(place));
+      run.ledger().done(frame.position().at(place));
     }
   }
 
   /** A broken guard or an unrestored setting affects the whole cluster, so neither is tolerated. Nor does a loop pass an unanswered question. */
   private boolean isTolerated(Failure failure, String node, Work work) {
-    return !failure.isGuard() && failure.unanswered().isEmpty() && !ledger.state().isAnyNotRestored(Place.ROOT)
+    return !failure.isGuard() && failure.unanswered().isEmpty() && !run.ledger().state().isAnyNotRestored(Place.ROOT)
         && nodeFailures.tolerate(new NodeFailure(node, failure), work.frame.place(), work.limit);
   }
 

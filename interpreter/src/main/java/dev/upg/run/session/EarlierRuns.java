@@ -14,19 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Finds and reads the runs of a store. */
-public final class EarlierRuns {
-  private final RunStore store;
-  private final Consumer<RunFiles> reading;
-
+/**
+ * Finds and reads the runs of a store.
+ *
+ * @param reading is called before the requested run's journal is read, which may take a while
+ */
+public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
   public EarlierRuns(RunStore store) {
     this(store, run -> {});
-  }
-
-  /** @param reading is called before the requested run's journal is read, which may take a while */
-  public EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
-    this.store = store;
-    this.reading = reading;
   }
 
   /** There is no such run, or it can't be used; the message is for the user. */
