@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** One user's session on one node. Not thread-safe. */
 public final class DolphindbConnection implements AutoCloseable {
@@ -19,10 +18,14 @@ public final class DolphindbConnection implements AutoCloseable {
 
   private final DBConnection connection;
   private final Way way;
+  private final Login login;
+  /** Whether a script may have reached the server. */
+  private volatile boolean isSent;
 
-  private DolphindbConnection(DBConnection connection, Way way) {
-    this.connection = connection;
+  private DolphindbConnection(Way way, Login login) {
+    this.connection = new DBConnection(false, login.tls());
     this.way = way;
+    this.login = login;
   }
 
   /**
@@ -33,18 +36,12 @@ public final class DolphindbConnection implements AutoCloseable {
    */
   public static DolphindbConnection open(Way way, Login login, Duration timeout)
       throws ServerFailure, InterruptedException {
-    var connection = new DBConnection(false, login.tls());
+    var session = new DolphindbConnection(way, login);
     try {
-      if (!within(timeout, way, () -> connection.connect(config(way, login, timeout)))) {
-        way.close();
-        throw new ServerFailure(Kind.NOT_NOW, NOT_INITIALIZED);
-      }
-      return new DolphindbConnection(connection, way);
-    } catch (IOException e) {
+      return session.within(timeout, "", () -> session.logIn(timeout));
+    } catch (ServerFailure e) {
       way.close();
-      throw failure(e, "", Kind.NOT_NOW);
-    } catch (TimeoutException e) {
-      throw noLogin(timeout);
+      throw e;
     }
   }
 
@@ -56,42 +53,31 @@ public final class DolphindbConnection implements AutoCloseable {
    */
   public static Object evaluate(Way way, Login login, String script, Duration timeout)
       throws ServerFailure, InterruptedException {
-    var sent = new AtomicBoolean();
-    var connection = new DBConnection(false, login.tls());
+    var session = new DolphindbConnection(way, login);
     try (way) {
-      return within(timeout, way, () -> {
-        if (!connection.connect(config(way, login, timeout))) {
-          throw new ServerFailure(Kind.NOT_NOW, NOT_INITIALIZED);
-        }
-        sent.set(true);
-        // With enableClientAuth=true, a guest may call some functions but can't run a script.
-        var value = login.user().isEmpty() && script.matches("\\w+\\(\\)")
-            ? connection.run(script.replace("()", ""), List.<Entity>of())
-            : connection.run(script);
-        connection.close();
-        return value == null ? null : Plain.of(value);
-      });
-    } catch (IOException e) {
-      throw failure(e, script, sent.get() ? Kind.END_UNKNOWN : Kind.NOT_NOW);
-    } catch (TimeoutException e) {
-      throw sent.get() ? noAnswer(timeout) : noLogin(timeout);
+      return session.within(timeout, script, () -> session.logIn(timeout).runLast(script));
     }
   }
 
-  private static DBConnection.ConnectConfig config(Way way, Login login, Duration timeout) {
-    return DBConnection.ConnectConfig.builder().hostName("127.0.0.1").port(way.port()).userId(login.user())
-        .password(login.password()).connectTimeout(millis(timeout)).readTimeout(millis(timeout))
-        .enableHighAvailability(false).enableLoadBalance(false).reconnect(false).build();
+  private DolphindbConnection logIn(Duration timeout) throws IOException, ServerFailure {
+    int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
+    var config = DBConnection.ConnectConfig.builder().hostName("127.0.0.1").port(way.port()).userId(login.user())
+        .password(login.password()).connectTimeout(millis).readTimeout(millis).enableHighAvailability(false)
+        .enableLoadBalance(false).reconnect(false).build();
+    if (!connection.connect(config)) {
+      throw new ServerFailure(Kind.NOT_NOW, NOT_INITIALIZED);
+    }
+    return this;
   }
 
-  private static ServerFailure noAnswer(Duration timeout) {
-    return new ServerFailure(Kind.END_UNKNOWN,
-        "timed out after " + timeout.toSeconds() + "s waiting for a response; the connection was closed");
-  }
-
-  private static ServerFailure noLogin(Duration timeout) {
-    return new ServerFailure(Kind.NOT_NOW,
-        "the node accepts connections, but the login timed out after " + timeout.toSeconds() + "s");
+  private Object runLast(String script) throws IOException {
+    isSent = true;
+    // With enableClientAuth=true, a guest may call some functions but can't run a script.
+    var value = login.user().isEmpty() && script.matches("\\w+\\(\\)")
+        ? connection.run(script.replace("()", ""), List.<Entity>of())
+        : connection.run(script);
+    connection.close();
+    return value == null ? null : Plain.of(value);
   }
 
   /**
@@ -100,39 +86,34 @@ public final class DolphindbConnection implements AutoCloseable {
    * @return its value as JSON has it: see {@link Plain}; null when it has none
    */
   public Object run(String script, Duration timeout) throws ServerFailure, InterruptedException {
-    try {
-      Entity value = within(timeout, way, () -> connection.run(script));
-      return value == null ? null : Plain.of(value);
-    } catch (IOException e) {
-      throw failure(e, script, Kind.END_UNKNOWN);
-    } catch (TimeoutException e) {
-      throw noAnswer(timeout);
-    }
+    isSent = true;
+    Entity value = within(timeout, script, () -> connection.run(script));
+    return value == null ? null : Plain.of(value);
   }
 
-  private static int millis(Duration timeout) {
-    return (int) Math.min(Integer.MAX_VALUE, Math.max(1, timeout.toMillis()));
-  }
-
-  private static <T> T within(Duration timeout, Way way, Callable<T> call)
-      throws IOException, TimeoutException, InterruptedException, ServerFailure {
+  private <T> T within(Duration timeout, String script, Callable<T> call) throws ServerFailure, InterruptedException {
     try {
       return way.within(timeout, call);
     } catch (ExecutionException e) {
-      switch (e.getCause()) {
-        case IOException failure -> throw failure;
-        case ServerFailure failure -> throw failure;
-        default -> throw new IOException("the client failed: " + e.getCause(), e.getCause());
-      }
+      throw switch (e.getCause()) {
+        case ServerFailure failure -> failure;
+        case IOException failure -> failure(String.valueOf(failure.getMessage()), script);
+        default -> failure("the client failed: " + e.getCause(), script);
+      };
+    } catch (TimeoutException e) {
+      var timedOut = "timed out after " + timeout.toSeconds() + "s";
+      throw isSent
+          ? new ServerFailure(Kind.END_UNKNOWN, timedOut + " waiting for a response; the connection was closed")
+          : new ServerFailure(Kind.NOT_NOW, "the node accepts connections, but the login " + timedOut);
     }
   }
 
   /** The API puts the address of our own port before the server's words, and the whole script behind them. */
-  private static ServerFailure failure(IOException e, String script, Kind otherwise) {
-    var text = String.valueOf(e.getMessage());
+  private ServerFailure failure(String text, String script) {
     int answer = text.indexOf(ANSWER);
     if (answer < 0) {
-      return new ServerFailure(otherwise, "connection lost: " + text.replaceAll("\\s+", " ").strip());
+      return new ServerFailure(isSent ? Kind.END_UNKNOWN : Kind.NOT_NOW,
+          "connection lost: " + text.replaceAll("\\s+", " ").strip());
     }
     var said = text.substring(answer + ANSWER.length());
     return ServerFailure.said(withoutEnd(withoutEnd(said, " script: " + script), " function: login").strip());
