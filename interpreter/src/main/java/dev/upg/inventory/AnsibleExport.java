@@ -7,8 +7,6 @@ import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.SourceFile;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,8 +99,8 @@ record AnsibleExport(InventoryUse use, Diagnostics diagnostics) {
     var process = builder.start();
     try {
       process.getOutputStream().close();
-      var out = text(process.getInputStream());
-      var err = text(process.getErrorStream());
+      var out = text(process.inputReader(StandardCharsets.UTF_8));
+      var err = text(process.errorReader(StandardCharsets.UTF_8));
       CompletableFuture.allOf(out, err, process.onExit()).get(TIMEOUT_MINUTES, TimeUnit.MINUTES);
       if (process.exitValue() != 0) {
         throw new IOException(err.join().isEmpty() ? "It exited with status " + process.exitValue() + "." : err.join());
@@ -123,10 +121,9 @@ record AnsibleExport(InventoryUse use, Diagnostics diagnostics) {
     }
   }
 
-  private static CompletableFuture<String> text(InputStream stream) {
-    return CompletableFuture
-        .supplyAsync(() -> new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8)).lines()
-            .collect(Collectors.joining("\n")).strip(), Thread.ofPlatform().daemon()::start);
+  private static CompletableFuture<String> text(BufferedReader output) {
+    return CompletableFuture.supplyAsync(() -> output.lines().collect(Collectors.joining("\n")).strip(),
+        Thread.ofPlatform().daemon()::start);
   }
 
   /** An export lacks the spelling of numbers, and where each value is written. The plain files still have both. */

@@ -4,10 +4,10 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.Span;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A host as written, with its ranges spread out: {@code db[01:03].example.com:2222} is three names and a port.
@@ -90,7 +90,11 @@ record HostPattern(List<String> names, Optional<Long> port) {
     if (end.isEmpty()) {
       throw new Wrong("`[" + text + "]` has no end", "Add the end of the range: `[" + begin + ":10]`.");
     }
-    return begin.length() == 1 && LETTERS.contains(begin) ? letters(begin, end, step) : numbers(begin, end, step);
+    var names = begin.length() == 1 && LETTERS.contains(begin) ? letters(begin, end, step) : numbers(begin, end, step);
+    if (names.isEmpty()) {
+      throw new Wrong("the range is empty: `" + begin + "` comes after `" + end + "`", "Put the lower bound first.");
+    }
+    return names;
   }
 
   private static List<String> letters(String begin, String end, int step) throws Wrong {
@@ -98,12 +102,8 @@ record HostPattern(List<String> names, Optional<Long> port) {
       throw new Wrong("the range starts with a letter but ends with `" + end + "`",
           "Write two letters or two numbers.");
     }
-    int last = LETTERS.indexOf(end);
-    var names = new ArrayList<String>();
-    for (int i = LETTERS.indexOf(begin); i <= last; i += step) {
-      names.add(LETTERS.substring(i, i + 1));
-    }
-    return notEmpty(names, begin, end);
+    return steps(LETTERS.indexOf(begin), LETTERS.indexOf(end), step).mapToObj(i -> LETTERS.substring(i, i + 1))
+        .toList();
   }
 
   private static List<String> numbers(String begin, String end, int step) throws Wrong {
@@ -117,18 +117,12 @@ record HostPattern(List<String> names, Optional<Long> port) {
     if ((last - first) / step >= Draft.MAX_NODES) {
       throw tooMany();
     }
-    var names = new ArrayList<String>();
-    for (int i = first; i <= last; i += step) {
-      names.add(padded ? "0".repeat(begin.length() - String.valueOf(i).length()) + i : String.valueOf(i));
-    }
-    return notEmpty(names, begin, end);
+    return steps(first, last, step).mapToObj(String::valueOf)
+        .map(digits -> padded ? "0".repeat(begin.length() - digits.length()) + digits : digits).toList();
   }
 
-  private static List<String> notEmpty(List<String> names, String begin, String end) throws Wrong {
-    if (names.isEmpty()) {
-      throw new Wrong("the range is empty: `" + begin + "` comes after `" + end + "`", "Put the lower bound first.");
-    }
-    return names;
+  private static IntStream steps(int first, int last, int step) {
+    return IntStream.iterate(first, i -> i <= last, i -> i + step);
   }
 
   private static int number(String text, String part) throws Wrong {

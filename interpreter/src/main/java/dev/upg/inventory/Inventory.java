@@ -20,8 +20,4 @@ public record Inventory(List<InventoryNode> nodes, Map<String, List<InventoryNod
     nodes = List.copyOf(nodes);
     groups = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(groups));
   }
-
-  public Optional<InventoryNode> node(String name) {
-    return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
-  }
 }

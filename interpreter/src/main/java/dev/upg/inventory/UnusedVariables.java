@@ -25,9 +25,7 @@ final class UnusedVariables {
           "only Ansible uses this");
     }
     var place = variable.origin().file().name() + ":" + variable.origin().line();
-    return new Diagnostic(dev.upg.language.diagnostic.Severity.WARNING, Code.BAD_NODE_VARIABLE,
-        "upg ignores `" + name + "` in " + place, Optional.empty(), java.util.List.of(),
-        java.util.List.of());
+    return Diagnostic.error(Code.BAD_NODE_VARIABLE, "upg ignores `" + name + "` in " + place).asWarning();
   }
 
   private static boolean isSecret(String name) {

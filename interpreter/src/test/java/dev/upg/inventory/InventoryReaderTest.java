@@ -145,7 +145,7 @@ class InventoryReaderTest {
   @Test
   void expandsTheHomeFolderInKeyFiles() throws IOException {
     var file = Files.writeString(folder.resolve("hosts"), "a ansible_ssh_private_key_file=~/.ssh/id\n");
-    var node = InventoryReader.read(file, new Diagnostics()).orElseThrow().node("a").orElseThrow();
+    var node = InventoryReader.read(file, new Diagnostics()).orElseThrow().nodes().getFirst();
     assertEquals(Path.of(System.getProperty("user.home"), ".ssh/id"), node.address().identityFile().orElseThrow());
   }
 

@@ -21,7 +21,7 @@ final class SshVariablesTest {
 
   private InventoryNode node(String variables) throws IOException {
     var file = Files.writeString(folder.resolve("hosts.yml"), "all:\n  hosts:\n    a:\n" + variables.indent(6));
-    return InventoryReader.read(file, new Diagnostics()).orElseThrow().node("a").orElseThrow();
+    return InventoryReader.read(file, new Diagnostics()).orElseThrow().nodes().getFirst();
   }
 
   private SshArguments arguments(String variables) throws IOException {

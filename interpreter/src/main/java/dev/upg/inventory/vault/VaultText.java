@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.crypto.BadPaddingException;
@@ -18,8 +17,10 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * A text in the format 1.1 or 1.2 of Ansible Vault (Ansible, "Protecting sensitive data with Ansible vault", "Ansible Vault payload
  * format 1.1 - 1.2"): a header, then in hexadecimal digits a salt, the HMAC of what follows, and that: AES-256 in counter mode.
+ *
+ * @param id the name that the password had when it was encrypted
  */
-public final class VaultText {
+public record VaultText(Optional<String> id, byte[] salt, byte[] hmac, byte[] encrypted) {
   public static final String HEADER = "$ANSIBLE_VAULT";
 
   private static final int ROUNDS = 10_000;
@@ -28,21 +29,9 @@ public final class VaultText {
   private static final int BLOCK_BYTES = 16;
   private static final String HMAC = "HmacSHA256";
 
-  private final Optional<String> id;
-  private final byte[] salt;
-  private final byte[] hmac;
-  private final byte[] encrypted;
-
-  private VaultText(Optional<String> id, byte[] salt, byte[] hmac, byte[] encrypted) {
-    this.id = id;
-    this.salt = salt;
-    this.hmac = hmac;
-    this.encrypted = encrypted;
-  }
-
   public static VaultText parse(String text) throws VaultFailure {
     var lines = text.strip().lines().map(String::strip).toList();
-    var header = List.of(lines.isEmpty() ? "" : lines.getFirst()).getFirst().split(";");
+    var header = (lines.isEmpty() ? "" : lines.getFirst()).split(";");
     if (!header[0].equals(HEADER) || header.length < 3) {
       throw new VaultFailure("expected a header such as `" + HEADER + ";1.1;AES256`");
     }
@@ -59,11 +48,6 @@ public final class VaultText {
     } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
       throw new VaultFailure("the encrypted data is corrupt: lines are missing or were changed");
     }
-  }
-
-  /** The name that the password had when it was encrypted. */
-  Optional<String> id() {
-    return id;
   }
 
   /** @return empty when it was encrypted with another password */
