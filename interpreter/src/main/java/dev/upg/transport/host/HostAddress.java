@@ -22,10 +22,6 @@ public record HostAddress(String host, Optional<Integer> port, Optional<String> 
     return new HostAddress("localhost", Optional.empty(), Optional.empty(), Optional.empty(), true);
   }
 
-  public HostAddress with(SshArguments others) {
-    return new HostAddress(host, port, user, identityFile, others, local);
-  }
-
   /**
    * The command that reaches the host by hand.
    *

@@ -26,13 +26,17 @@ public abstract sealed class HostFailure extends Exception {
 
   /** Whether the command is known not to run any more, or never to have begun. */
   public boolean isOver() {
-    return true;
+    return switch (this) {
+      case TimedOut timedOut -> timedOut.ended;
+      case PrintedTooMuch tooMuch -> tooMuch.ended;
+      default -> !(this instanceof ConnectionLost || this instanceof EndUnknown);
+    };
   }
 
   /** Whether the machine wasn't even told of the command; where it was, what it said before tells. */
   public boolean isBeforehand() {
     return this instanceof Unreachable || this instanceof UnknownHostKey || this instanceof ChangedHostKey
-        || this instanceof KeyRefused || this instanceof CannotRun;
+        || this instanceof KeyRefused || this instanceof CannotRun && !(this instanceof CannotWrite);
   }
 
   /** Whether the host may be down. */
@@ -117,22 +121,12 @@ public abstract sealed class HostFailure extends Exception {
     public ConnectionLost and(HostFailure wayBack) {
       return new ConnectionLost(host(), isJob, getMessage() + "; then: " + wayBack.getMessage(), wayBack);
     }
-
-    @Override
-    public boolean isOver() {
-      return false;
-    }
   }
 
   /** The command was started as a job, and how it ended can't be told any more. */
   public static final class EndUnknown extends HostFailure {
     public EndUnknown(String host, String message) {
       super(host, message, "Check what the command did on `" + host + "` before you continue.", null);
-    }
-
-    @Override
-    public boolean isOver() {
-      return false;
     }
   }
 
@@ -168,11 +162,6 @@ public abstract sealed class HostFailure extends Exception {
           "Check its output in the log: it may be stuck repeating a prompt. Redirect long output to a file.");
       this.ended = ended;
     }
-
-    @Override
-    public boolean isOver() {
-      return ended;
-    }
   }
 
   /** It ran longer than its timeout; its process group was ended. */
@@ -186,11 +175,6 @@ public abstract sealed class HostFailure extends Exception {
           "Find out why it hangs, or increase its `timeout`.", null);
       this.timeout = timeout;
       this.ended = ended;
-    }
-
-    @Override
-    public boolean isOver() {
-      return ended;
     }
 
     public Duration timeout() {
@@ -284,11 +268,6 @@ public abstract sealed class HostFailure extends Exception {
   public static final class CannotWrite extends CannotRun {
     public CannotWrite(String host, String message, String remedy) {
       super(host, message, remedy);
-    }
-
-    @Override
-    public boolean isBeforehand() {
-      return false;
     }
   }
 }

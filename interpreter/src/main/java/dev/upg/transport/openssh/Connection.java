@@ -6,25 +6,18 @@ import dev.upg.transport.local.Relay;
 import dev.upg.transport.shell.LoggedIn;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
  * A connection over which somebody is logged in. Thread-safe.
  *
+ * @param environment the variables that each session sends
  * @param socket of the master, for those who go through it
  * @param process the master's
  */
-record Connection(Destination destination, Path socket, Link link, long process, String hostKey) implements LoggedIn {
-  @Override
-  public String name() {
-    return destination.name();
-  }
-
-  @Override
-  public String byHand() {
-    return destination.byHand();
-  }
-
+record Connection(String name, String byHand, Map<String, String> environment, Path socket, Link link, long process,
+    String hostKey) implements LoggedIn {
   @Override
   public boolean isAlive() {
     return link.isAlive();
@@ -34,7 +27,7 @@ record Connection(Destination destination, Path socket, Link link, long process,
   public Session open() throws Refused, HostFailure, InterruptedException {
     try {
       var channel = link.open("session", UnaryOperator.identity());
-      channel.output().export(destination.environment(System.getenv()));
+      channel.output().export(environment);
       return channel;
     } catch (Link.OpenRefused e) {
       throw new Refused(e.getMessage());

@@ -44,8 +44,9 @@ record Login(OpenSshOptions options, SshProgram program, HostAddress address, De
         throw diagnosis().failure();
       }
       var socket = ControlSocket.connect(files);
-      return new Connection(destination, files, new Link(destination.name(), socket, this::lastWords),
-          socket.process(), Diagnosis.hostKey(said()).map(key -> key.split(" ", 2)[1]).orElse(""));
+      return new Connection(destination.name(), destination.byHand(), destination.environment(System.getenv()), files,
+          new Link(destination.name(), socket, this::lastWords), socket.process(),
+          Diagnosis.hostKey(said()).map(key -> key.split(" ", 2)[1]).orElse(""));
     } catch (ClosedByInterruptException e) {
       Thread.interrupted();
       throw new InterruptedException();

@@ -21,9 +21,9 @@ public final class OpenSshConnector implements Connector {
   /**
    * Where to, and how.
    *
-   * @param jumps given ones, which go before the configuration's; the first one first
+   * @param jumps the first one first; if there are none, the configuration's count
    */
-  private record Route(HostAddress address, Optional<List<HostAddress>> jumps) {}
+  private record Route(HostAddress address, List<HostAddress> jumps) {}
 
   private final class OpenSshHost extends KeptConnection<Connection> {
     /** And one more that ends them: OpenSSH's server allows ten sessions by default. */
@@ -49,7 +49,7 @@ public final class OpenSshConnector implements Connector {
       .newCachedThreadPool(Thread.ofPlatform().daemon().name("upg-openssh-", 0).factory());
   private final SshProgram program;
   private final Map<Route, OpenSshHost> hosts = new ConcurrentHashMap<>();
-  private PrivateFolder folder;
+  private final PrivateFolder folder = new PrivateFolder();
 
   public OpenSshConnector(OpenSshOptions options) {
     this.options = options;
@@ -58,7 +58,7 @@ public final class OpenSshConnector implements Connector {
 
   @Override
   public Host host(HostAddress address) {
-    return host(new Route(address, Optional.empty()));
+    return host(new Route(address, List.of()));
   }
 
   /** Ends every master. */
@@ -66,7 +66,7 @@ public final class OpenSshConnector implements Connector {
   public void close() {
     hosts.values().forEach(OpenSshHost::close);
     threads.shutdown();
-    closeFolder();
+    folder.close();
   }
 
   private OpenSshHost host(Route route) {
@@ -75,12 +75,11 @@ public final class OpenSshConnector implements Connector {
 
   private Connection open(Route route) throws HostFailure, InterruptedException {
     var destination = program.destination(route.address());
-    var jumps = route.jumps().isPresent() ? route.jumps().get() : jumps(destination);
+    var jumps = route.jumps().isEmpty() ? jumps(destination) : route.jumps();
     var through = Optional.<Connection>empty();
     if (!jumps.isEmpty()) {
       refuseCircle(destination.name(), jumps.getFirst());
-      var before = Optional.of(jumps.subList(0, jumps.size() - 1)).filter(others -> !others.isEmpty());
-      through = Optional.of(host(new Route(jumps.getLast(), before)).connection());
+      through = Optional.of(host(new Route(jumps.getLast(), jumps.subList(0, jumps.size() - 1))).connection());
     }
     return new Login(options, program, route.address(), destination, through, nextFile(destination.name())).open();
   }
@@ -109,23 +108,13 @@ public final class OpenSshConnector implements Connector {
     throw JumpHosts.loop(name);
   }
 
-  private synchronized Path nextFile(String name) throws HostFailure {
+  private Path nextFile(String name) throws HostFailure {
     try {
-      if (folder == null || !folder.isThere()) {
-        folder = PrivateFolder.in(List.of(Path.of(System.getProperty("java.io.tmpdir")), Path.of("/tmp")));
-      }
       return folder.next();
     } catch (IOException e) {
       throw new HostFailure.CannotConnect(name, "Can't create a directory for ssh control sockets on this machine: "
           + e.getMessage(),
           "The temporary directory (`TMPDIR` or /tmp) must be writable and have a short path.");
-    }
-  }
-
-  private synchronized void closeFolder() {
-    if (folder != null) {
-      folder.close();
-      folder = null;
     }
   }
 }

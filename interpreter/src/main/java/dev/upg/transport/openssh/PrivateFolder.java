@@ -5,31 +5,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A folder that only this user can enter, for sockets and what {@code ssh} says. A socket's path may have 104 bytes on
- * some systems, and {@code ssh} first makes one of 17 more.
+ * some systems, and {@code ssh} first makes one of 17 more. It is created on first use. Thread-safe.
  */
 final class PrivateFolder implements AutoCloseable {
   private static final int LONGEST = 80;
 
-  private final Path path;
-  private final AtomicInteger names = new AtomicInteger();
+  private Path path;
+  private int names;
 
-  private PrivateFolder(Path path) {
-    this.path = path;
+  /** A name that wasn't used before. The system may have cleaned its temporary folder since the last one, as it does after days. */
+  synchronized Path next() throws IOException {
+    if (path == null || !Files.isDirectory(path)) {
+      path = create();
+    }
+    return path.resolve(String.valueOf(names++));
   }
 
-  /** @param places where it may be, most wanted first */
-  static PrivateFolder in(List<Path> places) throws IOException {
+  private static Path create() throws IOException {
     var refused = new IOException("the path is too long for a socket");
-    for (var place : places) {
+    for (var place : List.of(System.getProperty("java.io.tmpdir"), "/tmp")) {
       try {
-        var path = Files.createTempDirectory(place, "upg",
+        var path = Files.createTempDirectory(Path.of(place), "upg",
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         if (path.toString().length() <= LONGEST) {
-          return new PrivateFolder(path);
+          return path;
         }
         Files.delete(path);
       } catch (IOException e) {
@@ -39,19 +41,12 @@ final class PrivateFolder implements AutoCloseable {
     throw refused;
   }
 
-  /** False when the system has cleaned its temporary folder since, as it does after days. */
-  boolean isThere() {
-    return Files.isDirectory(path);
-  }
-
-  /** A name that wasn't used before. */
-  Path next() {
-    return path.resolve(String.valueOf(names.getAndIncrement()));
-  }
-
   /** What a master still removes itself may go meanwhile. */
   @Override
-  public void close() {
+  public synchronized void close() {
+    if (path == null) {
+      return;
+    }
     try (var files = Files.list(path)) {
       for (var file : files.toList()) {
         Files.deleteIfExists(file);

@@ -5,7 +5,6 @@ import dev.upg.transport.host.Command;
 import dev.upg.transport.host.CommandResult;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
-import dev.upg.transport.host.MachineIdentity;
 import dev.upg.transport.host.OutputListener;
 import dev.upg.transport.host.SudoLogin;
 import java.io.IOException;
@@ -101,15 +100,6 @@ public final class CommandRunner {
     var result = repls.execute(command, listener);
     var rest = command.timeout().minusNanos(Awake.nanoTime() - start);
     return result.isPresent() ? result.get() : supervisor.run(command.withTimeout(rest), Optional.empty(), listener);
-  }
-
-  /** As {@link dev.upg.transport.host.Host#job}. */
-  public String job(String id) {
-    return JobPath.name(id, profile());
-  }
-
-  public MachineIdentity identity(String hostKey) {
-    return new MachineIdentity(hostKey, profile().machineId());
   }
 
   /** As {@link dev.upg.transport.host.Host#attach}. */

@@ -27,15 +27,13 @@ final class ReplProcess {
 
   private record Line(Stream stream, String text) {}
 
-  private record Output(String stdout, String stderr) {}
-
   private final Repl repl;
   private final Input input = new Input();
   /** An empty element says that the program has exited. */
   private final BlockingQueue<Optional<Line>> lines = new LinkedBlockingQueue<>();
   private final Thread thread;
   private volatile boolean isOpen = true;
-  private Output banner = new Output("", "");
+  private CommandResult banner = new CommandResult(0, "", "", false, Duration.ZERO);
 
   /** Starts the program. */
   ReplProcess(Command program, CommandSupervisor supervisor) {
@@ -62,7 +60,7 @@ final class ReplProcess {
   /** Reads what the program prints at its start, which is part of every result. */
   boolean awaitBanner(Duration timeout) throws InterruptedException {
     try {
-      var first = exchange("", Awake.nanoTime(), timeout);
+      var first = request("", Awake.nanoTime(), timeout);
       first.ifPresent(output -> banner = output);
       return first.isPresent();
     } catch (TimeoutException e) {
@@ -76,18 +74,12 @@ final class ReplProcess {
    */
   Optional<CommandResult> request(String text, long start, Duration timeout)
       throws InterruptedException, TimeoutException {
-    return exchange(text.isEmpty() || text.endsWith("\n") ? text : text + "\n", start, timeout)
-        .map(output -> new CommandResult(0, output.stdout, output.stderr, false,
-            Duration.ofNanos(Awake.nanoTime() - start)));
-  }
-
-  private Optional<Output> exchange(String text, long start, Duration timeout)
-      throws InterruptedException, TimeoutException {
-    input.pieces.add((text + repl.marker()).getBytes(StandardCharsets.UTF_8));
+    var terminated = text.isEmpty() || text.endsWith("\n") ? text : text + "\n";
+    input.pieces.add((terminated + repl.marker()).getBytes(StandardCharsets.UTF_8));
     var ends = new EnumMap<>(Map.of(Stream.STDOUT, Pattern.compile(repl.stdoutEnd()), Stream.STDERR,
         Pattern.compile(repl.stderrEnd())));
-    var output = Map.of(Stream.STDOUT, new StringBuilder(banner.stdout), Stream.STDERR,
-        new StringBuilder(banner.stderr));
+    var output = Map.of(Stream.STDOUT, new StringBuilder(banner.stdout()), Stream.STDERR,
+        new StringBuilder(banner.stderr()));
     while (!ends.isEmpty()) {
       var next = lines.poll(timeout.toNanos() - (Awake.nanoTime() - start), TimeUnit.NANOSECONDS);
       if (next == null && Awake.nanoTime() - start < timeout.toNanos()) {
@@ -107,7 +99,8 @@ final class ReplProcess {
           .orElse(line.text + (line.text.length() < StreamText.LONGEST_PIECE ? "\n" : "")));
       end.ifPresent(found -> ends.remove(line.stream));
     }
-    return Optional.of(new Output(output.get(Stream.STDOUT).toString(), output.get(Stream.STDERR).toString()));
+    return Optional.of(new CommandResult(0, output.get(Stream.STDOUT).toString(), output.get(Stream.STDERR).toString(),
+        false, Duration.ofNanos(Awake.nanoTime() - start)));
   }
 
   /** Ends its processes, as those of any interrupted command. */

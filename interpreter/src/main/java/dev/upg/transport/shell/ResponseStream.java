@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** One response on a stream that carries many: the bytes before a marker. */
-final class ResponseStream extends InputStream {
+final class ResponseStream extends PieceStream {
   private final InputStream source;
   private final byte[] marker;
   private final CompletableFuture<Optional<String>> trailer = new CompletableFuture<>();
@@ -46,22 +46,14 @@ final class ResponseStream extends InputStream {
   }
 
   @Override
-  public int read() throws IOException {
-    return Streams.readOne(this);
-  }
-
-  @Override
-  public int read(byte[] into, int offset, int length) throws IOException {
-    if (length == 0) {
-      return 0;
-    }
+  protected byte[] next() throws IOException {
     while (!trailer.isDone()) {
-      int count = 0;
-      while (count < length && start < end && (isExhausted || !mayBeAtMarker())) {
-        into[offset + count++] = buffer[start++];
+      int first = start;
+      while (start < end && (isExhausted || !mayBeAtMarker())) {
+        start++;
       }
-      if (count > 0) {
-        return count;
+      if (start > first) {
+        return Arrays.copyOfRange(buffer, first, start);
       }
       var pending = new String(buffer, start, end - start, StandardCharsets.ISO_8859_1);
       int newline = pending.indexOf('\n');
@@ -74,7 +66,7 @@ final class ResponseStream extends InputStream {
         fill();
       }
     }
-    return -1;
+    return END;
   }
 
   private boolean mayBeAtMarker() {

@@ -35,12 +35,15 @@ public abstract class RunnerHost implements Host {
 
   @Override
   public MachineIdentity identity() throws HostFailure, InterruptedException {
-    return over(() -> runner().identity(hostKey()));
+    return over(() -> {
+      var machineId = runner().profile().machineId();
+      return new MachineIdentity(hostKey(), machineId);
+    });
   }
 
   @Override
   public String job(String id) throws HostFailure, InterruptedException {
-    return over(() -> runner().job(id));
+    return over(() -> JobPath.name(id, runner().profile()));
   }
 
   @Override

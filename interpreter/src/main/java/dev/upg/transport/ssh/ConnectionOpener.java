@@ -3,8 +3,11 @@ package dev.upg.transport.ssh;
 import dev.upg.transport.host.Awake;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.shell.Streams;
+import java.io.IOException;
+import java.net.InetAddress;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,11 +66,12 @@ final class ConnectionOpener {
   private SshConnection opened(HostSettings settings, Optional<SshConnection> through)
       throws HostFailure, InterruptedException {
     var check = new HostKeyCheck(settings);
-    var client = new SSHClient(algorithms.computeIfAbsent(settings.crypto(), Algorithms::config));
+    var client = new Client(algorithms.computeIfAbsent(settings.crypto(), Algorithms::config));
     boolean open = false;
     try {
       client.addHostKeyVerifier(check);
       client.getConnection().setMaxPacketSize(LONGEST_PACKET);
+      client.setConnectTimeout((int) settings.connectTimeout().toMillis());
       client.setTimeout((int) settings.connectTimeout().toMillis());
       if (client.getConnection().getKeepAlive() instanceof KeepAliveRunner keepAlive) {
         keepAlive.setKeepAliveInterval((int) settings.aliveInterval().toSeconds());
@@ -85,14 +89,13 @@ final class ConnectionOpener {
   }
 
   /** On a thread of its own: sshj's waits end neither by interruption nor, through another host, by time. */
-  private void connect(SSHClient client, HostSettings settings, Optional<SshConnection> through, HostKeyCheck check)
+  private void connect(Client client, HostSettings settings, Optional<SshConnection> through, HostKeyCheck check)
       throws HostFailure, InterruptedException {
     var connected = new FutureTask<Void>(() -> {
       if (through.isPresent()) {
         client.connectVia(through.get().tunnel(settings.hostName(), settings.port()));
       } else {
-        client.setSocketFactory(new NoDelaySockets(settings.hostName(), settings.port(), settings.connectTimeout()));
-        client.connect(settings.hostName(), settings.port());
+        client.connectToAny(InetAddress.getAllByName(settings.hostName()), settings.port());
       }
       return null;
     });
@@ -135,5 +138,43 @@ final class ConnectionOpener {
     };
     return new HostFailure.Unreachable(settings.name(), settings.ssh(), "Can't connect to " + place + ": " + reason,
         cause);
+  }
+
+  /** sshj's own client tries only a host's first address, and its socket delays small packets. */
+  static final class Client extends SSHClient {
+    private boolean isAccepted;
+
+    Client(Config config) {
+      super(config);
+    }
+
+    /** Uses the first address that accepts the connection. If none does, the first failure is reported. */
+    void connectToAny(InetAddress[] addresses, int port) throws IOException {
+      var failures = new ArrayList<IOException>();
+      for (var address : addresses) {
+        try {
+          // Given an InetAddress, sshj would look up its name.
+          connect(address.getHostAddress(), port);
+          return;
+        } catch (IOException e) {
+          if (isAccepted) {
+            throw e;
+          }
+          failures.add(e);
+        }
+      }
+      throw failures.getFirst();
+    }
+
+    /** Without TCP_NODELAY each command waits 40 ms for an acknowledgement that the other side delays. */
+    @Override
+    protected void onConnect() throws IOException {
+      isAccepted = true;
+      // A connection through another host has no socket.
+      if (getSocket() != null) {
+        getSocket().setTcpNoDelay(true);
+      }
+      super.onConnect();
+    }
   }
 }

@@ -109,16 +109,11 @@ final class KeyFile {
   }
 
   private KeyPair opened(String text, Optional<char[]> passphrase) throws IOException {
-    var provider = provider(text, passphrase);
-    return new KeyPair(provider.getPublic(), provider.getPrivate());
-  }
-
-  private FileKeyProvider provider(String text, Optional<char[]> passphrase) throws IOException {
     if (!text.contains("PRIVATE KEY-----")) {
       throw new Unsupported("the file has no private key; is the key in ssh-agent?");
     }
     if (passphrase.isPresent() && EncryptedPem.is(text)) {
-      return provider(EncryptedPem.decrypted(text, passphrase.get()), Optional.empty());
+      return opened(EncryptedPem.decrypted(text, passphrase.get()), Optional.empty());
     }
     var format = KeyProviderUtil.detectKeyFileFormat(text, false);
     FileKeyProvider provider = Factory.Named.Util.create(config.getFileKeyProviderFactories(), format.toString());
@@ -127,7 +122,7 @@ final class KeyFile {
           "its format (" + format + ") isn't supported; `ssh-keygen -p -f " + file + "` converts it");
     }
     provider.init(text, null, passphrase.map(char[]::clone).map(PasswordUtils::createOneOff).orElse(null));
-    return provider;
+    return new KeyPair(provider.getPublic(), provider.getPrivate());
   }
 
   private static boolean isEncrypted(String text) throws IOException {

@@ -37,7 +37,8 @@ record KnownHosts(List<List<KnownHostsEntry>> files) {
 
   private static final int SSH_PORT = 22;
   /** Of all connections. */
-  private static final UnchangedFiles<KnownHostsEntry> FILES = new UnchangedFiles<>(KnownHosts::entries);
+  private static final UnchangedFiles<KnownHostsEntry> FILES = new UnchangedFiles<>(
+      file -> new String(Files.readAllBytes(file), StandardCharsets.UTF_8), KnownHostsEntry::of);
 
   /** Files that don't exist are empty. */
   static KnownHosts read(String host, List<Path> wanted) throws HostFailure.CannotConnect {
@@ -53,15 +54,6 @@ record KnownHosts(List<List<KnownHostsEntry>> files) {
       }
     }
     return new KnownHosts(entries);
-  }
-
-  static List<KnownHostsEntry> entries(Path file) throws IOException {
-    var entries = new ArrayList<KnownHostsEntry>();
-    var lines = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).split("\n");
-    for (int i = 0; i < lines.length; i++) {
-      KnownHostsEntry.of(lines[i], file + ":" + (i + 1)).ifPresent(entries::add);
-    }
-    return List.copyOf(entries);
   }
 
   private Stream<KnownHostsEntry> entries() {

@@ -34,8 +34,12 @@ record KnownHostsEntry(Marker marker, String names, String keyType, byte[] key, 
     if (words[0].startsWith("#") || words[0].startsWith("@") && start == 0 || words.length < start + 3) {
       return Optional.empty();
     }
-    return decoded(words[start + 2])
-        .map(key -> new KnownHostsEntry(marker, words[start], words[start + 1], key, place));
+    try {
+      var key = Base64.getDecoder().decode(words[start + 2]);
+      return Optional.of(new KnownHostsEntry(marker, words[start], words[start + 1], key, place));
+    } catch (IllegalArgumentException notBase64) {
+      return Optional.empty();
+    }
   }
 
   /** @param name the host, or {@code [host]:port} */
@@ -51,26 +55,18 @@ record KnownHostsEntry(Marker marker, String names, String keyType, byte[] key, 
 
   private boolean isHashOf(String name) {
     var parts = names.substring(HASHED.length()).split("\\|");
-    var salt = parts.length == 2 ? decoded(parts[0]) : Optional.<byte[]>empty();
-    var hash = parts.length == 2 ? decoded(parts[1]) : Optional.<byte[]>empty();
-    if (salt.isEmpty() || hash.isEmpty() || salt.get().length == 0) {
+    if (parts.length != 2) {
       return false;
     }
     try {
       var mac = Mac.getInstance("HmacSHA1");
-      mac.init(new SecretKeySpec(salt.get(), "HmacSHA1"));
-      return MessageDigest.isEqual(hash.get(), mac.doFinal(name.getBytes(StandardCharsets.UTF_8)));
+      mac.init(new SecretKeySpec(Base64.getDecoder().decode(parts[0]), "HmacSHA1"));
+      var hash = mac.doFinal(name.getBytes(StandardCharsets.UTF_8));
+      return MessageDigest.isEqual(Base64.getDecoder().decode(parts[1]), hash);
+    } catch (IllegalArgumentException notBase64OrNoSalt) {
+      return false;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("Every JDK has HmacSHA1", e);
-    }
-  }
-
-  private static Optional<byte[]> decoded(String base64) {
-    try {
-      return Optional.of(Base64.getDecoder().decode(base64));
-    } catch (IllegalArgumentException e) {
-      // Not base64, so not an entry.
-      return Optional.empty();
     }
   }
 }

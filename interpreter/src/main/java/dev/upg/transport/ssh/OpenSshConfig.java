@@ -25,11 +25,9 @@ import java.util.Set;
 final class OpenSshConfig {
   private static final Path SYSTEM_FOLDER = Path.of("/etc/ssh");
   private static final int DEEPEST_INCLUDE = 16;
-  private static final UnchangedFiles<ConfigLine> FILES = new UnchangedFiles<>(OpenSshConfig::parse);
+  private static final UnchangedFiles<ConfigLine> FILES = new UnchangedFiles<>(OpenSshConfig::text, ConfigLine::of);
   private static final Set<String> NO = Set.of("no", "false", "none");
   private static final Set<String> TIMES = Set.of("connecttimeout", "serveraliveinterval");
-  /** Conditions of {@code Match} that upg can judge and that have patterns. */
-  private static final Set<String> PATTERNED = Set.of("host", "originalhost", "user", "localuser");
 
   private final HostAddress address;
   private final SshOptions options;
@@ -196,11 +194,9 @@ final class OpenSshConfig {
           if (criterion.equals("exec") && applies) {
             throw unsupported(match.place(), "`Match exec`");
           }
-          if (!PATTERNED.contains(criterion)) {
-            isKnown = false;
-            yield !isNegated;
-          }
-          yield matches(criterion, patterns);
+          var matches = matches(criterion, patterns);
+          isKnown &= matches.isPresent();
+          yield matches.orElse(!isNegated);
         }
       };
       applies &= holds != isNegated;
@@ -209,15 +205,16 @@ final class OpenSshConfig {
     return !applies ? Block.PASSED_OVER : isKnown ? Block.APPLIES : Block.UNKNOWN;
   }
 
-  private boolean matches(String criterion, String patterns) {
+  /** Empty for a condition that upg can't evaluate. */
+  private Optional<Boolean> matches(String criterion, String patterns) {
     var user = address.user().or(() -> value("user")).orElse(options.userName());
-    return switch (criterion) {
+    return Optional.ofNullable(switch (criterion) {
       case "host" -> HostPattern.anyMatchesHost(patterns, hostName());
       case "originalhost" -> HostPattern.anyMatchesHost(patterns, address.host());
       case "user" -> HostPattern.anyMatches(List.of(patterns.split(",")), user);
       case "localuser" -> HostPattern.anyMatches(List.of(patterns.split(",")), options.userName());
-      default -> false;
-    };
+      default -> null;
+    });
   }
 
   private List<ConfigLine> lines(Path file) throws CannotConnect {
@@ -229,21 +226,14 @@ final class OpenSshConfig {
     }
   }
 
-  private static List<ConfigLine> parse(Path file) throws IOException {
-    byte[] bytes;
+  private static String text(Path file) throws IOException {
     try (var in = Files.newInputStream(file)) {
-      bytes = in.readNBytes(16 << 20);
+      var bytes = in.readNBytes(16 << 20);
       if (in.read() >= 0) {
         throw new IOException("it is larger than 16 MiB");
       }
+      return new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "");
     }
-    var texts = new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "")
-        .split("\r?\n");
-    var lines = new ArrayList<ConfigLine>();
-    for (int i = 0; i < texts.length; i++) {
-      ConfigLine.of(texts[i], file + ":" + (i + 1)).ifPresent(lines::add);
-    }
-    return lines;
   }
 
   /** The files that an {@code Include} names. {@code base} is where names that aren't absolute are looked for: ~/.ssh, whatever file says it, or /etc/ssh for the system's. */

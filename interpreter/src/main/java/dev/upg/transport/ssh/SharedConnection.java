@@ -70,12 +70,7 @@ final class SharedConnection extends KeptConnection<SshConnection> {
   /** Whether this connection, or one that it goes through, has broken since it was made. */
   @Override
   public boolean hasBroken() {
-    lock.lock();
-    try {
-      return super.hasBroken() || through.map(SharedConnection::hasBroken).orElse(false);
-    } finally {
-      lock.unlock();
-    }
+    return super.hasBroken() || through.map(SharedConnection::hasBroken).orElse(false);
   }
 
   @Override

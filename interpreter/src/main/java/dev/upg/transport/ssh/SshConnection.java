@@ -6,8 +6,6 @@ import dev.upg.transport.local.Relay;
 import dev.upg.transport.shell.LoggedIn;
 import dev.upg.transport.shell.Streams;
 import java.io.IOException;
-import java.net.Socket;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import net.schmizz.concurrent.Event;
 import net.schmizz.sshj.SSHClient;
@@ -92,11 +90,6 @@ record SshConnection(String name, String byHand, String hostKey, SSHClient clien
       }
       throw tunnelFailed(host, port, e);
     }
-  }
-
-  /** The socket of a connection that doesn't go through another host. */
-  Optional<Socket> socket() {
-    return Optional.ofNullable(client.getSocket());
   }
 
   @Override

@@ -161,8 +161,9 @@ final class ClientChoiceTest {
       var wrapper = Files.writeString(folder.resolve("wrapper"), "#!/bin/sh\nexec ssh -o HostName=127.0.0.1 -p "
           + server.port() + " \"$@\"\n");
       assertTrue(wrapper.toFile().setExecutable(true));
-      assertEquals("in", echo(DB.with(new SshArguments(Optional.of(wrapper.toString()), Optional.empty(), List.of())),
-          "HostName 127.0.0.1", "Port " + FreePorts.next()));
+      var wrapped = new HostAddress(DB.host(), DB.port(), DB.user(), DB.identityFile(),
+          new SshArguments(Optional.of(wrapper.toString()), Optional.empty(), List.of()), false);
+      assertEquals("in", echo(wrapped, "HostName 127.0.0.1", "Port " + FreePorts.next()));
 
       Files.writeString(folder.resolve("server/authorized_keys"), "");
       SshFiles.run("ssh-keygen", "-q", "-s", authority.toString(), "-I", "user", "-n", System.getProperty("user.name"),

@@ -61,8 +61,8 @@ class ConfigurationPropertyTest {
     try {
       Files.writeString(file, text.replace("INCLUDED", included.toString()));
       Files.writeString(included, INCLUDED);
-      var address = new HostAddress(name, Optional.empty(), user, Optional.empty(), false)
-          .with(SshArguments.read(arguments).arguments());
+      var address = new HostAddress(name, Optional.empty(), user, Optional.empty(),
+          SshArguments.read(arguments).arguments(), false);
       var options = SshOptions.ofUser().withConfigFiles(List.of(file));
       assertEquals(told(file, name, user, arguments), read(SettingsReader.of(address, options)),
           () -> name + " " + user + " " + arguments + "\n" + text);

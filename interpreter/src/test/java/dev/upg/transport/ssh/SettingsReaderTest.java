@@ -32,7 +32,11 @@ final class SettingsReaderTest {
   }
 
   private static HostAddress named(String host) {
-    return new HostAddress(host, Optional.empty(), Optional.empty(), Optional.empty(), false);
+    return named(host, SshArguments.NONE);
+  }
+
+  private static HostAddress named(String host, SshArguments arguments) {
+    return new HostAddress(host, Optional.empty(), Optional.empty(), Optional.empty(), arguments, false);
   }
 
   private HostSettings settings(String host) throws Exception {
@@ -205,17 +209,17 @@ final class SettingsReaderTest {
     files.write("config", "Port 1\nUser u\nIdentityFile /k\nProxyJump other\n");
     files.write("special", "Port 3\nHostName special\n");
     var arguments = SshArguments.read(List.of("-p2", "-qo", "ProxyJump=gate", "-i", "/mine", "-A")).arguments();
-    var settings = SettingsReader.of(named("h").with(arguments), files.options());
+    var settings = SettingsReader.of(named("h", arguments), files.options());
     assertEquals(List.of(2, "u", List.of(Path.of("/mine"), Path.of("/k")), List.of(jump("gate"))),
         List.of(settings.port(), settings.user(), settings.identities(), settings.jumps()));
     assertEquals("ssh -o 'Port=2' -o 'ProxyJump=gate' -o 'IdentityFile=/mine' h", settings.ssh());
     var special = SshArguments.read(List.of("-F", files.ssh("special").toString(), "-J", "gate")).arguments();
-    var there = SettingsReader.of(named("h").with(special), files.options());
+    var there = SettingsReader.of(named("h", special), files.options());
     assertEquals("special", there.hostName());
     assertEquals(3, SettingsReader.of(there.jumps().getFirst(), files.options()).port());
     var none = SshArguments.read(List.of("-F", "none", "-oPort=x")).arguments();
     assertTrue(
-        assertThrows(HostFailure.CannotRun.class, () -> SettingsReader.of(named("h").with(none), files.options()))
+        assertThrows(HostFailure.CannotRun.class, () -> SettingsReader.of(named("h", none), files.options()))
             .getMessage().startsWith("SSH arguments in the inventory: `Port x`"));
   }
 

@@ -52,8 +52,8 @@ final class SshArgumentsTest {
   }
 
   private void passesTheGate(List<String> words) throws Exception {
-    var address = new HostAddress("127.0.0.1", Optional.of(target.port()), Optional.empty(), Optional.empty(), false)
-        .with(SshArguments.read(words).arguments());
+    var address = new HostAddress("127.0.0.1", Optional.of(target.port()), Optional.empty(), Optional.empty(),
+        SshArguments.read(words).arguments(), false);
     for (Connector connector : List.of(new SshConnector(files.options()), new OpenSshConnector(files.program()))) {
       try (connector) {
         var command = Command.of("set -- $SSH_CONNECTION; echo $4", Duration.ofSeconds(30));

@@ -14,7 +14,9 @@ import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.OutputListener;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,10 +27,13 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import net.schmizz.sshj.transport.TransportException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connecting: host keys, logging in, ways, and what happens when a connection breaks. */
@@ -85,7 +90,25 @@ final class SshConnectorTest {
   void sendsAtOnce() throws Exception {
     try (var connector = new SshConnector(files.options())) {
       var connection = connector.connection(SshFiles.address(server.port())).connection();
-      assertTrue(connection.socket().orElseThrow().getTcpNoDelay());
+      assertTrue(connection.client().getSocket().getTcpNoDelay());
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void triesTheNextAddressOnlyUntilOneAccepts() throws Exception {
+    var settings = SettingsReader.of(SshFiles.address(server.port()), files.options());
+    var closed = InetAddress.getByAddress(new byte[]{127, 0, 0, 2});
+    var open = InetAddress.getByAddress(new byte[]{127, 0, 0, 1});
+    try (var notListening = new Socket();
+        var trusting = new ConnectionOpener.Client(Algorithms.config(settings.crypto()));
+        var refusing = new ConnectionOpener.Client(Algorithms.config(settings.crypto()))) {
+      notListening.bind(new InetSocketAddress(closed, server.port()));
+      trusting.addHostKeyVerifier(new HostKeyCheck(settings));
+      trusting.connectToAny(new InetAddress[]{closed, open}, server.port());
+      assertEquals(open, trusting.getRemoteAddress());
+      assertThrows(TransportException.class,
+          () -> refusing.connectToAny(new InetAddress[]{closed, open, closed}, server.port()));
     }
   }
 
