@@ -1,44 +1,30 @@
 package dev.upg.rehearse.check;
 
-import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.check.Mark;
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
+import dev.upg.rehearse.plan.SourceMap;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
+import java.util.List;
 
 /** The marked functions of a program, for the two things that a rehearsal needs and the journal doesn't say. */
-public final class MarkedFunctions {
-  /** As {@code file:line}, each change that is the only one in a function marked {@code @disrupts}. */
-  private final Set<String> soleChanges = new HashSet<>();
-  /** By name, the gates, and whether each passes by completing. */
-  private final Map<String, Boolean> gates = new HashMap<>();
-
-  public MarkedFunctions(CheckedProgram program) {
-    program.module().reachableFunctions().forEach(function -> {
-      if (function.marks().has(Mark.Kind.DISRUPTS)) {
-        var changes = Children.all(function.declaration(), Expression.class).stream()
-            .filter(part -> Term.of(part, function.module()).isChange()).map(Expression::span).toList();
-        if (changes.size() == 1) {
-          soleChanges.add(changes.getFirst().file().name() + ":" + changes.getFirst().line());
-        }
-      }
-      if (function.marks().has(Mark.Kind.GATE) && function.declaration() instanceof Declaration.Function declared) {
-        gates.merge(function.signature().name(), declared.result().isEmpty(), Boolean::logicalOr);
-      }
-    });
+record MarkedFunctions(SourceMap sources) {
+  /** Whether this very change takes its node out of service: it is the only one in a function marked {@code @disrupts}. */
+  boolean disrupts(Entry.Intent intent) {
+    return sources.program().module().reachableFunctions().filter(function -> function.marks().has(Mark.Kind.DISRUPTS))
+        .map(MarkedFunctions::changes).anyMatch(List.of(intent.where())::equals);
   }
 
-  /** Whether this very change takes its node out of service, and not another one of its function. */
-  boolean disrupts(Entry.Intent intent) {
-    return soleChanges.contains(intent.where());
+  /** Each as {@code file:line}. */
+  private static List<String> changes(CheckedFunction function) {
+    return Children.all(function.declaration(), Expression.class).stream()
+        .filter(part -> Term.of(part, function.module()).isChange())
+        .map(change -> change.span().file().name() + ":" + change.span().line()).toList();
   }
 
   /** Whether the playbook has just found its servers healthy. */
@@ -46,15 +32,20 @@ public final class MarkedFunctions {
     return switch (entry) {
       case Entry.Gate gate when gate.verdict() == Entry.Gate.Verdict.HELD -> isInCompletingGate(gate.place())
           || (gate.meaning().suggestsUp()
-              && (gate.meaning() != CheckMeaning.RESPONDS
-                  || gate.place().calls().stream().anyMatch(gates::containsKey)));
+              && (gate.meaning() != CheckMeaning.RESPONDS || sources.isInCall(gate.place(), MarkedFunctions::isGate)));
       case Entry.Look look -> isInCompletingGate(look.key());
       case Entry.Result result -> isInCompletingGate(result.key());
       default -> false;
     };
   }
 
+  /** A gate that returns nothing passes by completing. */
   private boolean isInCompletingGate(Place place) {
-    return place.calls().stream().anyMatch(name -> gates.getOrDefault(name, false));
+    return sources.isInCall(place, function -> isGate(function)
+        && function.declaration() instanceof Declaration.Function declared && declared.result().isEmpty());
+  }
+
+  private static boolean isGate(CheckedFunction function) {
+    return function.marks().has(Mark.Kind.GATE);
   }
 }

@@ -64,12 +64,11 @@ public final class Monitor {
   private boolean stale;
 
   /** @param checksAll whether to check every server after each change, to see what it does to other nodes */
-  public Monitor(ClusterControl cluster, Bound bound, SourceMap sources, MarkedFunctions marks, PracticeState before,
-      boolean checksAll) {
+  public Monitor(ClusterControl cluster, Bound bound, SourceMap sources, PracticeState before, boolean checksAll) {
     this.cluster = cluster;
     this.bound = bound;
     this.sources = sources;
-    this.marks = marks;
+    this.marks = new MarkedFunctions(sources);
     this.simulated = cluster.features().contains(ClusterControl.Feature.SIMULATION);
     this.nodes = cluster.nodes();
     before.servers().forEach(server -> servers.put(server.name(), server));
@@ -96,7 +95,7 @@ public final class Monitor {
       default -> {
       }
     }
-    if (marks.confirmsHealth(entry)) {
+    if (!unchecked.isEmpty() && marks.confirmsHealth(entry)) {
       unchecked.clear();
     }
   }

@@ -10,7 +10,6 @@ import dev.upg.practice.PracticeOptions;
 import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.RehearsalRequest.Playbook;
-import dev.upg.rehearse.check.MarkedFunctions;
 import dev.upg.rehearse.inject.KillSwitch;
 import dev.upg.run.bind.Binder;
 import dev.upg.run.bind.Bound;
@@ -39,7 +38,7 @@ final class Stage implements AutoCloseable {
   final BoundPlaybook rehearsed;
 
   /** A playbook with the nodes and parameters of this cluster. */
-  record BoundPlaybook(Playbook source, Bound bound, MarkedFunctions marks) {}
+  record BoundPlaybook(Playbook source, Bound bound) {}
 
   Stage(RehearsalRequest request, KillSwitch cancellation, Activity activity) throws IOException {
     this.cancellation = cancellation;
@@ -95,7 +94,7 @@ final class Stage implements AutoCloseable {
             "Remove `ansible_host`, `ansible_port` and `ansible_connection` from `variables` in cluster.yml.");
       }
     }
-    return new BoundPlaybook(playbook, result, new MarkedFunctions(playbook.program()));
+    return new BoundPlaybook(playbook, result);
   }
 
   @Override

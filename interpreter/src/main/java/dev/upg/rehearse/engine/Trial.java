@@ -97,8 +97,7 @@ final class Trial implements AutoCloseable {
     this.baseline = baseline;
     this.before = baseline.isPresent() ? baseline.get().before() : cluster.state();
     this.clock = new SkippingClock(stage.clock);
-    this.monitor = new Monitor(cluster, playbook.bound(), sources, playbook.marks(), before,
-        stage.isModel && scenario.isEmpty());
+    this.monitor = new Monitor(cluster, playbook.bound(), sources, before, stage.isModel && scenario.isEmpty());
     this.servers = new Servers(cluster, monitor, story, scenario.flatMap(Scenario::event));
     this.injector = new Injector(scenario.map(one -> one.schedule().get()).orElse(Scenario.Schedule.NEVER),
         cluster.hosts(), cluster.scratch(), clock, servers);

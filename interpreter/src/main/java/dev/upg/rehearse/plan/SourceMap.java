@@ -23,10 +23,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds what the journal refers to in the sources. */
 public record SourceMap(CheckedProgram program) {
+  /** The statements and the called functions on the way to a place, as far as the sources show them. */
+  private record Route(List<Span> statements, List<CheckedFunction> calls) {}
+
   /** The innermost statement of the user's files that contains a place. */
   public Optional<Span> statement(Place place) {
     return statements(place).stream().reduce((outer, inner) -> inner);
@@ -34,7 +38,26 @@ public record SourceMap(CheckedProgram program) {
 
   /** The playbook's innermost statement that contains a place, then that of each of the user's functions and scopes on the way there. */
   public List<Span> statements(Place place) {
+    return route(place).statements().stream().filter(SourceMap::isOwn).toList();
+  }
+
+  /**
+   * Whether a place is in a call of such a function. The sources don't show what a lambda calls once it has been passed on. From there on, a name
+   * counts only if all functions that have it do.
+   */
+  public boolean isInCall(Place place, Predicate<CheckedFunction> isWanted) {
+    var known = route(place).calls();
+    return known.stream().anyMatch(isWanted) || place.calls().stream().skip(known.size()).map(this::named)
+        .anyMatch(namesakes -> !namesakes.isEmpty() && namesakes.stream().allMatch(isWanted));
+  }
+
+  private List<CheckedFunction> named(String name) {
+    return program.module().reachableFunctions().filter(function -> function.signature().name().equals(name)).toList();
+  }
+
+  private Route route(Place place) {
     var path = new ArrayList<Span>();
+    var calls = new ArrayList<CheckedFunction>();
     var module = program.module();
     // The statement that the steps have reached, or the playbook or declaration that they have just entered.
     Node reached = program.unit();
@@ -55,6 +78,7 @@ public record SourceMap(CheckedProgram program) {
         if (called.isEmpty()) {
           break;
         }
+        called.filter(any -> step instanceof Step.Call).ifPresent(calls::add);
         module = called.get().module();
         reached = called.get().declaration();
       } else if (!(step instanceof Step.Part || step instanceof Step.Item)) {
@@ -62,7 +86,7 @@ public record SourceMap(CheckedProgram program) {
       }
       part = step;
     }
-    return path.stream().filter(SourceMap::isOwn).toList();
+    return new Route(path, calls);
   }
 
   private static Optional<CheckedFunction> called(Node caller, Step step, CheckedModule module) {

@@ -79,6 +79,37 @@ final class InvariantsTest {
     assertEquals(List.of(), withALaxCheck(after).undisturbed().violations());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"settle(node)", "let _ = settled(node)", "let _ = gates.holds(n -> settled(n), node)"})
+  void aNamesakeOfAGateIsNoGate(String after) throws IOException {
+    find(List.of(withNamesakes(after).undisturbed()), Invariant.AVAILABILITY,
+        "kv-2 was taken down before a `@gate` check had passed for kv-1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gates.settle(node)", "let _ = gates.holds(n -> is_back(n), node)"})
+  void aGateOfAModuleCounts(String after) throws IOException {
+    assertEquals(List.of(), withNamesakes(after).undisturbed().violations());
+  }
+
+  private RehearsalResult withNamesakes(String afterEachRestart) throws IOException {
+    Files.writeString(toy.file("check"), "#!/bin/sh\ncat running\n");
+    toy.use("gates", """
+        ## @gate node
+        action settle(node: node) { remote node "true" }
+        ## @gate node
+        probe settled(node: node) { probe node "true" }
+        ## @gate node
+        probe back(node: node) { probe node "true" }
+        probe holds(test: (node) -> bool, node: node) -> bool { return test(node) }
+        """);
+    return toy.run("""
+        action settle(node: node) { remote node "true" }
+        probe settled(node: node) -> bool { probe node "true"; return true }
+        probe is_back(node: node) -> bool { gates.back(node); return true }
+        foreach node in kv { restart(node); %s }""".formatted(afterEachRestart), 0);
+  }
+
   /** This cluster's check doesn't notice that a server is still catching up. */
   private RehearsalResult withALaxCheck(String afterEachRestart) throws IOException {
     Files.writeString(toy.file("check"), "#!/bin/sh\ncat running\n");

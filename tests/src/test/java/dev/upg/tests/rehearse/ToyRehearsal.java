@@ -28,6 +28,7 @@ final class ToyRehearsal {
   private final Path directory;
   private final Path practice;
   private List<String> limit = List.of();
+  private String uses = "";
 
   ToyRehearsal(Path directory) throws IOException {
     this.directory = directory;
@@ -43,6 +44,12 @@ final class ToyRehearsal {
     Files.writeString(file("cluster.yml"), lines + "\n", StandardOpenOption.APPEND);
   }
 
+  /** Writes a module, which the playbook imports. */
+  void use(String name, String declarations) throws IOException {
+    Files.writeString(directory.resolve(name + ".upg"), "module " + name + "\n" + declarations);
+    uses += "\nuse \"./" + name + ".upg\" as " + name;
+  }
+
   void limit(String... nodes) {
     limit = List.of(nodes);
   }
@@ -53,7 +60,8 @@ final class ToyRehearsal {
 
   RehearsalRequest request(String statements, long seed, int points, String... only) throws IOException {
     var file = directory.resolve("kv.upg");
-    var text = Files.readString(Path.of("src/test/resources/rehearse/engine/preamble.txt")) + statements + "\n";
+    var preamble = Files.readString(Path.of("src/test/resources/rehearse/engine/preamble.txt"));
+    var text = preamble.replaceFirst("\n", uses + "\n") + statements + "\n";
     var compilation = new Compiler(Library.standard()).compile(new SourceFile("kv.upg", text), file);
     var program = compilation.program().orElseThrow(() -> new AssertionError(compilation.diagnostics()));
     var database = PracticeClusters.in(practice,
