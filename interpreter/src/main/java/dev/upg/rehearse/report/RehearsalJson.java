@@ -20,15 +20,14 @@ public final class RehearsalJson {
         .put("seed", report.selection().seed()).put("skip", report.selection().skip())
         .put("tookMs", report.took().toMillis()).put("stopped", result.stopped()).put("available", result.available());
     result.unsupported().forEach(json.putArray("unsupported")::add);
-    var coverage = new Coverage(report);
     json.put("tried", result.trials().size()).put("restMs", result.rest().toMillis());
     var neverHit = json.putArray("neverHit");
-    coverage.neverHit().forEach(at -> place(Optional.of(at),
+    report.neverHit().forEach(at -> place(Optional.of(at),
         neverHit.addObject().put("statement", at.text().lines().findFirst().orElse(""))));
     json.put("servers", result.undisturbed().outage().total()).put("mostDown",
-        coverage.worst().outage().servers().size())
+        report.worst().outage().servers().size())
         .put("mostDownIsExact", report.runs().stream().allMatch(run -> run.outage().isExact()));
-    coverage.warnings().forEach(json.putArray("warnings")::add);
+    report.warnings().forEach(json.putArray("warnings")::add);
     var kinds = json.putObject("kinds");
     report.byKind().forEach((kind, trials) -> kinds.putObject(kind.id())
         .put("passed", RehearsalReport.count(trials, Verdict.PASSED))

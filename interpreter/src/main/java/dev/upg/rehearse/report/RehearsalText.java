@@ -23,9 +23,8 @@ public final class RehearsalText {
     for (var finding : report.findings()) {
       out.println(finding(report, finding, screen));
     }
-    var coverage = new Coverage(report);
-    if (coverage.isPlanned()) {
-      out.println(coverage.tried() + "\n");
+    if (report.isPlanned()) {
+      out.println(report.tried() + "\n");
     }
     if (!report.result().trials().isEmpty()) {
       counts(report).lines(screen, Integer.MAX_VALUE).forEach(out::println);
@@ -36,16 +35,14 @@ public final class RehearsalText {
 
   /** The text without its violations and its table, for the other formats. */
   static String summary(RehearsalReport report) {
-    var coverage = new Coverage(report);
-    return (coverage.isPlanned() ? coverage.tried() + "\n" : "")
+    return (report.isPlanned() ? report.tried() + "\n" : "")
         + String.join("\n", ending(report, Screen.plain(true)));
   }
 
   /** What wasn't tested, how many servers were down, and the conclusion. */
   private static List<String> ending(RehearsalReport report, Screen screen) {
-    var coverage = new Coverage(report);
     var lines = new ArrayList<String>();
-    var neverHit = coverage.neverHit();
+    var neverHit = report.neverHit();
     if (!neverHit.isEmpty()) {
       lines.add("Never hit (" + neverHit.size() + " of "
           + RunReport.count(report.result().statements().size(), "statement") + "):");
@@ -53,9 +50,9 @@ public final class RehearsalText {
       lines.add("");
     }
     report.result().unsupported().forEach(sentence -> lines.add("Note: " + Cells.visible(sentence)));
-    lines.add(coverage.downAtOnce());
-    coverage.warnings().forEach(text -> lines.add(screen.paint(Style.YELLOW, "Warning:") + " " + indented(text, 9)));
-    lines.add(screen.paint(Style.BOLD, coverage.conclusion()));
+    lines.add(report.downAtOnce());
+    report.warnings().forEach(text -> lines.add(screen.paint(Style.YELLOW, "Warning:") + " " + indented(text, 9)));
+    lines.add(screen.paint(Style.BOLD, report.conclusion()));
     return lines;
   }
 
