@@ -92,15 +92,15 @@ public final class Functions {
 
     var marker = new Expression.NoneLiteral(body.span());
     var paths = new HealthPaths(this, module, any -> true);
-    var dirty = new Paths<>(paths).follow(statements, new Health(null, null, marker, null)).completed()
+    var dirty = paths.follow(statements, new Health(null, null, marker, null)).completed()
         .reduce(paths::join);
 
     var looking = new Looking(this, module);
-    var looked = new Paths<>(looking).follow(statements, false);
+    var looked = looking.follow(statements, false);
 
     var undoing = new Undoing(this, module, (change, key) -> true);
     var open = new TreeSet<String>();
-    new Paths<>(undoing).follow(statements, new TreeMap<>()).completed().forEach(end -> open.addAll(end.keySet()));
+    undoing.follow(statements, new TreeMap<>()).completed().forEach(end -> open.addAll(end.keySet()));
 
     var marked = function.marks();
     boolean within = marked.has(Mark.Kind.DISRUPTS) || new Hazard.TakesDown().inBody(function, this, any -> true);

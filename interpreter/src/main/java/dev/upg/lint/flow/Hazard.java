@@ -40,14 +40,14 @@ public sealed interface Hazard {
       case TakesDown() -> body.stream().anyMatch(statement -> Children.any(statement,
           node -> node instanceof Expression change && Term.of(change, module).isChange()
               && !facts.commands().disruptions(Term.of(change, module)).isEmpty() && counts.test(change)));
-      case LeavesDown() -> new Paths<>(new HealthPaths(facts, module, counts)).follow(body, Health.WHOLE).completed()
+      case LeavesDown() -> new HealthPaths(facts, module, counts).follow(body, Health.WHOLE).completed()
           .anyMatch(end -> end.down() != null);
       case SkipsPrecondition() -> {
         var looking = new Looking(facts, module);
-        new Paths<>(looking).follow(body, false);
+        looking.follow(body, false);
         yield looking.unlooked().stream().anyMatch(counts);
       }
-      case LeavesSet(var key) -> new Paths<>(new Undoing(facts, module, (change, any) -> counts.test(change)))
+      case LeavesSet(var key) -> new Undoing(facts, module, (change, any) -> counts.test(change))
           .follow(body, Map.of()).completed().anyMatch(open -> open.containsKey(key));
     };
   }

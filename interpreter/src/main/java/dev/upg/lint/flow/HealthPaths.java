@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** What goes down, and which gates find it healthy again. What happens in the user's own functions is attributed to the outermost call. */
-public final class HealthPaths implements Paths.Meaning<Health> {
+public final class HealthPaths implements Paths<Health> {
   private final Functions functions;
   private final Commands commands;
   private final Predicate<Expression> counts;
@@ -219,7 +219,7 @@ public final class HealthPaths implements Paths.Meaning<Health> {
     var callersCall = outerCall;
     function = callee;
     outerCall = Optional.of(site);
-    var ends = new Paths<>(this).follow(Bodies.statements(callee.node()), before);
+    var ends = follow(Bodies.statements(callee.node()), before);
     function = caller;
     outerCall = callersCall;
     onFailure = ends.failed().orElse(before);

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Whether the cluster was looked at before anything goes down. */
-public final class Looking implements Paths.Meaning<Boolean> {
+public final class Looking implements Paths<Boolean> {
   /** These steps check only their own result. */
   private static final Set<Mark.Step> UNRELATED = Set.of(Mark.Step.BACKUP, Mark.Step.HAND_OVER);
 

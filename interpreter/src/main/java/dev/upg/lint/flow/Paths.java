@@ -12,50 +12,49 @@ import java.util.stream.Stream;
 
 /**
  * Follows statements along all their paths. What is known at a place is an {@code S}, which never changes and has
- * {@code equals}; where paths meet, {@link Meaning#join} says what is known of both.
+ * {@code equals}; where paths meet, {@link #join} says what is known of both.
  *
  * <p>By default, a statement that fails has had its effect: what it was about to do may have happened. A loop is taken to run at least once,
  * since a rule about nodes that aren't there would be of no use.
  */
-public record Paths<S>(Meaning<S> meaning) {
+public interface Paths<S> {
   /** More rounds than a loop needs until nothing new comes of it. */
-  private static final int MOST_ROUNDS = 8;
-
-  /** What a step on a path does to what is known. */
-  public interface Meaning<S> {
-    /**
-     * @param step a statement without a block in it; an {@code if} or loop of which only the condition, or the list, is meant; a
-     *     call of a scope that is entered; a wait or {@code ensure} whose condition holds now
-     */
-    S after(Node step, S before);
-
-    S join(S one, S other);
-
-    /** What is known if the step that was just passed to {@link #after} fails. */
-    default S failed(S before, S after) {
-      return after;
-    }
-
-    /** What is known in one branch of an {@code if}; empty if it is never taken. */
-    default Optional<S> assuming(Statement.If branch, boolean holds, S before) {
-      return Optional.of(before);
-    }
-
-    /** The scopes of a {@code with} are left: at the end of its block, and when that fails or returns. */
-    default S left(Statement.With with, S before) {
-      return before;
-    }
-  }
+  int MOST_ROUNDS = 8;
 
   /** What is known at the end, at a {@code return}, and where it failed; empty where no path leads. */
-  public record Ends<S>(Optional<S> normal, Optional<S> returned, Optional<S> failed) {
+  record Ends<S>(Optional<S> normal, Optional<S> returned, Optional<S> failed) {
     /** Where it ends without a failure. */
     public Stream<S> completed() {
       return Stream.concat(normal.stream(), returned.stream());
     }
   }
 
-  public Ends<S> follow(List<Statement> statements, S start) {
+  /**
+   * What a step does to what is known.
+   *
+   * @param step a statement without a block in it; an {@code if} or loop of which only the condition, or the list, is meant; a
+   *     call of a scope that is entered; a wait or {@code ensure} whose condition holds now
+   */
+  S after(Node step, S before);
+
+  S join(S one, S other);
+
+  /** What is known if the step that was just passed to {@link #after} fails. */
+  default S failed(S before, S after) {
+    return after;
+  }
+
+  /** What is known in one branch of an {@code if}; empty if it is never taken. */
+  default Optional<S> assuming(Statement.If branch, boolean holds, S before) {
+    return Optional.of(before);
+  }
+
+  /** The scopes of a {@code with} are left: at the end of its block, and when that fails or returns. */
+  default S left(Statement.With with, S before) {
+    return before;
+  }
+
+  default Ends<S> follow(List<Statement> statements, S start) {
     var ends = new Ends<S>(Optional.of(start), Optional.empty(), Optional.empty());
     for (var statement : statements) {
       if (ends.normal.isEmpty()) {
@@ -76,7 +75,7 @@ public record Paths<S>(Meaning<S> meaning) {
       case Statement.Pause pause -> certain(pause, start);
       case Statement.Say say -> certain(say, start);
       case Statement.Fail fail -> new Ends<>(Optional.empty(), Optional.empty(), Optional.of(start));
-      case Statement.Return back -> new Ends<>(Optional.empty(), Optional.of(meaning.after(back, start)),
+      case Statement.Return back -> new Ends<>(Optional.empty(), Optional.of(after(back, start)),
           back.value().isPresent() ? Optional.of(start) : Optional.empty());
       case Statement.Step step -> follow(step.body().statements(), start);
       case Statement.Guard guard -> alsoFails(follow(guard.body().statements(), start), start);
@@ -90,20 +89,20 @@ public record Paths<S>(Meaning<S> meaning) {
   }
 
   private Ends<S> step(Node step, S start) {
-    var after = meaning.after(step, start);
-    return new Ends<>(Optional.of(after), Optional.empty(), Optional.of(meaning.failed(start, after)));
+    var after = after(step, start);
+    return new Ends<>(Optional.of(after), Optional.empty(), Optional.of(failed(start, after)));
   }
 
   private Ends<S> certain(Node step, S start) {
-    return new Ends<>(Optional.of(meaning.after(step, start)), Optional.empty(), Optional.empty());
+    return new Ends<>(Optional.of(after(step, start)), Optional.empty(), Optional.empty());
   }
 
   private Ends<S> branch(Statement.If branch, S start) {
-    var asked = meaning.after(branch, start);
+    var asked = after(branch, start);
     var never = new Ends<S>(Optional.empty(), Optional.empty(), Optional.empty());
-    var then = meaning.assuming(branch, true, asked).map(known -> follow(branch.then().statements(), known))
+    var then = assuming(branch, true, asked).map(known -> follow(branch.then().statements(), known))
         .orElse(never);
-    var otherwise = meaning.assuming(branch, false, asked)
+    var otherwise = assuming(branch, false, asked)
         .map(known -> follow(branch.otherwise().map(Block::statements).orElse(List.of()), known)).orElse(never);
     return alsoFails(either(then, otherwise), asked);
   }
@@ -112,18 +111,18 @@ public record Paths<S>(Meaning<S> meaning) {
     var body = follow(ensure.body().statements(), start);
     var held = new Ends<S>(Optional.of(start), Optional.empty(), Optional.of(start));
     var ends = either(held, body);
-    return new Ends<>(ends.normal.map(known -> meaning.after(ensure, known)), ends.returned,
-        join(ends.failed, ends.normal));
+    return new Ends<>(ends.normal.map(known -> after(ensure, known)), ends.returned,
+        merge(ends.failed, ends.normal));
   }
 
   private Ends<S> with(Statement.With with, S start) {
     var entered = start;
     for (Expression scope : with.scopes()) {
-      entered = meaning.after(scope, entered);
+      entered = after(scope, entered);
     }
     var body = alsoFails(follow(with.body().statements(), entered), entered);
-    return new Ends<>(body.normal.map(known -> meaning.left(with, known)),
-        body.returned.map(known -> meaning.left(with, known)), body.failed.map(known -> meaning.left(with, known)));
+    return new Ends<>(body.normal.map(known -> left(with, known)),
+        body.returned.map(known -> left(with, known)), body.failed.map(known -> left(with, known)));
   }
 
   private Ends<S> attempt(Statement.Try attempt, S start) {
@@ -139,14 +138,14 @@ public record Paths<S>(Meaning<S> meaning) {
     var normal = ends.normal.map(known -> follow(always, known));
     var returned = ends.returned.map(known -> follow(always, known));
     var failed = ends.failed.map(known -> follow(always, known));
-    var inside = join(join(normal.flatMap(Ends::failed), returned.flatMap(Ends::failed)),
-        join(failed.flatMap(Ends::failed), failed.flatMap(Ends::normal)));
+    var inside = merge(merge(normal.flatMap(Ends::failed), returned.flatMap(Ends::failed)),
+        merge(failed.flatMap(Ends::failed), failed.flatMap(Ends::normal)));
     return new Ends<>(normal.flatMap(Ends::normal),
-        join(returned.flatMap(Ends::normal), normal.flatMap(Ends::returned)), inside);
+        merge(returned.flatMap(Ends::normal), normal.flatMap(Ends::returned)), inside);
   }
 
   private Ends<S> loop(Foreach loop, S start) {
-    var before = meaning.after(loop, start);
+    var before = after(loop, start);
     var ends = follow(loop.body().statements(), before);
     for (int round = 0; round < MOST_ROUNDS && ends.normal.isPresent(); round++) {
       var next = either(ends, follow(loop.body().statements(), ends.normal.get()));
@@ -163,25 +162,25 @@ public record Paths<S>(Meaning<S> meaning) {
         .map(body -> alsoFails(either(new Ends<>(Optional.of(start), Optional.empty(), Optional.empty()), body), start))
         .orElseGet(() -> new Ends<>(Optional.of(start), Optional.empty(), Optional.of(start)));
     var waiting = nudged.normal.orElse(start);
-    var held = new Ends<S>(Optional.of(meaning.after(wait, waiting)), nudged.returned, nudged.failed);
+    var held = new Ends<S>(Optional.of(after(wait, waiting)), nudged.returned, nudged.failed);
     return wait.otherwise().map(block -> either(held, follow(block.statements(), waiting)))
         .orElseGet(() -> alsoFails(held, waiting));
   }
 
   private Ends<S> then(Ends<S> first, Ends<S> next) {
-    return new Ends<>(next.normal, join(first.returned, next.returned), join(first.failed, next.failed));
+    return new Ends<>(next.normal, merge(first.returned, next.returned), merge(first.failed, next.failed));
   }
 
   private Ends<S> either(Ends<S> one, Ends<S> other) {
-    return new Ends<>(join(one.normal, other.normal), join(one.returned, other.returned),
-        join(one.failed, other.failed));
+    return new Ends<>(merge(one.normal, other.normal), merge(one.returned, other.returned),
+        merge(one.failed, other.failed));
   }
 
   private Ends<S> alsoFails(Ends<S> ends, S known) {
-    return new Ends<>(ends.normal, ends.returned, join(ends.failed, Optional.of(known)));
+    return new Ends<>(ends.normal, ends.returned, merge(ends.failed, Optional.of(known)));
   }
 
-  private Optional<S> join(Optional<S> one, Optional<S> other) {
-    return one.isEmpty() ? other : other.isEmpty() ? one : Optional.of(meaning.join(one.get(), other.get()));
+  private Optional<S> merge(Optional<S> one, Optional<S> other) {
+    return one.isEmpty() ? other : other.isEmpty() ? one : Optional.of(join(one.get(), other.get()));
   }
 }

@@ -53,14 +53,14 @@ public final class Rounds {
     var paths = new HealthPaths(functions, module, counts, Optional.of(this));
     around.forEach(outer -> Children.each(outer, this::passes));
     var body = loop.body().statements();
-    new Paths<>(paths).follow(body, Health.WHOLE).normal().ifPresent(end -> {
+    paths.follow(body, Health.WHOLE).normal().ifPresent(end -> {
       changed = false;
       left = end;
       var start = end.nextRound();
       for (var outer : around) {
         start = outer instanceof Statement.Guard guard ? paths.checked(guard.condition(), true, start) : start;
       }
-      new Paths<>(paths).follow(body, start);
+      paths.follow(body, start);
     });
     return paths;
   }

@@ -19,7 +19,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /** What was set and isn't undone yet: by {@code @undo}, by the table of commands, or by the {@link Shapes shape} of a later command. */
-public final class Undoing implements Paths.Meaning<Map<String, Expression>> {
+public final class Undoing implements Paths<Map<String, Expression>> {
   /** Starts the key of a command. The rest of the key shows what undoes it. */
   private static final String COMMAND = "$ ";
 

@@ -8,7 +8,6 @@ import dev.upg.language.tree.SourceUnit;
 import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.flow.Hazard;
-import dev.upg.lint.flow.Paths;
 import dev.upg.lint.flow.Undoing;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +29,7 @@ final class MissedUndo {
     var undoing = new Undoing(at.functions(), at.module(),
         (change, key) -> at.counts(new Hazard.LeavesSet(key)).test(change))
         .withShapesOf(at.module().isLibrary() ? List.of() : Bodies.statements(body));
-    var ends = new Paths<>(undoing).follow(Bodies.statements(body), Map.of());
+    var ends = undoing.follow(Bodies.statements(body), Map.of());
     var open = new HashMap<String, Expression>();
     ends.completed().forEach(open::putAll);
     var afterSuccess = Map.copyOf(open);

@@ -16,7 +16,6 @@ import dev.upg.lint.flow.Health;
 import dev.upg.lint.flow.HealthPaths;
 import dev.upg.lint.flow.Looking;
 import dev.upg.lint.flow.Nodes;
-import dev.upg.lint.flow.Paths;
 import dev.upg.lint.flow.Rounds;
 import java.util.Comparator;
 import java.util.List;
@@ -77,8 +76,8 @@ final class MissingGates {
           && !other.node().span().text().equals(one.node().span().text())) {
         var paths = new HealthPaths(at.functions(), at.module(), counts);
         var following = List.of(statements.get(changes[i]));
-        new Paths<>(paths).follow(statements.subList(changes[i - 1], changes[i]), Health.WHOLE).normal()
-            .ifPresent(left -> new Paths<>(paths).follow(following, left.nextRound()));
+        paths.follow(statements.subList(changes[i - 1], changes[i]), Health.WHOLE).normal()
+            .ifPresent(left -> paths.follow(following, left.nextRound()));
         paths.clashes().forEach((second, first) -> at
             .report(TITLE, first.span(), "not always followed by a health check", help("…"))
             .related(second.span(), "takes the next one down").certain(false));
@@ -124,7 +123,7 @@ final class MissingGates {
   /** A playbook that takes a server down without having looked whether the others are up. */
   static void precondition(SourceUnit.Playbook playbook, Place at) {
     var looking = new Looking(at.functions(), at.module());
-    new Paths<>(looking).follow(playbook.statements(), false);
+    looking.follow(playbook.statements(), false);
     looking.unlooked().stream().filter(at.counts(new Hazard.SkipsPrecondition())).findFirst()
         .ifPresent(down -> at.report("Server restarted without a health check first", down.span(),
             "the cluster may already be degraded",

@@ -12,7 +12,6 @@ import dev.upg.lint.Place;
 import dev.upg.lint.flow.Hazard;
 import dev.upg.lint.flow.Health;
 import dev.upg.lint.flow.HealthPaths;
-import dev.upg.lint.flow.Paths;
 import java.util.stream.Stream;
 
 /** Scopes that are left while a server is down. */
@@ -31,7 +30,7 @@ final class ScopesWhileDown {
       }
     }
     var paths = new HealthPaths(at.functions(), at.module(), at.counts(new Hazard.LeavesDown()));
-    var end = new Paths<>(paths).follow(with.body().statements(), Health.WHOLE).normal();
+    var end = paths.follow(with.body().statements(), Health.WHOLE).normal();
     end.map(known -> known.down() == null ? known : paths.left(with, known)).map(Health::down)
         .ifPresent(down -> at.report("This scope ends while a server may be down", with.scopes().getLast().span(),
             "restored at the end of the block", "Move the `wait until` health check into the block.")
@@ -77,7 +76,7 @@ final class ScopesWhileDown {
 
   private static void backWhileDown(Span undone, Block body, String help, Place at) {
     var paths = new HealthPaths(at.functions(), at.module(), at.counts(new Hazard.LeavesDown()));
-    new Paths<>(paths).follow(body.statements(), Health.WHOLE).failed().map(Health::down)
+    paths.follow(body.statements(), Health.WHOLE).failed().map(Health::down)
         .ifPresent(down -> at.report("A drained server may go back into service while it is down", undone,
             "undone even if the block fails",
             help + ": the server then stays drained until `upg resume` or `upg abort`.")

@@ -47,7 +47,7 @@ final class PathsTest {
       with s() { return }                                    |             | sz | sz
       """)
   void ends(String program, String normal, String returned, String failed) {
-    var ends = new Paths<>(new Letters()).follow(statements(program), new TreeSet<>(Set.of("")));
+    var ends = new Letters().follow(statements(program), new TreeSet<>(Set.of("")));
     assertEquals(paths(normal), ends.normal().map(PathsTest::text).orElse(""), "at the end");
     assertEquals(paths(returned), ends.returned().map(PathsTest::text).orElse(""), "at a return");
     assertEquals(paths(failed), ends.failed().map(PathsTest::text).orElse(""), "at a failure");
@@ -73,7 +73,7 @@ final class PathsTest {
   }
 
   /** Up to three letters: a loop has an end for those who go round it. */
-  private static final class Letters implements Paths.Meaning<TreeSet<String>> {
+  private static final class Letters implements Paths<TreeSet<String>> {
     @Override
     public TreeSet<String> after(Node step, TreeSet<String> before) {
       return switch (step) {
