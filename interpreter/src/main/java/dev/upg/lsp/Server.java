@@ -1,10 +1,23 @@
 package dev.upg.lsp;
 
-import dev.upg.language.check.BuiltInModules;
-
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import dev.upg.language.check.BuiltInModules;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.eclipse.lsp4j.DidChangeConfigurationParams;
 import org.eclipse.lsp4j.DidChangeTextDocumentParams;
 import org.eclipse.lsp4j.DidChangeWatchedFilesParams;
@@ -29,20 +42,6 @@ import org.eclipse.lsp4j.jsonrpc.messages.ResponseErrorCode;
 import org.eclipse.lsp4j.jsonrpc.services.JsonNotification;
 import org.eclipse.lsp4j.jsonrpc.services.JsonRequest;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-
 /**
  * The session with one editor: its life cycle, settings and open files.
  *
@@ -50,7 +49,12 @@ import java.util.stream.Stream;
  * load the classes of the whole protocol at startup.
  */
 public final class Server {
-  private final Worker worker;
+  private static final long STACK_BYTES = 16 << 20;
+
+  /** Runs all analysis on one thread, in the order in which the messages arrived. */
+  private final ExecutorService worker = Executors
+      .newSingleThreadExecutor(Thread.ofPlatform().name("upg-lsp").daemon().stackSize(STACK_BYTES).factory());
+  private final Tools tools;
   private final Workspace workspace;
   private final Problems problems;
   private final List<Path> defaultInventories;
@@ -74,7 +78,7 @@ public final class Server {
   }
 
   private Server(Tools tools, List<Path> inventories) {
-    this.worker = new Worker(tools);
+    this.tools = tools;
     this.workspace = new Workspace(tools);
     this.problems = new Problems(workspace, tools);
     this.defaultInventories = inventories;
@@ -90,7 +94,7 @@ public final class Server {
   public static boolean serve(Tools tools, List<Path> inventories, InputStream in, OutputStream out) {
     var server = new Server(tools, inventories);
     // The parser and the built-in modules load while this thread sets up the protocol.
-    server.worker.run(() -> BuiltInModules.ALL.forEach(server.workspace.library()::load));
+    server.run(() -> BuiltInModules.ALL.forEach(server.workspace.library()::load));
     var reader = Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
     var requests = new Requests(server::request, server.workspace, server.problems, tools);
     var launcher = new Launcher.Builder<Editor>().setLocalServices(List.of(server, requests))
@@ -108,7 +112,7 @@ public final class Server {
   /** Takes JSON, because LSP4J's class would load the client capabilities of every feature in the protocol. */
   @JsonRequest("initialize")
   public CompletableFuture<Map<String, Object>> initialize(JsonObject params) {
-    return worker.call(() -> {
+    return call(() -> {
       started = true;
       watchesFiles = params.get("capabilities") instanceof JsonObject all
           && all.get("workspace") instanceof JsonObject some
@@ -127,7 +131,7 @@ public final class Server {
 
   @JsonNotification("initialized")
   public void initialized(InitializedParams params) {
-    worker.run(() -> {
+    run(() -> {
       if (watchesFiles) {
         var watchers = Stream.of("**/*.{upg,yml,yaml,ini}", "**/{hosts,inventory}", "**/{group_vars,host_vars}/**")
             .map(glob -> new FileSystemWatcher(Either.forLeft(glob))).toList();
@@ -139,12 +143,12 @@ public final class Server {
 
   @JsonRequest("shutdown")
   public CompletableFuture<Void> shutdown() {
-    return worker.run(() -> shutDown = true);
+    return run(() -> shutDown = true);
   }
 
   @JsonNotification("exit")
   public void exit() {
-    worker.run(() -> finished.complete(null));
+    run(() -> finished.complete(null));
   }
 
   @JsonNotification("$/setTrace")
@@ -218,7 +222,7 @@ public final class Server {
 
   /** The check queues behind the messages that are already waiting, so a burst of keystrokes is checked once. */
   private void change(Runnable change) {
-    worker.run(() -> {
+    run(() -> {
       try {
         change.run();
       } catch (RequestFailure failure) {
@@ -226,7 +230,7 @@ public final class Server {
       }
       if (!publishPending) {
         publishPending = true;
-        worker.run(() -> {
+        run(() -> {
           publishPending = false;
           problems.publish(editor::publish);
         });
@@ -239,13 +243,35 @@ public final class Server {
   }
 
   private <T> CompletableFuture<T> request(Supplier<T> handler) {
-    return worker.call(() -> {
+    return call(() -> {
       if (!started || shutDown) {
         throw new ResponseErrorException(shutDown
             ? new ResponseError(ResponseErrorCode.InvalidRequest, "The server has shut down", null)
             : new ResponseError(ResponseErrorCode.ServerNotInitialized, "Expected `initialize` first", null));
       }
       return handler.get();
+    });
+  }
+
+  /** A task is skipped if its future is cancelled while it waits. */
+  private <T> CompletableFuture<T> call(Supplier<T> task) {
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        return task.get();
+      } catch (ResponseErrorException expected) {
+        throw expected;
+      } catch (RuntimeException | StackOverflowError bug) {
+        tools.report(bug);
+        throw new ResponseErrorException(new ResponseError(ResponseErrorCode.InternalError,
+            "This is a bug in upg. See the language server's log.", null));
+      }
+    }, worker);
+  }
+
+  private CompletableFuture<Void> run(Runnable task) {
+    return call(() -> {
+      task.run();
+      return null;
     });
   }
 }
