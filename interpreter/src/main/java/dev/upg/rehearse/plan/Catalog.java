@@ -154,14 +154,7 @@ public final class Catalog {
 
   private void addStrikes(Point point) {
     for (var strike : strikes(point)) {
-      var kind = switch (strike) {
-        case KILL_BEFORE, KILL_AFTER, KILL_DURING -> Kind.KILL;
-        case DROP_BEFORE, DROP_DURING, DROP_AFTER -> Kind.DROP;
-        case FAIL -> Kind.FAIL;
-        case HANG -> Kind.HANG;
-        case REBOOT -> Kind.REBOOT;
-        case DIE -> Kind.DEAD;
-      };
+      var kind = strike.kind;
       if (kind != Kind.REBOOT && kind != Kind.DEAD || cluster.features().contains(Feature.CRASHES)) {
         add(kind, point, strike, kind == Kind.KILL ? ", then the run is resumed" : "", Optional.empty());
       }
