@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,7 +18,6 @@ public final class Linter {
   private final Map<Code, Rule> byCode;
   private final LocalDate today;
   private final LibraryFacts library;
-  private final Map<Settings, Listeners> listeners = new ConcurrentHashMap<>();
 
   /**
    * @param today by which an allowance is over or not
@@ -63,8 +61,7 @@ public final class Linter {
   }
 
   private List<Finding> find(Subject subject, Settings settings, AllowedCauses causes) {
-    var wanted = listeners.computeIfAbsent(settings,
-        any -> new Listeners(rules.stream().filter(settings::has).toList()));
+    var wanted = new Listeners(rules.stream().filter(settings::has).toList());
     return Stream.concat(subject.found().stream(), new Place(subject, causes).walk(wanted)).toList();
   }
 

@@ -78,9 +78,7 @@ final class FixedConditions {
   }
 
   static boolean isLiteral(Expression expression) {
-    return expression instanceof Expression.BoolLiteral || expression instanceof Expression.IntLiteral
-        || expression instanceof Expression.FloatLiteral || expression instanceof Expression.DurationLiteral
-        || expression instanceof Expression.SizeLiteral || expression instanceof Expression.PercentLiteral
+    return (expression instanceof Expression.Scalar && !(expression instanceof Expression.NoneLiteral))
         || (expression instanceof Expression.Template template && template.constant().isPresent());
   }
 
