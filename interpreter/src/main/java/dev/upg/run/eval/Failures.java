@@ -4,6 +4,7 @@ import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.language.source.Span;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
 import dev.upg.run.effect.Failure;
 
@@ -14,9 +15,12 @@ public final class Failures {
   public static Failure notMet(Statement.Require require, Watch watched, Frame frame) {
     var title = require.message().map(message -> Evaluator.text(message, frame))
         .orElse("A requirement is not met");
-    return Failure
-        .of(located(watched.facts(failed(Code.NOT_MET, title, require.condition().span(), "condition is false")),
-            frame));
+    return ofFalse(Code.NOT_MET, title, require.condition(), watched, frame);
+  }
+
+  /** Of a condition that is false, with the values of its parts. */
+  public static Failure ofFalse(Code code, String title, Expression condition, Watch watched, Frame frame) {
+    return Failure.of(located(watched.facts(failed(code, title, condition.span(), "condition is false")), frame));
   }
 
   /** @param text the playbook's own words: the first line is the title */

@@ -18,7 +18,8 @@ import java.util.function.Supplier;
  */
 final class Foresight {
   private final Deque<List<PlanItem>> open = new ArrayDeque<>();
-  private final Deque<Trace> traces = new ArrayDeque<>();
+  /** For each evaluation that is under way, the innermost first: the change after which its value is certain. */
+  private final Deque<Optional<String>> traces = new ArrayDeque<>();
   /** The conditions, as of now, on whose account the plan is where it is. */
   private final Deque<Way> ways = new ArrayDeque<>();
   private Optional<String> lastChange = Optional.empty();
@@ -37,11 +38,6 @@ final class Foresight {
 
   /** @param isChosen whether another way would be taken if that turned out to be different */
   private record Way(String since, boolean isChosen) {}
-
-  /** What was seen while something was evaluated. */
-  static final class Trace {
-    Optional<String> since = Optional.empty();
-  }
 
   Plan plan() {
     return new Plan(open.getLast());
@@ -84,35 +80,25 @@ final class Foresight {
 
   /** Something that isn't certain before that change was used. */
   void report(String since) {
-    if (!traces.isEmpty() && traces.peek().since.isEmpty()) {
-      traces.peek().since = Optional.of(since);
+    if (!traces.isEmpty() && traces.peek().isEmpty()) {
+      traces.pop();
+      traces.push(Optional.of(since));
     }
   }
 
   /** What was seen so far of what is being evaluated. */
   Optional<String> seen() {
-    return Optional.ofNullable(traces.peek()).flatMap(trace -> trace.since);
-  }
-
-  Trace begin() {
-    var trace = new Trace();
-    traces.push(trace);
-    return trace;
+    return traces.isEmpty() ? Optional.empty() : traces.peek();
   }
 
   /** What was seen in a part was seen in the whole. */
-  void end(Trace trace) {
-    traces.remove(trace);
-    trace.since.ifPresent(this::report);
-  }
-
   <T> Traced<T> traced(Supplier<T> work) {
-    var trace = begin();
+    traces.push(Optional.empty());
     try {
       var value = work.get();
-      return new Traced<>(value, trace.since);
+      return new Traced<>(value, seen());
     } finally {
-      end(trace);
+      traces.pop().ifPresent(this::report);
     }
   }
 

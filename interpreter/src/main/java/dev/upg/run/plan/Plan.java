@@ -35,15 +35,6 @@ public record Plan(List<PlanItem> items) {
 
   /** All items, each before those inside of it. */
   public Stream<PlanItem> all() {
-    return all(items);
-  }
-
-  private static Stream<PlanItem> all(List<PlanItem> items) {
-    return items.stream().flatMap(item -> Stream.concat(Stream.of(item), switch (item) {
-      case PlanItem.Block block -> all(block.items());
-      case PlanItem.Wait wait -> all(wait.nudges());
-      case PlanItem.Change change -> Stream.<PlanItem>of();
-      case PlanItem.Remark remark -> Stream.<PlanItem>of();
-    }));
+    return items.stream().flatMap(PlanItem::all);
   }
 }

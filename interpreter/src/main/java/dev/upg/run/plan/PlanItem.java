@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Something that a run would do. {@code since} says after which change it is known for certain: what stands here is as of now. It is
@@ -12,6 +13,16 @@ import java.util.Optional;
  */
 public sealed interface PlanItem {
   Optional<String> since();
+
+  /** This item, then all that are inside of it. */
+  default Stream<PlanItem> all() {
+    List<PlanItem> inside = switch (this) {
+      case Block block -> block.items();
+      case Wait wait -> wait.nudges();
+      default -> List.of();
+    };
+    return Stream.concat(Stream.of(this), inside.stream().flatMap(PlanItem::all));
+  }
 
   /**
    * A command that would be sent, or another change of a node.

@@ -10,32 +10,23 @@ import dev.upg.run.effect.Effects;
 import dev.upg.run.effect.LiveEffects;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Site;
-import dev.upg.run.event.Reporter;
-
 import java.util.Optional;
+import org.apache.commons.lang3.StringUtils;
 
 /** The effects of a plan: probes run, changes are only listed. */
-final class PlannedEffects implements Effects {
+record PlannedEffects(RunServices run, Foresight foresight) implements Effects {
+  /** How much of a command names what is known after it. */
   private static final int NAME = 60;
-
-  private final Effects probes;
-  private final Reporter reporter;
-  private final Foresight foresight;
-
-  PlannedEffects(RunServices run, Foresight foresight) {
-    this.probes = LiveEffects.readOnly(run);
-    this.reporter = run.reporter();
-    this.foresight = foresight;
-  }
 
   @Override
   public <X extends Exception> Value look(Effect<X> effect, Site site, Span at) throws X {
     foresight.looked();
-    return probes.look(effect, site, at);
+    return LiveEffects.readOnly(run).look(effect, site, at);
   }
 
   @Override
   public <X extends Exception> Value change(Effect<X> effect, Site site, Span at, OnResume onResume) {
+    var reporter = run.reporter();
     var node = effect.node().name();
     var text = reporter.hideSecrets(effect.text());
     var target = site.changesCluster(at) ? "the cluster" : node;
@@ -52,15 +43,10 @@ final class PlannedEffects implements Effects {
     if (site.meaning(at, effect::programs).takesDown()) {
       site.node().ifPresent(foresight.restarted()::add);
     }
-    var name = node + ": " + shortened(text);
+    var title = Lines.squeezed(Lines.openingComment(text).orElse(text));
+    var name = node + ": " + StringUtils.abbreviate(title, "…", NAME);
     foresight.changed(name);
     foresight.report(name);
     return effect.unknown(name);
-  }
-
-  /** A command as a name for what is known after it. */
-  private static String shortened(String command) {
-    var line = Lines.squeezed(Lines.openingComment(command).orElse(command));
-    return line.length() <= NAME ? line : line.substring(0, NAME - 1) + "…";
   }
 }

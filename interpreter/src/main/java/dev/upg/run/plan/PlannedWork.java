@@ -36,8 +36,7 @@ public final class PlannedWork {
         possibleChanges++;
         certainChanges += isCertain ? 1 : 0;
       } else if (item instanceof Block block && block.loop().isPresent()) {
-        var changed = block.items().stream()
-            .filter(node -> new Plan(List.of(node)).all().anyMatch(PlanItem.Change.class::isInstance))
+        var changed = block.items().stream().filter(node -> node.all().anyMatch(PlanItem.Change.class::isInstance))
             .map(node -> ((Block) node).title()).collect(Collectors.toSet());
         loops.add(new Turns(block.loop().get().route(), block.loop().get().waves().stream()
             .map(wave -> wave.stream().filter(changed::contains).toList()).filter(wave -> !wave.isEmpty()).toList(),

@@ -99,30 +99,29 @@ final class Planner implements Interpreter {
     var frame = block.sampling();
     for (int i = 0; i < statements.size(); i++) {
       run.stopping().checkpoint(frame);
-      var returned = run(statements.get(i), frame.at(frame.position().statement(i)));
+      var statement = statements.get(i);
+      var at = frame.at(frame.position().statement(i));
+      var returned = foresight.traced(() -> run(statement, at)).value();
       if (returned.isPresent()) {
         return returned;
       }
-      frame.sampled(statements.get(i));
+      frame.sampled(statement);
     }
     return Optional.empty();
   }
 
   private Optional<Value> run(Statement statement, Frame frame) {
-    var trace = foresight.begin();
     try {
       return plan(statement, frame);
     } catch (NotKnown unknown) {
       return unknown(statement, frame, unknown);
     } catch (Failure failure) {
       // What fails before anything was changed fails in the run, too.
-      var since = trace.since.or(foresight::way);
+      var since = foresight.seen().or(foresight::way);
       if (failure.isDecided() || since.isEmpty()) {
         throw failure.decided();
       }
       return unknown(statement, frame, new NotKnown(since.get()));
-    } finally {
-      foresight.end(trace);
     }
   }
 
@@ -162,7 +161,8 @@ final class Planner implements Interpreter {
       }
       case Statement.Try attempt -> Tries.run(attempt, frame);
       case Statement.If branch -> branch(branch, frame);
-      case Statement.Fail fail -> fail(fail, frame);
+      case Statement.Fail fail when foresight.way().isPresent() -> throw new Unexpected();
+      case Statement.Fail fail -> throw Failures.of(fail, frame);
       case Statement.Confirm confirm -> remark(Remark.Kind.ASK, () -> Evaluator.text(confirm.message(), frame));
       case Statement.Pause pause ->
         remark(Remark.Kind.PAUSE, () -> Show.duration(Evaluator.duration(pause.duration(), frame)));
@@ -251,10 +251,8 @@ final class Planner implements Interpreter {
     var watched = Watch.of(guard.condition(), frame.unguarded());
     var holds = truth(guard.condition(), watched.frame());
     if (!holds.value() && holds.since().isEmpty()) {
-      throw Failure.of(Failures.located(watched.facts(Failures.failed(Code.GUARD_BROKEN, guard.message().map(
-          message -> Evaluator.text(message, frame)).orElse("A guard failed"), guard.condition()
-              .span(),
-          "condition is false")), frame));
+      var title = guard.message().map(message -> Evaluator.text(message, frame)).orElse("A guard failed");
+      throw Failures.ofFalse(Code.GUARD_BROKEN, title, guard.condition(), watched, frame);
     }
     return foresight.block(Block.Kind.GUARD, shown(guard.condition().span()), origin(frame), holds.since(),
         () -> frame.run(guard.body()));
@@ -300,13 +298,6 @@ final class Planner implements Interpreter {
         return Optional.<Value>empty();
       }
     });
-  }
-
-  private Optional<Value> fail(Statement.Fail fail, Frame frame) {
-    if (foresight.way().isPresent()) {
-      throw new Unexpected();
-    }
-    throw Failures.of(fail, frame);
   }
 
   private Optional<Value> with(Statement.With with, int index, Frame frame) {
@@ -361,26 +352,24 @@ final class Planner implements Interpreter {
    * A longer wait in a probe or in the library ends as it would if nothing changed.
    */
   private Optional<Value> waitUntil(WaitUntil wait, Frame frame) {
-    var polling = foresight.traced(() -> new Polling(wait, frame));
+    var settings = foresight.traced(() -> new Polling(wait, frame));
+    var polling = settings.value();
     var looked = foresight.traced(() -> {
       try {
-        return Optional.of(polling.value().look());
+        return Optional.of(polling.look());
       } catch (NotKnown unknown) {
         foresight.report(unknown.since());
         return Optional.<Boolean>empty();
       }
     });
-    var since = looked.since().or(polling::since);
-    boolean isKnown = polling.value().wasAnswered() && looked.value().isPresent();
+    var since = looked.since().or(settings::since);
     boolean isFalse = looked.value().equals(Optional.of(false)) && since.or(foresight::way).isEmpty()
         && wait.repeating().isEmpty();
-    boolean waits = isFalse && polling.value().timeout().compareTo(LONGEST_WAIT) <= 0;
-    var holds = waits ? Optional.of(polling.value().run()) : looked.value().filter(any -> isKnown);
+    boolean waits = isFalse && polling.timeout().compareTo(LONGEST_WAIT) <= 0;
+    var holds = waits ? Optional.of(polling.run()) : looked.value().filter(any -> polling.wasAnswered());
     foresight.block(
-        nudges -> new PlanItem.Wait(reporter.hideSecrets(polling.value().condition()), polling.value().text(),
-            frame.isInLibrary(),
-            polling.value().times(),
-            polling.value().every(), polling.value().timeout(), polling.value().values(), holds, nudges, since),
+        nudges -> new PlanItem.Wait(reporter.hideSecrets(polling.condition()), polling.text(), frame.isInLibrary(),
+            polling.times(), polling.every(), polling.timeout(), polling.values(), holds, nudges, since),
         () -> holds.orElse(false) && since.isEmpty() || wait.repeating().isEmpty()
             ? Optional.<Value>empty()
             : foresight.onWay(Optional.of(since.orElse("its condition is checked")),
@@ -389,7 +378,7 @@ final class Planner implements Interpreter {
         ? !holds.get()
         : isFalse && (frame.isInLibrary() || (frame.looks() && wait.otherwise().isPresent()));
     if (timesOut && wait.otherwise().isEmpty()) {
-      throw polling.value().timedOut();
+      throw polling.timedOut();
     }
     return wait.otherwise().filter(any -> timesOut).flatMap(frame::run);
   }

@@ -60,7 +60,6 @@ public final class Planning implements Stoppable {
           .of(Diagnostic.failed(Code.INTERRUPTED, "The plan was stopped", program.title(), "the plan is incomplete"));
     } catch (Unexpected unexpected) {
       // As things are now it would end here, but not in a way that the plan can be sure of.
-      failure = Optional.empty();
     } finally {
       run.stopping().left(Thread.currentThread());
       Thread.interrupted();
