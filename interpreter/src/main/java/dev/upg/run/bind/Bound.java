@@ -35,6 +35,11 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
     return addresses.get(node.name());
   }
 
+  /** Whether {@code --limit}, if there is one, has the node. */
+  public boolean isInLimit(Value.NodeRef node) {
+    return limit.map(names -> names.contains(node.name())).orElse(true);
+  }
+
   /** The secrets among its parameters and the variables of its nodes. */
   public Set<String> secrets() {
     var variables = groups.values().stream().flatMap(List::stream).flatMap(node -> node.variables().values().stream());

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.lang3.math.NumberUtils;
 
 /** Makes a value of a declared type from what an inventory or a command line says. */
 final class TypedValue {
@@ -95,7 +96,7 @@ final class TypedValue {
   private static Value simple(Object given, Type.Simple type) throws NotOfType {
     var text = given.toString();
     return switch (type) {
-      case BOOL -> Value.bool(bool(given));
+      case BOOL -> Value.bool(Values.truth(given).orElseThrow(() -> new NotOfType("expected `true` or `false`")));
       case INT -> new Value.Int(integer(text));
       case FLOAT -> new Value.Float(number(text));
       case STRING, PATH -> Value.text(plain(given));
@@ -137,10 +138,6 @@ final class TypedValue {
     return secret;
   }
 
-  private static boolean bool(Object given) throws NotOfType {
-    return Values.truth(given).orElseThrow(() -> new NotOfType("expected `true` or `false`"));
-  }
-
   private static long integer(String text) throws NotOfType {
     try {
       return Long.parseLong(text);
@@ -150,15 +147,11 @@ final class TypedValue {
   }
 
   private static double number(String text) throws NotOfType {
-    try {
-      double number = Double.parseDouble(text);
-      if (!Double.isFinite(number)) {
-        throw new NotOfType("expected a number");
-      }
-      return number;
-    } catch (NumberFormatException e) {
+    double number = NumberUtils.toDouble(text, Double.NaN);
+    if (!Double.isFinite(number)) {
       throw new NotOfType("expected a number");
     }
+    return number;
   }
 
   private static BigDecimal percent(String text) throws NotOfType {

@@ -38,7 +38,8 @@ final class DolphindbNatives {
       if (scripted.isPresent()) {
         return JsonNatives.parse(scripted.get().body());
       }
-      var way = network.way(isTunnel(call), call.text(1), Math.toIntExact(call.integer(2)));
+      boolean isTunnel = call.field(3, "way").show().equals("tunnel");
+      var way = network.way(isTunnel, call.text(1), Math.toIntExact(call.integer(2)));
       var value = DolphindbConnection.evaluate(way, login(call), call.text(4), limit);
       return new Value.Json(Optional.ofNullable(value), "$");
     } catch (HostFailure.Unreachable e) {
@@ -63,16 +64,8 @@ final class DolphindbNatives {
     };
   }
 
-  private static Value field(NativeCall call, String name) {
-    return ((Value.Fields) call.argument(3)).values().get(name);
-  }
-
-  private static boolean isTunnel(NativeCall call) {
-    return field(call, "way").show().equals("tunnel");
-  }
-
   private static Login login(NativeCall call) {
-    return new Login(field(call, "user").show(), ((Value.Secret) field(call, "password")).value(),
-        ((Value.Bool) field(call, "tls")).value());
+    return new Login(call.field(3, "user").show(), ((Value.Secret) call.field(3, "password")).value(),
+        ((Value.Bool) call.field(3, "tls")).value());
   }
 }

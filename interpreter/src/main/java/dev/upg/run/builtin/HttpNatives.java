@@ -96,8 +96,8 @@ final class HttpNatives {
   }
 
   private static Way way(NativeCall call, NativeEffect.Network network) throws HostFailure, InterruptedException {
-    return network.way(field(call, "way").show().equals("tunnel"), field(call, "host").show(),
-        Math.toIntExact(((Value.Int) field(call, "port")).value()));
+    return network.way(call.field(0, "way").show().equals("tunnel"), call.field(0, "host").show(),
+        Math.toIntExact(((Value.Int) call.field(0, "port")).value()));
   }
 
   private static Value basic(NativeCall call) {
@@ -146,11 +146,11 @@ final class HttpNatives {
   }
 
   private static Optional<Tls> tls(NativeCall call) throws NativeFailure {
-    if (!(field(call, "tls") instanceof Value.Fields(var type, var files))) {
+    if (!(call.field(0, "tls") instanceof Value.Fields(var type, var files))) {
       return Optional.empty();
     }
     try {
-      return Optional.of(Tls.of(field(call, "host").show(), files.get("ca").show(), files.get("certificate").show(),
+      return Optional.of(Tls.of(call.field(0, "host").show(), files.get("ca").show(), files.get("certificate").show(),
           files.get("key").show()));
     } catch (IOException e) {
       throw new NativeFailure(e.getMessage());
@@ -159,7 +159,7 @@ final class HttpNatives {
 
   private static HttpRequest http(NativeCall call, Request request) throws NativeFailure {
     var authorization = request.authorization.map(secret -> ((Value.Secret) secret).value())
-        .orElse(field(call, "authorization").show()).strip();
+        .orElse(call.field(0, "authorization").show()).strip();
     if ((request.path + authorization).chars().anyMatch(c -> c == '\r' || c == '\n')) {
       throw new NativeFailure("The path or authorization of a request to " + site(call) + " contains a line break",
           "Use `.trim()` on command output.");
@@ -200,15 +200,11 @@ final class HttpNatives {
     return body.isBlank() ? "nothing" : call.excerpt(body, 120);
   }
 
-  private static Value field(NativeCall call, String name) {
-    return ((Value.Fields) call.argument(0)).values().get(name);
-  }
-
   private static Value.NodeRef node(NativeCall call) {
-    return (Value.NodeRef) field(call, "node");
+    return (Value.NodeRef) call.field(0, "node");
   }
 
   private static String site(NativeCall call) {
-    return field(call, "host").show() + ":" + field(call, "port").show();
+    return call.field(0, "host").show() + ":" + call.field(0, "port").show();
   }
 }

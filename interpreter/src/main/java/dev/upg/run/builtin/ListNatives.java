@@ -2,10 +2,9 @@ package dev.upg.run.builtin;
 
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.NativeFailure;
+import dev.upg.run.eval.Arithmetic;
 import dev.upg.run.eval.NativeCall;
 import dev.upg.run.eval.NativeFunction;
-import dev.upg.run.eval.Order;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -31,8 +30,8 @@ final class ListNatives {
     natives.put("list.size", call -> new Value.Int(call.list(0).size()));
     natives.put("list.is_empty", call -> Value.bool(call.list(0).isEmpty()));
     natives.put("list.sum", ListNatives::sum);
-    natives.put("list.min", call -> call.list(0).stream().min(Order::compare).orElse(Value.NONE));
-    natives.put("list.max", call -> call.list(0).stream().max(Order::compare).orElse(Value.NONE));
+    natives.put("list.min", call -> call.list(0).stream().min(Arithmetic::compare).orElse(Value.NONE));
+    natives.put("list.max", call -> call.list(0).stream().max(Arithmetic::compare).orElse(Value.NONE));
     natives.put("list.first", call -> call.list(0).isEmpty() ? Value.NONE : call.list(0).getFirst());
     natives.put("list.last", call -> call.list(0).isEmpty() ? Value.NONE : call.list(0).getLast());
     natives.put("list.sort_by", ListNatives::sortBy);
@@ -76,7 +75,7 @@ final class ListNatives {
   private static Value sortBy(NativeCall call) {
     record Keyed(Value key, Value item) {}
     return new Value.Items(call.list(0).stream().map(item -> new Keyed(apply(call, item), item))
-        .sorted(Comparator.comparing(Keyed::key, Order::compare)).map(Keyed::item).toList());
+        .sorted(Comparator.comparing(Keyed::key, Arithmetic::compare)).map(Keyed::item).toList());
   }
 
   private static Value groupBy(NativeCall call) {

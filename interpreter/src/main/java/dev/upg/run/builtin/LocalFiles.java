@@ -27,7 +27,7 @@ public final class LocalFiles {
 
   interface Opener { InputStream open(Path file) throws IOException; }
 
-  private record Reading(Map<String, Object> state, String sha256, Archive archive) {}
+  record Reading(Map<String, Object> state, String sha256, Archive archive) {}
 
   private final Map<Path, Reading> readings = new HashMap<>();
   private final Opener opener;
@@ -43,12 +43,8 @@ public final class LocalFiles {
     return reading(file).sha256;
   }
 
-  Archive archive(Path file) throws IOException {
-    return reading(file).archive;
-  }
-
   /** Nodes that ask at once wait for one reading. The state is from before it, so a file that changed meanwhile is read again. */
-  private synchronized Reading reading(Path file) throws IOException {
+  synchronized Reading reading(Path file) throws IOException {
     var state = Files.readAttributes(file, STATE);
     var known = readings.get(file.toAbsolutePath());
     if (known == null || !known.state.equals(state)) {

@@ -16,22 +16,15 @@ final class NoteNatives {
       natives.put(module + "._note", NoteNatives::note);
       natives.put(module + "._noted", NoteNatives::noted);
     }
-    natives.put("service._is_inherited", NoteNatives::isInherited);
-    natives.put("service._is_first", NoteNatives::isFirst);
+    natives.put("service._is_inherited",
+        call -> Value.bool(call.noted(call.text(0)).filter(Notes.Note::isInherited).isPresent()));
+    natives.put("service._is_first", call -> Value.bool(call.first(call.text(0), call.text(1)).equals(call.text(1))));
     natives.put("service.is_given_up", call -> Value.bool(call.isGivenUp(call.node(0))));
     natives.put("service.is_selected", call -> Value.bool(call.isSelected(call.node(0))));
   }
 
   private static Value noted(NativeCall call) {
     return call.noted(call.text(0)).<Value>map(note -> Value.text(note.value())).orElse(Value.NONE);
-  }
-
-  private static Value isInherited(NativeCall call) {
-    return Value.bool(call.noted(call.text(0)).filter(Notes.Note::isInherited).isPresent());
-  }
-
-  private static Value isFirst(NativeCall call) {
-    return Value.bool(call.first(call.text(0), call.text(1)).equals(call.text(1)));
   }
 
   static Value note(NativeCall call) {

@@ -46,24 +46,23 @@ final class PackageNatives {
     return file;
   }
 
-  private static String sha256(NativeCall call, int argument) throws NativeFailure {
-    var file = localFile(call, argument);
+  private static LocalFiles.Reading reading(Path file) throws NativeFailure {
     try {
-      var sum = LocalFiles.OF_PROCESS.sha256(file);
-      call.reads(file, sum);
-      return sum;
+      return LocalFiles.OF_PROCESS.reading(file);
     } catch (IOException e) {
       throw new NativeFailure("`" + file + "` can't be read: " + e.getMessage());
     }
   }
 
+  private static String sha256(NativeCall call, int argument) throws NativeFailure {
+    var file = localFile(call, argument);
+    var sum = reading(file).sha256();
+    call.reads(file, sum);
+    return sum;
+  }
+
   private static Archive archive(NativeCall call) throws NativeFailure {
-    var file = localFile(call, 0);
-    try {
-      return LocalFiles.OF_PROCESS.archive(file);
-    } catch (IOException e) {
-      throw new NativeFailure("`" + file + "` can't be read: " + e.getMessage());
-    }
+    return reading(localFile(call, 0)).archive();
   }
 
   private static Value matches(NativeCall call) throws NativeFailure {

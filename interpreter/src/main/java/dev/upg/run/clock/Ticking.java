@@ -5,22 +5,16 @@ import java.util.concurrent.CompletableFuture;
 
 /** Work that comes again and again, on a thread that sleeps in between. */
 final class Ticking implements Clock.Alarm {
-  private final Clock clock;
-  private final Duration interval;
-  private final Runnable work;
   private final Thread thread;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean closed;
 
   Ticking(Clock clock, Duration interval, Runnable work) {
-    this.clock = clock;
-    this.interval = interval;
-    this.work = work;
     clock.atWork(1);
-    this.thread = Thread.ofVirtual().name("upg-alarm").start(this::run);
+    this.thread = Thread.ofVirtual().name("upg-alarm").start(() -> run(clock, interval, work));
   }
 
-  private void run() {
+  private void run(Clock clock, Duration interval, Runnable work) {
     try {
       while (!closed) {
         clock.sleepAtWork(interval);

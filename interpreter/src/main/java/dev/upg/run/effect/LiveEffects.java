@@ -6,12 +6,10 @@ import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.OnResume;
 import dev.upg.language.value.Value;
-import dev.upg.run.event.Reporter;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Answer;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
-import dev.upg.run.state.Ledger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -20,26 +18,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Carries effects out: check for a stop, ask the journal, write the intent, report, send, write the result. */
-public final class LiveEffects implements Effects {
-  private final RunServices run;
-  private final Stopping stopping;
-  private final Reporter reporter;
-  private final Ledger ledger;
-  private final BiConsumer<Value.NodeRef, Span> beforeChange;
-  private final Function<Place, Optional<String>> target;
-
-  /** @param beforeChange throws a {@link Failure} when the node must not be changed */
-  public LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> beforeChange,
-      Function<Place, Optional<String>> target) {
-    this.run = run;
-    this.stopping = run.stopping();
-    this.reporter = run.reporter();
-    this.ledger = run.ledger();
-    this.beforeChange = beforeChange;
-    this.target = target;
-  }
-
+/**
+ * Carries effects out: check for a stop, ask the journal, write the intent, report, send, write the result.
+ *
+ * @param beforeChange throws a {@link Failure} when the node must not be changed
+ */
+public record LiveEffects(RunServices run, BiConsumer<Value.NodeRef, Span> beforeChange,
+    Function<Place, Optional<String>> target) implements Effects {
   /** For conditions, which the checker has found to change nothing. */
   public static Effects readOnly(RunServices run) {
     return new LiveEffects(run, (node, at) -> {
@@ -49,29 +34,30 @@ public final class LiveEffects implements Effects {
 
   @Override
   public <X extends Exception> Value look(Effect<X> effect, Site site, Span at) throws X {
-    stopping.checkpoint(site);
+    run.stopping().checkpoint(site);
     var position = site.position();
     var request = effect.request(run);
-    ledger.verdicts().probed(position, request);
+    run.ledger().verdicts().probed(position, request);
     if (!position.recorded()) {
       return effect.value(ask(effect, site, at), at).orElseThrow();
     }
-    var key = ledger.key(position);
-    var known = ledger.results().probe(key, request, position.purpose()).flatMap(answer -> effect.value(answer, at));
+    var key = run.ledger().key(position);
+    var known = run.ledger().results().probe(key, request, position.purpose())
+        .flatMap(answer -> effect.value(answer, at));
     if (known.isPresent()) {
       return known.get();
     }
-    if (ledger.history().isSavedValue(key)) {
+    if (run.ledger().history().isSavedValue(key)) {
       throw oldValueUnknown(effect, at);
     }
     var answer = ask(effect, site, at);
-    ledger.results().probed(key, request, position.purpose(), effect.toRecord(answer));
+    run.ledger().results().probed(key, request, position.purpose(), effect.toRecord(answer));
     return effect.value(answer, at).orElseThrow();
   }
 
   @Override
   public <X extends Exception> Value change(Effect<X> effect, Site site, Span at, OnResume onResume) throws X {
-    stopping.checkpoint(site);
+    run.stopping().checkpoint(site);
     try {
       return changeOnce(effect, site, at, onResume);
     } finally {
@@ -80,10 +66,10 @@ public final class LiveEffects implements Effects {
   }
 
   private <X extends Exception> Value changeOnce(Effect<X> effect, Site site, Span at, OnResume onResume) throws X {
-    var key = ledger.key(site.position());
+    var key = run.ledger().key(site.position());
     var node = effect.node();
     var request = effect.request(run);
-    var known = new RecordedChange(ledger, key, request, at).answer().flatMap(answer -> effect.value(answer, at));
+    var known = new RecordedChange(run.ledger(), key, request, at).answer().flatMap(answer -> effect.value(answer, at));
     if (known.isPresent()) {
       return known.get();
     }
@@ -94,12 +80,12 @@ public final class LiveEffects implements Effects {
       site.guards().forEach(Site.Guard::ask);
     }
     var accept = effect.accept().stream().map(String::valueOf).toList();
-    var attempt = new Attempt(ledger, key, node.name(), run.hosts().address(node), isCommand, job -> {
+    var attempt = new Attempt(run.ledger(), key, node.name(), run.hosts().address(node), isCommand, job -> {
       beforeChange.accept(node, at);
       writeIntent(now -> new Entry.Intent(now, key, Optional.of(node.name()), request.what(),
           at.file().name() + ":" + at.line(),
           job, accept, effect.timeout().toMillis(), onResume.name().toLowerCase(Locale.ROOT), site.position().within(),
-          Lines.openingComment(reporter.hideSecrets(effect.text())), Optional.of(request.fingerprint()),
+          Lines.openingComment(run.reporter().hideSecrets(effect.text())), Optional.of(request.fingerprint()),
           site.meaning(at, effect::programs), target.apply(key)),
           key, node, site, at);
     });
@@ -108,7 +94,7 @@ public final class LiveEffects implements Effects {
       attempt.succeeded(effect.toRecord(answer));
       return effect.value(answer, at).orElseThrow();
     } catch (Failure failure) {
-      throw ledger.history().keepsValues(key)
+      throw run.ledger().history().keepsValues(key)
           ? failure.with(failure.bare()
               .help("It ran with the values of its first attempt. If they are out of date, run `upg resume --rerun`."))
           : failure;
@@ -117,7 +103,7 @@ public final class LiveEffects implements Effects {
 
   private void requirePresent(Value.NodeRef node, Span at) {
     var name = node.name();
-    if (ledger.isGivenUp(name)) {
+    if (run.ledger().isGivenUp(name)) {
       throw Failure.ofGone(Diagnostic
           .failed(Code.HOST_UNREACHABLE, "`" + name + "` was given up", at, "this needs the node")
           .help(
@@ -138,10 +124,10 @@ public final class LiveEffects implements Effects {
    */
   private void writeIntent(Function<Instant, Entry.Intent> intent, Place key, Value.NodeRef node, Site site, Span at) {
     requireJournal(site, at);
-    ledger.keep(now -> {
+    run.ledger().keep(now -> {
       var entry = intent.apply(now);
-      if (ledger.verdicts().takeRepeat(entry.key())) {
-        reporter.report(then -> new RunEvent.Said(then, site.node(), "Repeating: " + entry.title()));
+      if (run.ledger().verdicts().takeRepeat(entry.key())) {
+        run.reporter().report(then -> new RunEvent.Said(then, site.node(), "Repeating: " + entry.title()));
       }
       return entry;
     });
@@ -150,15 +136,15 @@ public final class LiveEffects implements Effects {
       beforeChange.accept(node, at);
       requireJournal(site, at);
     } catch (Failure | Stopped refused) {
-      ledger.neverTold(key);
+      run.ledger().neverTold(key);
       throw refused;
     }
   }
 
   private void requireJournal(Site site, Span at) {
-    if (!site.shielded() && !ledger.isWhole()) {
-      throw Failure.of(Diagnostic.failed(Code.JOURNAL, ledger.writeError(), at, "this change was not made")
-          .help(ledger.writeHelp()));
+    if (!site.shielded() && !run.ledger().isWhole()) {
+      throw Failure.of(Diagnostic.failed(Code.JOURNAL, run.ledger().writeError(), at, "this change was not made")
+          .help(run.ledger().writeHelp()));
     }
   }
 
@@ -182,7 +168,7 @@ public final class LiveEffects implements Effects {
     }, live -> site.asking().map(item -> item.ask(question, live)).orElseGet(live));
     if (effect instanceof CommandEffect && site.asking().isPresent()) {
       boolean isUnreachable = answer instanceof Failure failure && failure.isTransport();
-      ledger.jobs().reached(run.hosts().address(effect.node()), !isUnreachable);
+      run.ledger().jobs().reached(run.hosts().address(effect.node()), !isUnreachable);
     }
     if (answer instanceof Answer given) {
       return given;
@@ -191,11 +177,10 @@ public final class LiveEffects implements Effects {
   }
 
   private <X extends Exception> Answer send(Effect<X> effect, Optional<Attempt> attempt, Site site, Span at) throws X {
-    long id = reporter.nextId();
+    long id = run.reporter().nextId();
     var node = effect.node().name();
-    reporter
-        .report(now -> new RunEvent.CommandStarted(now, id, node, attempt.isPresent(), effect.text(), effect.input(),
-            site.isDetail()));
+    run.reporter().report(now -> new RunEvent.CommandStarted(now, id, node, attempt.isPresent(), effect.text(),
+        effect.input(), site.isDetail()));
     var start = run.clock().now();
     var code = new AtomicReference<Integer>();
     try {
@@ -204,7 +189,7 @@ public final class LiveEffects implements Effects {
       throw new Stopped();
     } finally {
       var exitCode = Optional.ofNullable(code.get());
-      reporter.report(now -> new RunEvent.CommandEnded(now, id, node, exitCode, Duration.between(start, now)));
+      run.reporter().report(now -> new RunEvent.CommandEnded(now, id, node, exitCode, Duration.between(start, now)));
     }
   }
 

@@ -17,8 +17,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The way back to a node whose connection broke: a job there goes on by itself, and its end is waited for; a probe is asked again. */
-public final class Reconnection {
+/**
+ * The way back to a node whose connection broke: a job there goes on by itself, and its end is waited for; a probe is asked again.
+ *
+ * @param sleep on the run's clock
+ */
+public record Reconnection(RunServices run, String node, Consumer<Duration> sleep) {
   private static final String KILLED = ", as at a shutdown, so it may have done some or all of its work.";
   /** A minute in all, within the command's own timeout: what a switch, or a firewall, needs to come back. */
   private static final List<Duration> PAUSES = Stream.of(0, 1, 3, 6, 10, 20, 20).map(Duration::ofSeconds).toList();
@@ -26,17 +30,6 @@ public final class Reconnection {
   private static final Duration WAKING = Duration.ofSeconds(30);
 
   private static final Duration OTHER_LOGIN_INTERVAL = Duration.ofSeconds(2);
-
-  private final RunServices run;
-  private final String node;
-  private final Consumer<Duration> sleep;
-
-  /** @param sleep on the run's clock */
-  public Reconnection(RunServices run, String node, Consumer<Duration> sleep) {
-    this.run = run;
-    this.node = node;
-    this.sleep = sleep;
-  }
 
   /**
    * Runs a command that has a job to its end, over as many connections as that takes. One that restores runs without a job if the disk is full.
@@ -226,12 +219,7 @@ public final class Reconnection {
 
     @Override
     public void passedOver(OutputListener.Stream stream, long lines) {
-      long news;
-      synchronized (this) {
-        heard[stream.ordinal()] += lines;
-        news = Math.min(lines, heard[stream.ordinal()] - told[stream.ordinal()]);
-        told[stream.ordinal()] = Math.max(told[stream.ordinal()], heard[stream.ordinal()]);
-      }
+      long news = hear(stream, lines);
       if (news > 0) {
         listener.passedOver(stream, news);
       }
@@ -239,13 +227,18 @@ public final class Reconnection {
 
     @Override
     public void line(OutputListener.Stream stream, String line) {
-      synchronized (this) {
-        if (++heard[stream.ordinal()] <= told[stream.ordinal()]) {
-          return;
-        }
-        told[stream.ordinal()]++;
+      if (hear(stream, 1) > 0) {
+        listener.line(stream, line);
       }
-      listener.line(stream, line);
+    }
+
+    /** Counts lines, and returns how many of them are new. */
+    private synchronized long hear(OutputListener.Stream stream, long lines) {
+      int index = stream.ordinal();
+      heard[index] += lines;
+      long news = Math.max(0, heard[index] - told[index]);
+      told[index] += news;
+      return news;
     }
   }
 }

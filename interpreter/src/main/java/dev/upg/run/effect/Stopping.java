@@ -24,7 +24,6 @@ public final class Stopping {
   /** @param isAhead for a thread that probes ahead, which is stopped by the thread that uses its answers */
   Stopping(Clock clock, boolean isAhead) {
     this.clock = clock;
-
     this.isAhead = isAhead;
   }
 
@@ -189,5 +188,4 @@ public final class Stopping {
     }
     checkpoint.run();
   }
-
 }

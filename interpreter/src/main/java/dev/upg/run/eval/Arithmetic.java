@@ -42,8 +42,8 @@ public final class Arithmetic {
     return value instanceof Value.Int || value instanceof Value.Float;
   }
 
-  /** The order of two values of an ordered type. */
-  static int compare(Value left, Value right) {
+  /** The order of two values of an ordered type: negative when {@code left} comes first, 0 when they are level. */
+  public static int compare(Value left, Value right) {
     return switch (left) {
       case Value.Int(var a) when right instanceof Value.Int(var b) -> Long.compare(a, b);
       case Value.Time(var a) when right instanceof Value.Time(var b) -> a.compareTo(b);

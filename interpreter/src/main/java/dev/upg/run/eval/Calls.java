@@ -97,7 +97,8 @@ public final class Calls {
 
   private static Value call(CheckedFunction function, Arguments arguments, Expression.Call call, Frame frame) {
     return switch (function.declaration()) {
-      case Declaration.RecordDeclaration record -> record(function, arguments.values());
+      case Declaration.RecordDeclaration record ->
+        new Value.Fields(function.signature().name(), named(function, arguments.values()));
       case Declaration.Function declared when declared.isNative() ->
         nativeCall(function, declared.onResume().orElse(OnResume.ASK), arguments.values(), call, frame);
       case Declaration.Function declared when function.signature().kind() == Signature.Kind.PROBE
@@ -144,13 +145,14 @@ public final class Calls {
         : new Environment();
   }
 
-  private static Value record(CheckedFunction function, List<Value> arguments) {
-    var fields = new LinkedHashMap<String, Value>();
+  /** The arguments of a call by the names of their parameters, in their order. */
+  public static <T> Map<String, T> named(CheckedFunction function, List<T> arguments) {
+    var named = new LinkedHashMap<String, T>();
     var parameters = function.signature().parameters();
     for (int i = 0; i < parameters.size(); i++) {
-      fields.put(parameters.get(i).name(), arguments.get(i));
+      named.put(parameters.get(i).name(), arguments.get(i));
     }
-    return new Value.Fields(function.signature().name(), fields);
+    return named;
   }
 
   /** A native probe is journaled as a whole; one that returns nothing only reports something. */

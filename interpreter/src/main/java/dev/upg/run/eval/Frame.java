@@ -48,29 +48,21 @@ import java.util.function.Supplier;
  * @param looks inside a function that may only look: nothing is told of what a plan meets there
  */
 public record Frame(Context context, CheckedModule module, Environment environment, Optional<String> node,
-    Section section,
-    boolean shielded, BooleanSupplier cancelled, Optional<Watched> watched,
-    Optional<Instant> deadline, List<Site.Guard> guards, Position position, boolean attended, boolean looks,
-    Probing probing) implements Site {
+    Section section, boolean shielded, BooleanSupplier cancelled, Optional<Watched> watched, Optional<Instant> deadline,
+    List<Site.Guard> guards, Position position, boolean attended, boolean looks, Optional<Asking> asking,
+    Observation observation) implements Site {
 
   record Section(Optional<String> step, boolean isDetail, boolean followsSuccess) {}
 
-  record Probing(Optional<Asking> item, Observation observation) {
-    static final Probing NONE = new Probing(Optional.empty(), Observation.NONE);
-  }
-
   static Frame top(Context context, CheckedModule module, Environment environment) {
     return new Frame(context, module, environment, Optional.empty(), new Section(Optional.empty(), false, false), false,
-        () -> false,
-        Optional.empty(),
-        Optional.empty(), List.of(), Position.NOWHERE, true, false, Probing.NONE);
+        () -> false, Optional.empty(), Optional.empty(), List.of(), Position.NOWHERE, true, false, Optional.empty(),
+        Observation.NONE);
   }
 
   public Frame at(Position position) {
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
-        position,
-        attended,
-        looks, probing);
+        position, attended, looks, asking, observation);
   }
 
   public Frame then(Step step) {
@@ -98,15 +90,12 @@ public record Frame(Context context, CheckedModule module, Environment environme
   /** Inside a function: its module, its names; the node, the step and the shield stay. */
   Frame called(CheckedModule callee, Environment own) {
     return new Frame(context, callee, own, node, section, shielded, cancelled, watched, deadline, guards, position,
-        attended,
-        looks,
-        probing);
+        attended, looks, asking, observation);
   }
 
   public Frame onNode(String name) {
     return new Frame(context, module, environment, Optional.of(name), section, shielded, cancelled, watched, deadline,
-        guards,
-        position, attended, looks, probing);
+        guards, position, attended, looks, asking, observation);
   }
 
   @Override
@@ -149,12 +138,12 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   private Frame in(Section inner) {
     return new Frame(context, module, environment, node, inner, shielded, cancelled, watched, deadline, guards,
-        position, attended, looks, probing);
+        position, attended, looks, asking, observation);
   }
 
   public Frame shield() {
     return new Frame(context, module, environment, node, section, true, () -> false, watched, Optional.empty(),
-        List.of(), position, attended, looks, probing);
+        List.of(), position, attended, looks, asking, observation);
   }
 
   /** Shielded if this thread puts things back. A frame that is shielded already keeps the deadline of a wait that began since. */
@@ -164,76 +153,59 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   public Frame cancelledBy(AtomicBoolean flag) {
     return new Frame(context, module, environment, node, section, shielded,
-        () -> flag.get() || cancelled.getAsBoolean(),
-        watched,
-        deadline, guards, position, attended, looks, probing);
+        () -> flag.get() || cancelled.getAsBoolean(), watched, deadline, guards, position, attended, looks, asking,
+        observation);
   }
 
   Frame watching(Watched condition) {
     return new Frame(context, module, environment, node, section, shielded, cancelled, Optional.of(condition), deadline,
-        guards,
-        position, attended, looks, probing);
+        guards, position, attended, looks, asking, observation);
   }
 
   /** Inside a condition that is asked until then; a wait around this one may end sooner. */
   public Frame until(Instant end) {
     var sooner = deadline.filter(known -> known.isBefore(end)).orElse(end);
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, Optional.of(sooner),
-        guards, position, attended, looks, probing);
+        guards, position, attended, looks, asking, observation);
   }
 
   /** Where the playbook itself says what becomes of a failure. */
   public Frame unattended() {
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
-        position,
-        false,
-        looks, probing);
+        position, false, looks, asking, observation);
   }
 
   /** Inside a function that may only look. */
   public Frame looking() {
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
-        position,
-        attended,
-        true, probing);
+        position, attended, true, asking, observation);
   }
 
   public Frame guardedBy(Site.Guard guarding) {
     var more = new ArrayList<>(guards);
     more.add(guarding);
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline,
-        List.copyOf(more), position,
-        attended, looks, probing);
+        List.copyOf(more), position, attended, looks, asking, observation);
   }
 
   /** Where a guard asks: what it finds isn't for another guard to stop. */
   public Frame unguarded() {
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, List.of(),
-        Position.NOWHERE, false, looks, Probing.NONE);
+        Position.NOWHERE, false, looks, Optional.empty(), Observation.NONE);
   }
 
   /** Where everything for an item of a list is evaluated. */
   Frame asking(Asking item) {
-    return with(new Probing(Optional.of(item), observation()));
-  }
-
-  @Override
-  public Optional<Asking> asking() {
-    return probing.item();
-  }
-
-  @Override
-  public Observation observation() {
-    return probing.observation();
+    return probing(Optional.of(item), observation);
   }
 
   public Frame in(Observation observation) {
-    return with(new Probing(asking(), observation));
+    return probing(asking, observation);
   }
 
-  private Frame with(Probing other) {
+  private Frame probing(Optional<Asking> item, Observation shared) {
     return new Frame(context, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
-        position, attended, looks, other);
+        position, attended, looks, item, shared);
   }
 
   /** For a check that must see the cluster as it is now. */
@@ -277,7 +249,7 @@ public record Frame(Context context, CheckedModule module, Environment environme
 
   /** The frame of a lambda whose probes belong to the statement that uses it: they are journaled and shared there, and limited by a wait around it. */
   Frame usedIn(Frame user) {
-    var used = shieldedIfRestoring().in(user.context).at(user.position).with(user.probing);
+    var used = shieldedIfRestoring().in(user.context).at(user.position).probing(user.asking, user.observation);
     var own = context == user.context || user.asking().isEmpty()
         ? used
         : used.ahead(user.asking().get(), user.cancelled);
@@ -287,16 +259,14 @@ public record Frame(Context context, CheckedModule module, Environment environme
   /** The same for a thread that only asks ahead: what it finds out is told by the one that goes through the items. */
   Frame ahead(Asking item, BooleanSupplier unwanted) {
     return new Frame(context, module, environment, node, section, shielded,
-        () -> unwanted.getAsBoolean() || cancelled.getAsBoolean(), Optional
-            .empty(),
-        deadline, List.of(), Position.NOWHERE, false, looks, new Probing(Optional.of(item), observation()));
+        () -> unwanted.getAsBoolean() || cancelled.getAsBoolean(), Optional.empty(), deadline, List.of(),
+        Position.NOWHERE, false, looks, Optional.of(item), observation);
   }
 
   /** The same names in another context: for probes ahead of the run, or after it. */
   public Frame in(Context other) {
     return new Frame(other, module, environment, node, section, shielded, cancelled, watched, deadline, guards,
-        position,
-        attended, looks, probing);
+        position, attended, looks, asking, observation);
   }
 
   /** Inside a loop, with its variable set. */

@@ -6,9 +6,11 @@ import dev.upg.run.effect.Asking;
 import dev.upg.run.effect.PlanAnswers;
 import dev.upg.run.effect.Stopped;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
@@ -17,9 +19,7 @@ final class ItemAnswers implements Asking {
   private final Semaphore atOnce;
   private final Optional<Asking> planned;
   private final WorkLatch ended;
-  private final List<Heard> all = new ArrayList<>();
-
-  private record Heard(Object question, Object answer) {}
+  private final Map<Object, Queue<Object>> answers = new HashMap<>();
 
   /**
    * @param atOnce lets so many ask at the same time
@@ -56,7 +56,7 @@ final class ItemAnswers implements Asking {
 
   @Override
   public void heard(Object question, Object answer) {
-    all.add(new Heard(question, answer));
+    answers.computeIfAbsent(question, any -> new ArrayDeque<>()).add(answer);
   }
 
   /** Nothing more is asked for the item. */
@@ -75,11 +75,6 @@ final class ItemAnswers implements Asking {
 
   /** The first answer to the question that nobody has taken yet. */
   Optional<Object> take(Object question) {
-    for (int i = 0; i < all.size(); i++) {
-      if (all.get(i).question.equals(question)) {
-        return Optional.of(all.remove(i).answer);
-      }
-    }
-    return Optional.empty();
+    return Optional.ofNullable(answers.get(question)).map(Queue::poll);
   }
 }

@@ -29,10 +29,8 @@ public final class LoopItems {
 
   /** An item that holds nodes is within {@code --limit} if one of them is. */
   private static boolean isInLimit(Value item, Frame frame) {
-    return frame.program().bound().limit()
-        .map(
-            limit -> item.nodes().isEmpty() || item.nodes().stream().map(Value.NodeRef::name).anyMatch(limit::contains))
-        .orElse(true);
+    var bound = frame.program().bound();
+    return bound.limit().isEmpty() || item.nodes().isEmpty() || item.nodes().stream().anyMatch(bound::isInLimit);
   }
 
   /** @throws Failure if a loop over other values than nodes has led a change to a node outside {@code --limit} */

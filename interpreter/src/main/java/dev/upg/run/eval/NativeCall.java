@@ -73,6 +73,11 @@ public final class NativeCall {
     return (Value.Function) arguments.get(index);
   }
 
+  /** A field of an argument that is a record. */
+  public Value field(int index, String name) {
+    return ((Value.Fields) arguments.get(index)).values().get(name);
+  }
+
   /** The argument, empty for {@code none}. */
   public Optional<Value> optional(int index) {
     return arguments.get(index) instanceof Value.None ? Optional.empty() : Optional.of(arguments.get(index));
@@ -138,7 +143,7 @@ public final class NativeCall {
 
   /** Whether {@code --limit}, if there is one, has the node. */
   public boolean isSelected(Value.NodeRef node) {
-    return frame.program().bound().limit().map(limit -> limit.contains(node.name())).orElse(true);
+    return frame.program().bound().isInLimit(node);
   }
 
   /** In the {@code leave} of a scope: whether its block ran to its end. */

@@ -57,7 +57,7 @@ public final class Polling {
     this.times = wait.times().map(count -> ((Value.Int) Evaluator.evaluate(count, frame)).value())
         .orElse(1L);
     this.watch = Watch.of(wait.condition(), frame.unrecorded().until(start.plus(timeout)));
-    watch.repeat(wait.repeatedCalls());
+    watch.watched().repeat(wait.repeatedCalls());
   }
 
   private Duration duration(Optional<Expression> expression, Duration otherwise) {
@@ -142,7 +142,7 @@ public final class Polling {
   /** A host that doesn't answer leaves the condition unknown; the wait asks again, up to its limit. */
   public boolean look() {
     polls++;
-    watch.forget();
+    watch.watched().forget();
     observation = frame.freshObservation();
     try {
       boolean held = Evaluator.holds(wait.condition(), watch.frame().in(observation));

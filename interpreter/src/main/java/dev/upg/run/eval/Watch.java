@@ -15,41 +15,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The parts of a condition that look at the cluster, or ask about the elements of a list, and what they came to when last asked. */
-public final class Watch {
+/**
+ * The parts of a condition that look at the cluster, or ask about the elements of a list, and what they came to when last asked.
+ *
+ * @param frame evaluate the condition in this one
+ */
+public record Watch(List<Part> parts, Watched watched, Frame frame) {
   private static final int LONGEST = 200;
 
-  private final List<Part> parts;
-  private final Watched watched;
-  private final Frame frame;
-
   /** @param looks false for one that is shown only where it names elements */
-  private record Part(Expression expression, boolean looks) {}
-
-  private Watch(Expression condition, List<Part> parts, Frame frame) {
-    this.parts = parts;
-    this.watched = new Watched(condition);
-    this.frame = frame.watching(watched);
-    parts.forEach(part -> watched.keep(part.expression));
-  }
+  record Part(Expression expression, boolean looks) {}
 
   public static Watch of(Expression condition, Frame frame) {
     var parts = new ArrayList<Part>();
     collect(condition, frame.module(), parts);
-    return new Watch(condition, parts, frame);
-  }
-
-  /** Evaluate the condition in this one. */
-  public Frame frame() {
-    return frame;
-  }
-
-  void repeat(Map<Expression, Expression> calls) {
-    watched.repeat(calls);
-  }
-
-  void forget() {
-    watched.forget();
+    var watched = new Watched(condition);
+    parts.forEach(part -> watched.keep(part.expression));
+    return new Watch(parts, watched, frame.watching(watched));
   }
 
   /** By how it is written in the playbook. */

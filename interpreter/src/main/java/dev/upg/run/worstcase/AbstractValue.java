@@ -1,8 +1,8 @@
 package dev.upg.run.worstcase;
 
+import dev.upg.language.check.CheckedModule;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.value.Value;
-
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -37,7 +37,8 @@ sealed interface AbstractValue {
   }
 
   /** A lambda with what it saw where it was written. */
-  record Function(Expression.Lambda lambda, Place place) implements AbstractValue {}
+  record Function(Expression.Lambda lambda, CheckedModule module,
+      Map<String, AbstractValue> names) implements AbstractValue {}
 
   /** What has a name or text in the playbook, and no value before the playbook is bound or the function called. */
   record Named(String text) implements AbstractValue {}

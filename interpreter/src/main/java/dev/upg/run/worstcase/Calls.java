@@ -1,5 +1,7 @@
 package dev.upg.run.worstcase;
 
+import static dev.upg.run.eval.Calls.named;
+
 import dev.upg.language.check.CheckedFunction;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Declaration;
@@ -10,7 +12,6 @@ import dev.upg.run.eval.NativeCall;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,24 +67,15 @@ final class Calls {
     return Place.of(function.module(), names, around);
   }
 
-  private static Map<String, AbstractValue> named(CheckedFunction function, List<AbstractValue> arguments) {
-    var named = new LinkedHashMap<String, AbstractValue>();
-    var parameters = function.signature().parameters();
-    for (int i = 0; i < parameters.size(); i++) {
-      named.put(parameters.get(i).name(), arguments.get(i));
-    }
-    return named;
-  }
-
   /** A function value; where it is called decides whether a wait cuts its probes. */
   Evaluated apply(AbstractValue function, List<AbstractValue> arguments, Span at, Place.Around around) {
     return switch (function) {
-      case AbstractValue.Function(var lambda, var place) -> {
-        var names = new HashMap<>(place.names());
+      case AbstractValue.Function(var lambda, var module, var names) -> {
+        var place = Place.of(module, names, around);
         for (int i = 0; i < lambda.parameters().size(); i++) {
-          names.put(lambda.parameters().get(i).text(), arguments.get(i));
+          place.names().put(lambda.parameters().get(i).text(), arguments.get(i));
         }
-        yield analysis.expressions.evaluate(lambda.body(), Place.of(place.module(), names, around));
+        yield analysis.expressions.evaluate(lambda.body(), place);
       }
       case AbstractValue.Named(var text) -> new Evaluated(Texts.unknown(at),
           TimeBound.of(new TimeBound.Named("the time of " + text)));

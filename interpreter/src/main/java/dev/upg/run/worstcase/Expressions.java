@@ -9,8 +9,8 @@ import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.Limits;
 import dev.upg.run.eval.Arithmetic;
-
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +44,8 @@ record Expressions(Analysis analysis) {
       case Expression.ListLiteral list -> list(list, place);
       case Expression.MapLiteral map -> new Evaluated(Texts.unknown(map.span()),
           time(map.entries().stream().flatMap(entry -> Stream.of(entry.key(), entry.value())), place));
-      case Expression.Lambda lambda -> Evaluated.at(new AbstractValue.Function(lambda, place.forLambda()));
+      case Expression.Lambda lambda ->
+        Evaluated.at(new AbstractValue.Function(lambda, place.module(), new HashMap<>(place.names())));
       case Expression.RemoteCommand command -> new Evaluated(Texts.unknown(command.span()), command(command, place));
     };
   }

@@ -62,9 +62,4 @@ record Place(CheckedModule module, Map<String, AbstractValue> names, List<Abstra
   private Place in(Around other) {
     return new Place(module, new HashMap<>(names), returned, other);
   }
-
-  /** A lambda returns nothing by {@code return}, and what is named later it doesn't see. */
-  Place forLambda() {
-    return new Place(module, new HashMap<>(names), List.of(), around);
-  }
 }

@@ -61,7 +61,7 @@ final class ArchiveFuzzTest {
   private static void read(String ending, byte[] bytes) throws IOException {
     var file = Files.write(Files.createTempFile("upg-fuzz", ending), bytes);
     try {
-      var archive = new LocalFiles(Files::newInputStream, "sha256sum").archive(file);
+      var archive = new LocalFiles(Files::newInputStream, "sha256sum").reading(file).archive();
       assertFalse(archive.contents().isPresent() && archive.damage().isPresent());
     } finally {
       Files.delete(file);

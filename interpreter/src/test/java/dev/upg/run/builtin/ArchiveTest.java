@@ -38,11 +38,11 @@ class ArchiveTest {
   }
 
   private static Optional<String> damage(Path file) throws IOException {
-    return LocalFiles.OF_PROCESS.archive(file).damage();
+    return LocalFiles.OF_PROCESS.reading(file).archive().damage();
   }
 
   private static Optional<List<String>> contents(Path file) throws IOException {
-    return LocalFiles.OF_PROCESS.archive(file).contents();
+    return LocalFiles.OF_PROCESS.reading(file).archive().contents();
   }
 
   private Path archive(String name) throws Exception {
@@ -80,8 +80,8 @@ class ArchiveTest {
       return Files.newInputStream(opened);
     }, "sha256sum");
     assertEquals(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes)), files.sha256(file));
-    assertEquals(isDamaged, files.archive(file).damage().isPresent());
-    assertEquals(isDamaged, files.archive(file).contents().isEmpty());
+    assertEquals(isDamaged, files.reading(file).archive().damage().isPresent());
+    assertEquals(isDamaged, files.reading(file).archive().contents().isEmpty());
     assertEquals(1, readings.get());
   }
 
@@ -96,7 +96,7 @@ class ArchiveTest {
             .inheritIO().start().waitFor());
     var directory = "long-name-".repeat(20);
     assertEquals(Optional.of(List.of("empty", directory, directory + "/program")), contents(file));
-    assertEquals(List.of("empty", directory), LocalFiles.OF_PROCESS.archive(file).topLevel());
+    assertEquals(List.of("empty", directory), LocalFiles.OF_PROCESS.reading(file).archive().topLevel());
     assertEquals(Optional.empty(), contents(archive("a.zip")));
   }
 
