@@ -90,6 +90,24 @@ final class ReadOnlyRunTest extends ServersInFolders {
   }
 
   @Test
+  void adviceToResumeIsCorrected() throws IOException {
+    write("check.upg", read("check.upg").replace("is down", "is down: start it, then run `upg resume`"));
+    Files.delete(folder.resolve("b/up"));
+    var correction = "`upg resume` and `upg abort` don't apply to a practice run or a read-only one";
+    expect(Exit.STOPPED, correction, CHECK);
+    expect(Exit.FINE, correction, "show");
+  }
+
+  @Test
+  void aDetachedOneOffersNoResume() throws Exception {
+    try (var parent = Child.start(folder, "run", "check.upg", "-i", "hosts.ini", "--detach")) {
+      assertEquals(Exit.FINE, parent.end(), parent.seen());
+      expect(Exit.FINE, "succeeded", "show", "--follow");
+      assertFalse(parent.seen().contains("upg resume"), parent.seen());
+    }
+  }
+
+  @Test
   void itDoesNotConnectToTheStore() throws IOException {
     try (var store = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
       store.configureBlocking(false);

@@ -54,7 +54,7 @@ public final class Session {
   }
 
   /** Somebody at the terminal gives these answers, then leaves. */
-  Session answering(String... texts) {
+  public Session answering(String... texts) {
     return answering(List.of(texts).iterator());
   }
 

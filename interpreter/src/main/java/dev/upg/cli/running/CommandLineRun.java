@@ -74,7 +74,7 @@ public final class CommandLineRun {
     if (!detached) {
       return new CommandLineRun(environment, options, parts, clock, continuation, planned, folder -> {});
     }
-    var output = new DetachedOutput();
+    var output = new DetachedOutput(options.practice().isPresent());
     return new CommandLineRun(output.in(environment), options, parts, clock, continuation, planned, output::begun);
   }
 

@@ -19,7 +19,12 @@ public final class DetachedOutput extends Writer {
 
   private Writer target = new OutputStreamWriter(new FileOutputStream(FileDescriptor.out), Charset.defaultCharset());
 
+  private final boolean isPractice;
   private boolean isDetached;
+
+  public DetachedOutput(boolean isPractice) {
+    this.isPractice = isPractice;
+  }
 
   /** The same surroundings, with this for both streams, and nobody there to ask. */
   public Environment in(Environment environment) {
@@ -32,13 +37,16 @@ public final class DetachedOutput extends Writer {
   public synchronized void begun(RunFiles folder) {
     var name = folder.name();
     long process = ProcessHandle.current().pid();
+    var next = isPractice || folder.isReadOnly()
+        ? "It can't be resumed."
+        : "Continue with `upg resume " + name + folder.storeOption() + "`.";
     try {
       target.write("""
           Run %1$s continues in the background as process %2$d.
             Follow it:  upg show %1$s%3$s --follow
             Stop it:    kill %2$d   (same as Ctrl-C)
-          It can't prompt, so it stops at a question or a failure. Continue with `upg resume %1$s%3$s`.
-          """.formatted(name, process, folder.storeOption()) + (isDetached ? "" : BEGUN));
+          It can't prompt, so it stops at a question or a failure. %4$s
+          """.formatted(name, process, folder.storeOption(), next) + (isDetached ? "" : BEGUN));
       isDetached = true;
       target.close();
       // On its descriptor, too, nobody reads any more.

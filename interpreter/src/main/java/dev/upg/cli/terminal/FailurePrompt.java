@@ -70,7 +70,7 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, BooleanSupp
   }
 
   /** The words that can be typed, and what each does. */
-  private static Map<String, String> menu(Matter matter) {
+  private Map<String, String> menu(Matter matter) {
     var menu = new LinkedHashMap<String, String>();
     menu.put("retry", "run this statement again; completed commands are not repeated");
     if (matter.canSkip()) {
@@ -81,7 +81,9 @@ public record FailurePrompt(TypedLine person, Consumer<String> tell, BooleanSupp
         "continue without " + node.name() + ", which is dead for good (asks for a reason)"));
     matter.wayBack().filter(way -> way.obstacle().isEmpty()).ifPresent(
         way -> menu.put("rollback", "return " + Cells.oneLine(way.text()) + " (shows the plan and asks first)"));
-    menu.put("stop", "restore settings and stop; continue later with `upg resume" + matter.resumeOptions() + "`");
+    menu.put("stop", "restore settings and stop; " + (shell.practice()
+        ? "a practice run can't be resumed"
+        : "continue later with `upg resume" + matter.resumeOptions() + "`"));
     return menu;
   }
 

@@ -175,7 +175,7 @@ public final class RunPage {
         record.status().nodes().stream().filter(node -> !returned.containsKey(node.name())).toList(),
         record.openScopes(),
         record.status().health().map(RunPage::dated), commands(), record.openScopes(OpenScope::brief));
-    var below = new ArrayList<>(StatusBlock.commands(status.commands(), screen));
+    var below = new ArrayList<String>();
     if (canGoOn() && !record.secrets().isEmpty()) {
       below.addAll(StatusBlock.row("",
           "FILE must set " + String.join(", ", record.secrets()) + ": secrets aren't stored", Style.PLAIN, screen));
@@ -184,11 +184,9 @@ public final class RunPage {
         new Command("report", "upg report " + record.folder().name() + record.folder().storeOption(),
             "generates an HTML report")),
         screen));
-    lines.addAll(
-        Ending.lines(StatusBlock.lines(status, record.isEndUnknown() ? "may be set" : "still set", screen, zone),
-            record.cause()
-                .map(cause -> new CauseText(record.waitingFor().isPresent() ? "waiting" : "failed", cause, screen)),
-            below, 0, screen));
+    var state = StatusBlock.lines(status, record.isEndUnknown() ? "may be set" : "still set", screen, zone);
+    var ending = new Ending(record.cause(), record.waitingFor().isPresent(), status.commands(), screen);
+    lines.addAll(ending.lines(state, below, 0));
   }
 
   /** A check that passed when the run ended says nothing of now. */

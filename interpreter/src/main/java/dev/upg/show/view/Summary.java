@@ -141,11 +141,10 @@ final class Summary {
       state.add("");
       state.addAll(StatusBlock.lines(status, "still set", screen, zone));
     });
+    var commands = end.status().map(ClusterStatus::commands).orElse(List.of());
+    var ending = new Ending(cause, end.waitingFor().isPresent(), commands, screen);
     // The view adds the log's name, and whether nothing was changed.
-    lines.addAll(Ending.lines(state,
-        cause.map(known -> new CauseText(end.waitingFor().isPresent() ? "waiting" : "failed", known, screen)),
-        StatusBlock.commands(end.status().map(ClusterStatus::commands).orElse(List.of()), screen),
-        end.unchanged() ? 2 : 1, screen));
+    lines.addAll(ending.lines(state, List.of(), end.unchanged() ? 2 : 1));
     return lines;
   }
 

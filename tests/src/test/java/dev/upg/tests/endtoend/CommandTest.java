@@ -101,6 +101,22 @@ class CommandTest {
   }
 
   @Test
+  void aPracticeRunSaysThatItCannotBeResumed() throws Exception {
+    Files.writeString(folder.resolve("a.upg"), """
+        playbook "Fails"
+        use pegasus
+        inventory { group replica { nodes 1.. } }
+        remote replica[0] timeout 1m "true"
+        require replica.is_empty() else "down: start it, then run `upg resume`"
+        """);
+    var out = new Session(folder).answering("stop").run("run", "a.upg", "--practice").seen();
+    assertTrue(out.contains("restore settings and stop; a practice run can't be resumed"), out);
+    for (var text : List.of(out, new Session(folder).run("show").out())) {
+      assertTrue(text.contains("`upg resume` and `upg abort` don't apply to a practice run"), text);
+    }
+  }
+
+  @Test
   void aFaultThatDoesNotExistIsRefused() throws Exception {
     var upg = run("--practice", "--fault", "earthquake");
     assertEquals(2, upg.code(), upg.seen());
