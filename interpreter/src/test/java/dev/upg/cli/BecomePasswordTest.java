@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.SudoServer;
 import dev.upg.Thorough;
-import dev.upg.cli.options.SudoOption;
 import dev.upg.cli.terminal.Exit;
 import dev.upg.cli.terminal.PassphrasePrompt;
 import dev.upg.transport.host.SudoPasswords;
@@ -123,9 +122,9 @@ final class BecomePasswordTest extends CommandsInFolder {
     var asked = new ArrayList<String>();
     var prompt = new PassphrasePrompt(Optional.of(PASSWORD::toCharArray), asked::add, () -> {});
     var passwords = new SudoPasswords(Map.of());
-    assertTrue(SudoOption.offer(passwords, false, prompt));
+    assertTrue(prompt.offer(passwords, false));
     assertFalse(passwords.isSet("n1"));
-    assertTrue(SudoOption.offer(passwords, true, prompt));
+    assertTrue(prompt.offer(passwords, true));
     assertEquals(List.of("sudo password: "), asked);
     assertTrue(passwords.isSet("n1"));
     assertEquals(Set.of(PASSWORD), passwords.known());

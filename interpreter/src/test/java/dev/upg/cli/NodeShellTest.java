@@ -43,6 +43,6 @@ final class NodeShellTest {
 
   private NodeShell shell(String own, HostAddress address) {
     return new NodeShell(Map.of("web-1", address), Optional.of(Path.of("/c/config")), false, own, told::add,
-        busy -> told.add("busy " + busy));
+        () -> told.add("busy true"), () -> told.add("busy false"));
   }
 }

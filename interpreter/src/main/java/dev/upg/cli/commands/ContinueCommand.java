@@ -1,19 +1,13 @@
 package dev.upg.cli.commands;
 
-import dev.upg.cli.options.AcceptOption;
-import dev.upg.cli.options.AnsibleOption;
 import dev.upg.cli.options.Detachment;
-import dev.upg.cli.options.GiveUpOption;
 import dev.upg.cli.options.GroupOption;
+import dev.upg.cli.options.NodeArguments;
 import dev.upg.cli.options.PolicyArguments;
-import dev.upg.cli.options.RunArguments;
 import dev.upg.cli.options.RunOptions;
 import dev.upg.cli.options.RunOptions.Format;
 import dev.upg.cli.options.StoreOptions;
 import dev.upg.cli.options.StoredOptions;
-import dev.upg.cli.options.SudoOption;
-import dev.upg.cli.options.TransportOption;
-import dev.upg.cli.options.VaultOptions;
 import dev.upg.cli.running.CommandLineRun;
 import dev.upg.cli.running.Rollback;
 import dev.upg.cli.terminal.Exit;
@@ -65,22 +59,7 @@ abstract class ContinueCommand extends Subcommand {
   private boolean acceptChanges;
 
   @Mixin
-  private AcceptOption accept = new AcceptOption();
-
-  @Mixin
-  private GiveUpOption giveUp = new GiveUpOption();
-
-  @Mixin
-  private VaultOptions vault;
-
-  @Mixin
-  private SudoOption sudo;
-
-  @Mixin
-  private AnsibleOption ansible;
-
-  @Mixin
-  private TransportOption transport;
+  private NodeArguments nodes;
 
   @Mixin
   private PolicyArguments policy;
@@ -98,11 +77,11 @@ abstract class ContinueCommand extends Subcommand {
 
   @Override
   int execute() throws IOException, InterruptedException {
-    var givenUp = giveUp.reasons();
+    var givenUp = nodes.givenUp();
     if (policy.detaches()) {
       return new Detachment(environment).start(spec);
     }
-    var given = RunArguments.settings(accept.and(settings));
+    var given = nodes.settings(settings);
     return stores.use(environment, store -> execute(store, given, givenUp));
   }
 
@@ -122,7 +101,7 @@ abstract class ContinueCommand extends Subcommand {
       }
     });
     var continuation = find(runs, run, acceptChanges).deciding(edited(), givenUp);
-    var unknown = GiveUpOption.refusal(givenUp.keySet(), continuation.nodes(), "run " + continuation.folder().name());
+    var unknown = NodeArguments.refusal(givenUp.keySet(), continuation.nodes(), "run " + continuation.folder().name());
     return unknown.isPresent() ? environment.refuse(unknown.get()) : execute(store, continuation, given);
   }
 
@@ -160,8 +139,7 @@ abstract class ContinueCommand extends Subcommand {
 
   private RunOptions options(RunStore store, Continuation continuation, Map<String, String> given) {
     var like = new RunOptions(Path.of(""), inventories, groups.groups(), given, settingsFile, List.of(), Map.of(),
-        Optional.empty(), sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(), window(),
-        policy.policy(environment));
+        Optional.empty(), nodes.access(sshConfig), window(), policy.policy(environment));
     var facts = continuation.contents().opened().facts();
     return StoredOptions.options(store.isShared() ? StoredOptions.localFacts(facts, like, environment) : facts,
         like.window(), like);
@@ -172,7 +150,7 @@ abstract class ContinueCommand extends Subcommand {
     var options = options(store, continuation, given);
     var missing = Stream
         .of(missing("-i", options.inventories().stream()), missing("--set-file", options.settingsFile().stream()),
-            missing("--ssh-config", options.sshConfig().stream()))
+            missing("--ssh-config", options.access().sshConfig().stream()))
         .collect(Collectors.joining());
     if (store.isShared() && !missing.isEmpty()) {
       return environment.refuse("Run " + continuation.folder().name() + " needs files that aren't here:\n" + missing

@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -144,10 +143,7 @@ public final class DocCommand extends Subcommand {
     }
     for (var member : found) {
       out().println(member.text());
-      if (!member.doc().isBlank()) {
-        out().println();
-        out().println(indented(member.doc()));
-      }
+      printDoc(member.doc());
       out().println();
       if (Docs.isInternal(member.doc())) {
         out().println("This is internal: don't use it in new playbooks.");
@@ -170,10 +166,7 @@ public final class DocCommand extends Subcommand {
 
   private void module(ModuleSignature module) {
     out().println("module " + module.name());
-    if (!module.doc().isBlank()) {
-      out().println();
-      out().println(indented(module.doc()));
-    }
+    printDoc(module.doc());
     module.listed().forEach(member -> {
       out().println();
       out().println(member.text());
@@ -191,8 +184,11 @@ public final class DocCommand extends Subcommand {
     return modules.stream().filter(module -> module.name().equals(name)).findFirst();
   }
 
-  private static String indented(String doc) {
-    return doc.strip().lines().map(line -> line.isBlank() ? "" : "    " + line).collect(Collectors.joining("\n"));
+  private void printDoc(String doc) {
+    if (!doc.isBlank()) {
+      out().println();
+      doc.strip().lines().map(line -> line.isBlank() ? "" : "    " + line).forEach(out()::println);
+    }
   }
 
   /** Up to the first full stop that ends a sentence; a doc comment's first paragraph when there is none. */

@@ -15,6 +15,7 @@ import dev.upg.inventory.Inventory;
 import dev.upg.inventory.InventoryUse;
 import dev.upg.language.compile.Compiler;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.diagnostic.Renderer;
 import dev.upg.language.library.Library;
 import dev.upg.lint.Finding;
 import dev.upg.lint.Profile;
@@ -165,8 +166,9 @@ final class LintCommand extends Subcommand {
   /** Only the chosen format is loaded: JSON's library would slow down each start. */
   private void print(LintResults results, PrintWriter out) throws IOException {
     switch (format) {
-      case text -> results.printText(out, environment.isColoured(colour, environment.outIsTerminal()));
-      case concise -> results.printConcise(out);
+      case text ->
+        results.print(new Renderer(environment.isColoured(colour, environment.outIsTerminal()))::render, out);
+      case concise -> results.print(new Renderer(false)::concise, out);
       case json -> JsonFormat.write(report(results), out);
       case junit -> JunitFormat.write(report(results), out);
       case github -> GithubFormat.write(report(results), out);

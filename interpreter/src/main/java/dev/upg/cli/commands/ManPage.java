@@ -11,15 +11,11 @@ import picocli.CommandLine.Model.OptionSpec;
 final class ManPage {
   private final StringBuilder page = new StringBuilder();
 
-  private ManPage() {}
-
   static String of(CommandSpec command) {
-    var page = new ManPage();
-    page.write(command);
-    return page.page.toString();
+    return new ManPage(command).page.toString();
   }
 
-  private void write(CommandSpec command) {
+  private ManPage(CommandSpec command) {
     boolean isRoot = command.parent() == null;
     var name = isRoot ? "upg" : "upg-" + command.name();
     var usage = command.usageMessage();

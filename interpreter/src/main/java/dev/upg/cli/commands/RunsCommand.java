@@ -91,10 +91,9 @@ final class RunsCommand extends Subcommand {
     } else {
       int width = rows.stream().flatMap(row -> row.summary.stream()).mapToInt(run -> Cells.width(run.cluster())).max()
           .orElse(0);
-      int nameWidth = rows.stream().mapToInt(row -> row.run.name().length()).max().orElse(0);
-      rows.forEach(row -> environment.out()
-          .println(row.run.name() + " ".repeat(nameWidth - row.run.name().length() + 2)
-              + row.summary.map(run -> line(run, width)).orElse(row.damage)));
+      int nameWidth = rows.stream().mapToInt(row -> Cells.width(row.run.name())).max().orElse(0);
+      rows.forEach(row -> environment.out().println(
+          Cells.pad(row.run.name(), nameWidth + 2) + row.summary.map(run -> line(run, width)).orElse(row.damage)));
     }
     return Exit.FINE;
   }
@@ -117,7 +116,7 @@ final class RunsCommand extends Subcommand {
   }
 
   private static String line(RunSummary run, int clusterWidth) {
-    var cluster = clusterWidth == 0 ? "" : run.cluster() + " ".repeat(clusterWidth - Cells.width(run.cluster()) + 2);
+    var cluster = clusterWidth == 0 ? "" : Cells.pad(run.cluster(), clusterWidth + 2);
     return "%-9s  %s  %-6s  %s".formatted(run.state(), STAMP.format(run.last().atZone(ZoneId.systemDefault())),
         run.progress(),
         Cells.visible(cluster + run.title()));

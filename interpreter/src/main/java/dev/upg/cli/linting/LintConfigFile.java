@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -181,16 +180,13 @@ public record LintConfigFile(SourceFile file, Diagnostics diagnostics) {
       report("Settings must map names to values", node, "expected entries like `" + known.getFirst() + ": …`", "");
       return all;
     }
-    var seen = new HashSet<String>();
     for (var entry : mapping.getValue()) {
       var name = text(entry.getKeyNode());
       if (!known.contains(name)) {
         report("Unknown setting `" + name + "`", entry.getKeyNode(), Spelling.label(name, known, "not valid here"),
             "Valid settings: " + String.join(", ", known) + ".");
-      } else if (!seen.add(name)) {
+      } else if (all.putIfAbsent(name, entry.getValueNode()) != null) {
         report("`" + name + "` is set twice", entry.getKeyNode(), "set again here", "Remove one of them.");
-      } else {
-        all.put(name, entry.getValueNode());
       }
     }
     return all;

@@ -1,7 +1,6 @@
 package dev.upg.cli.linting;
 
 import dev.upg.language.diagnostic.Diagnostic;
-import dev.upg.language.diagnostic.Renderer;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.show.findings.Found;
 import dev.upg.show.findings.Paths;
@@ -14,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /** What was found in all files, and the ways to print it. A problem of a module that two playbooks use counts once. */
 public final class LintResults {
@@ -50,15 +50,9 @@ public final class LintResults {
     return count(Severity.WARNING);
   }
 
-  public void printText(PrintWriter out, boolean colour) {
-    for (var diagnostic : found.keySet()) {
-      out.println(new Renderer(colour).render(diagnostic));
-    }
-    out.println(count());
-  }
-
-  public void printConcise(PrintWriter out) {
-    found.keySet().forEach(diagnostic -> out.println(new Renderer(false).concise(diagnostic)));
+  /** Each problem, then their count. */
+  public void print(Function<Diagnostic, String> format, PrintWriter out) {
+    found.keySet().stream().map(format).forEach(out::println);
     out.println(count());
   }
 

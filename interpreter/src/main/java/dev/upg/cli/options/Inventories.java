@@ -50,9 +50,8 @@ public final class Inventories {
     }
     if (files.isEmpty()) {
       use.config().problems().forEach(diagnostics::add);
+      return Optional.empty();
     }
-    return files.isEmpty()
-        ? Optional.empty()
-        : InventoryReader.read(files.stream().map(environment::resolve).toList(), use, diagnostics);
+    return InventoryReader.read(files.stream().map(environment::resolve).toList(), use, diagnostics);
   }
 }

@@ -44,10 +44,7 @@ public final class RunArguments {
   private List<String> limit = List.of();
 
   @Mixin
-  private AcceptOption accept = new AcceptOption();
-
-  @Mixin
-  private GiveUpOption giveUp = new GiveUpOption();
+  private NodeArguments nodes;
 
   @Mixin
   private WindowOptions window;
@@ -61,25 +58,13 @@ public final class RunArguments {
   @Option(names = "--ssh-config", paramLabel = "FILE", description = "Overrides ~/.ssh/config.")
   private Optional<Path> sshConfig = Optional.empty();
 
-  @Mixin
-  private VaultOptions vault;
-
-  @Mixin
-  private SudoOption sudo;
-
-  @Mixin
-  private AnsibleOption ansible;
-
-  @Mixin
-  private TransportOption transport;
-
   public RunOptions options(Environment environment, RunPolicy policy) {
     playbook = ReadyMade.preferOwn(playbook, environment);
     var cluster = practice(environment);
     boolean hasInventory = cluster.isPresent() || playbook.toString().endsWith(PlanFile.SUFFIX);
-    return new RunOptions(playbook, hasInventory ? inventories : ansible.inventories(inventories, environment),
-        groups.groups(), settings(accept.and(settings)), settingsFile, limit(limit, environment), giveUp.reasons(),
-        cluster, sshConfig, transport.given(), vault.ids(), sudo.asks(), ansible.isOn(), window.facts(), policy);
+    return new RunOptions(playbook, hasInventory ? inventories : nodes.inventories(inventories, environment),
+        groups.groups(), nodes.settings(settings), settingsFile, limit(limit, environment), nodes.givenUp(), cluster,
+        nodes.access(sshConfig), window.facts(), policy);
   }
 
   /** The names between commas; one at the end is no further name, and alone it names nobody. {@code @FILE} is read now, so a resume doesn't need it. */
@@ -110,7 +95,7 @@ public final class RunArguments {
   public RunOptions planned(PlanFile plan, RunOptions given) {
     if (!given.inventories().isEmpty() || !given.groups().isEmpty() || !given.limit().isEmpty()
         || !given.givenUp().isEmpty() || given.practice().isPresent()
-        || given.sshConfig().isPresent()) {
+        || given.access().sshConfig().isPresent()) {
       throw new InvalidArguments("A saved plan already includes its inventory, parameters and limit; "
           + "pass only secrets, with `--set-file`");
     }

@@ -77,12 +77,12 @@ public final class RunFacts {
   private static List<String> options(RunOptions options) {
     var lines = new ArrayList<String>();
     options.groups().forEach((name, groups) -> lines.add("--group " + name + "=" + String.join(",", groups)));
-    options.sshConfig().ifPresent(file -> lines.add("--ssh-config " + file));
-    options.transport().ifPresent(transport -> lines.add("--transport " + transport));
-    if (!options.readsAnsibleConfig()) {
+    options.access().sshConfig().ifPresent(file -> lines.add("--ssh-config " + file));
+    options.access().transport().ifPresent(transport -> lines.add("--transport " + transport));
+    if (!options.access().readsAnsibleConfig()) {
       lines.add(AnsibleOption.NAME);
     }
-    options.vaultIds().forEach(id -> lines.add("--vault-id " + id));
+    options.access().vaultIds().forEach(id -> lines.add("--vault-id " + id));
     options.settingsFile().ifPresent(file -> lines.add("--set-file " + file));
     options.practice().ifPresent(practice -> {
       lines.add("--practice" + practice.folder().map(folder -> " " + folder).orElse("")

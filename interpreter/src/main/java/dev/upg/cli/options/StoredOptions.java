@@ -1,5 +1,6 @@
 package dev.upg.cli.options;
 
+import dev.upg.cli.options.RunOptions.Access;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.inventory.Inventory;
 import dev.upg.language.value.Value;
@@ -49,14 +50,14 @@ public final class StoredOptions {
       }
     });
     options.settingsFile().ifPresent(file -> facts.put("set-file", file.toString()));
-    for (int i = 0; i < options.vaultIds().size(); i++) {
-      facts.put("vault-id " + i, options.vaultIds().get(i));
+    for (int i = 0; i < options.access().vaultIds().size(); i++) {
+      facts.put("vault-id " + i, options.access().vaultIds().get(i));
     }
-    if (options.readsAnsibleConfig() && options.practice().isEmpty()) {
+    if (options.access().readsAnsibleConfig() && options.practice().isEmpty()) {
       facts.put(ANSIBLE_CONFIG, target.inventory().flatMap(Inventory::configured).orElse("none"));
     }
-    options.sshConfig().ifPresent(file -> facts.put("ssh-config", file.toString()));
-    options.transport().ifPresent(transport -> facts.put("transport", transport.name()));
+    options.access().sshConfig().ifPresent(file -> facts.put("ssh-config", file.toString()));
+    options.access().transport().ifPresent(transport -> facts.put("transport", transport.name()));
     if (!options.limit().isEmpty()) {
       facts.put("limit", String.join(",", options.limit()));
     }
@@ -88,7 +89,7 @@ public final class StoredOptions {
   /** The facts of a run in a store, for this machine. The playbook's path matters even without the file: {@code group_vars} may be next to it. */
   public static Map<String, String> localFacts(Map<String, String> stored, RunOptions given, Environment environment) {
     var facts = new LinkedHashMap<>(stored);
-    facts.keySet().removeIf(name -> name.startsWith("vault-id ") && !given.vaultIds().isEmpty());
+    facts.keySet().removeIf(name -> name.startsWith("vault-id ") && !given.access().vaultIds().isEmpty());
     facts.compute("playbook", (name,
         path) -> Files.exists(environment.resolve(Path.of(path))) ? path : stored.getOrDefault(PLAYBOOK_PATH, path));
     return facts;
@@ -125,7 +126,7 @@ public final class StoredOptions {
     var given = new LinkedHashMap<String, String>();
     var inventories = new ArrayList<Path>();
     var groups = new LinkedHashMap<String, List<String>>();
-    var vaultIds = new ArrayList<>(like.vaultIds());
+    var vaultIds = new ArrayList<>(like.access().vaultIds());
     facts.forEach((name, text) -> {
       if (name.startsWith("set ")) {
         given.put(name.substring("set ".length()), text);
@@ -139,14 +140,14 @@ public final class StoredOptions {
     });
     given.putAll(like.settings());
     groups.putAll(like.groups());
+    var own = like.access();
+    var access = new Access(own.sshConfig().or(() -> Optional.ofNullable(facts.get("ssh-config")).map(Path::of)),
+        own.transport().or(() -> Optional.ofNullable(facts.get("transport")).map(Transport::valueOf)), vaultIds,
+        own.asksSudoPassword(), own.readsAnsibleConfig() && facts.containsKey(ANSIBLE_CONFIG));
     return new RunOptions(Path.of(facts.get("playbook")),
         like.inventories().isEmpty() ? inventories : like.inventories(), groups, given,
         like.settingsFile().or(() -> Optional.ofNullable(facts.get("set-file")).map(Path::of)),
-        Optional.ofNullable(facts.get("limit")).map(text -> List.of(text.split(",")))
-            .orElse(List.of()),
-        RunRequest.givenUp(facts), Optional.empty(),
-        like.sshConfig().or(() -> Optional.ofNullable(facts.get("ssh-config")).map(Path::of)),
-        like.transport().or(() -> Optional.ofNullable(facts.get("transport")).map(Transport::valueOf)), vaultIds,
-        like.asksSudoPassword(), like.readsAnsibleConfig() && facts.containsKey(ANSIBLE_CONFIG), window, like.policy());
+        Optional.ofNullable(facts.get("limit")).map(text -> List.of(text.split(","))).orElse(List.of()),
+        RunRequest.givenUp(facts), Optional.empty(), access, window, like.policy());
   }
 }

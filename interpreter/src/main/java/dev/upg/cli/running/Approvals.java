@@ -1,14 +1,11 @@
 package dev.upg.cli.running;
 
-import dev.upg.language.check.CheckedModule;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Statement;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 
 /** Checks the names given to {@code --approve}: a mistyped one would stop the run halfway. */
@@ -20,7 +17,13 @@ final class Approvals {
       return true;
     }
     var known = new TreeSet<String>();
-    collect(compilation.program().orElseThrow().module(), new HashSet<>(), known);
+    for (var module : compilation.program().orElseThrow().module().reachableModules()) {
+      Children.walk(module.unit(), node -> {
+        if (node instanceof Statement.Confirm confirm) {
+          known.add(confirm.id());
+        }
+      });
+    }
     var errors = approved.stream().filter(name -> !known.contains(name))
         .map(name -> Diagnostic.error(Code.UNANSWERED, "`--approve " + name + "` names no `confirm`")
             .help(known.isEmpty()
@@ -29,16 +32,5 @@ final class Approvals {
         .toList();
     display.tell(errors);
     return errors.isEmpty();
-  }
-
-  private static void collect(CheckedModule module, Set<CheckedModule> seen, Set<String> known) {
-    if (seen.add(module)) {
-      Children.walk(module.unit(), node -> {
-        if (node instanceof Statement.Confirm confirm) {
-          known.add(confirm.id());
-        }
-      });
-      module.uses().values().forEach(used -> collect(used, seen, known));
-    }
   }
 }

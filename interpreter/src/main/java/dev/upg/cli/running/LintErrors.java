@@ -26,7 +26,7 @@ record LintErrors(Environment environment, RunOptions options, RunDisplay displa
   }
 
   /** Somebody at the terminal decides; without anybody, the settings do. */
-  boolean permitRun(Compilation compilation) throws InterruptedException {
+  boolean permitRun(Compilation compilation) {
     int errors = show(compilation);
     if (errors == 0) {
       return true;
@@ -37,6 +37,8 @@ record LintErrors(Environment environment, RunOptions options, RunDisplay displa
           && Terminal.isForeground()) {
         return display.confirmBeforeRun(found + ". Run anyway?");
       }
+    } catch (InterruptedException e) {
+      return false;
     } catch (Confirmation.CannotAsk e) {
       // As with `--yes`: it is told, and the run begins.
     }

@@ -4,11 +4,10 @@ import dev.upg.cli.files.ReadyMade;
 import dev.upg.cli.files.SettingsFile;
 import dev.upg.cli.files.StoredPlaybook;
 import dev.upg.cli.options.AnsibleOption;
-import dev.upg.cli.options.GiveUpOption;
 import dev.upg.cli.options.Inventories;
+import dev.upg.cli.options.NodeArguments;
 import dev.upg.cli.options.RunOptions;
 import dev.upg.cli.options.RunTarget;
-import dev.upg.cli.options.SudoOption;
 import dev.upg.cli.options.Transport;
 import dev.upg.cli.options.VaultOptions;
 import dev.upg.cli.terminal.Environment;
@@ -42,18 +41,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * From the text of a playbook to a program bound to its nodes and parameters, on a real cluster or a practice one.
  *
+ * @param check has a last look at a playbook whose nodes and parameters are known, before any node is touched
  * @param missingNodes how many nodes the inventory may lack
  */
 public record Preparation(Environment environment, RunOptions options, Parts parts, Clock clock, RunDisplay display,
-    Check check, int missingNodes) {
-  /** Has a last look at a playbook whose nodes and parameters are known, before any node is touched. */
-  @FunctionalInterface
-  interface Check { boolean permits(Compilation compilation) throws InterruptedException; }
-
+    Predicate<Compilation> check, int missingNodes) {
   /** What is done with the bound program; it gives the exit status. The target has all parameters that were given. */
   @FunctionalInterface
   public interface Work { int with(Bound bound, RunTarget target, StopSignals signals); }
@@ -68,7 +65,7 @@ public record Preparation(Environment environment, RunOptions options, Parts par
     var texts = new HashMap<>(shared);
     stored.map(StoredPlaybook::texts).ifPresent(texts::putAll);
     var diagnostics = new Diagnostics();
-    options.sshConfig().ifPresent(file -> checkSshConfig(file, diagnostics));
+    options.access().sshConfig().ifPresent(file -> checkSshConfig(file, diagnostics));
     var source = stored.map(StoredPlaybook::playbook)
         .or(() -> ReadyMade.read(options.playbook(), environment, diagnostics));
     if (diagnostics.hasErrors() || source.isEmpty()) {
@@ -97,7 +94,7 @@ public record Preparation(Environment environment, RunOptions options, Parts par
         Integer.MAX_VALUE, diagnostics);
     display.tell(diagnostics.sorted());
     // The operator may have typed the sudo password already.
-    return bound.filter(any -> isPermitted(rollback))
+    return bound.filter(any -> check.test(rollback))
         .map(own -> new Bound(program, own.parameters(), own.groups(), own.addresses(), own.limit(),
             own.addresses().equals(undone.addresses()) ? undone.sudo() : own.sudo()));
   }
@@ -106,15 +103,15 @@ public record Preparation(Environment environment, RunOptions options, Parts par
     var program = compilation.program().orElseThrow();
     var diagnostics = new Diagnostics();
     Work checked = (bound, target,
-        signals) -> isPermitted(compilation) ? work.with(bound, target, signals) : Exit.REFUSED;
-    var keys = VaultOptions.keys(options.vaultIds(), environment, display.passphrases());
+        signals) -> check.test(compilation) ? work.with(bound, target, signals) : Exit.REFUSED;
+    var keys = VaultOptions.keys(options.access().vaultIds(), environment, display.passphrases());
     try (var signals = StopSignals.listen(environment)) {
       if (options.practice().isPresent()) {
         return new PracticeSession(environment, options.practice().get(), clock, display).execute(program,
             signals,
             target -> bound(program, target, keys, new Diagnostics(), signals, checked));
       }
-      var config = AnsibleOption.config(options.readsAnsibleConfig(), environment);
+      var config = AnsibleOption.config(options.access().readsAnsibleConfig(), environment);
       var use = new InventoryUse(Optional.of(Inventories.folder(options.playbook(), environment)), keys, config,
           InventoryUse.Purpose.RUN);
       // A playbook without nodes doesn't depend on the project's inventory.
@@ -125,17 +122,9 @@ public record Preparation(Environment environment, RunOptions options, Parts par
       if (diagnostics.hasErrors()) {
         return refuse(diagnostics.sorted());
       }
-      var target = new RunTarget(inventory, Map.of(), options.sshConfig().map(environment::resolve), Optional.empty(),
-          List::of, List::of);
+      var target = new RunTarget(inventory, Map.of(), options.access().sshConfig().map(environment::resolve),
+          Optional.empty(), List::of, List::of);
       return bound(program, target, keys, diagnostics, signals, checked);
-    }
-  }
-
-  private boolean isPermitted(Compilation compilation) {
-    try {
-      return check.permits(compilation);
-    } catch (InterruptedException e) {
-      return false;
     }
   }
 
@@ -149,23 +138,23 @@ public record Preparation(Environment environment, RunOptions options, Parts par
       return Exit.REFUSED;
     }
     // A resume may have lost such a node from its inventory.
-    var unknown = GiveUpOption.refusal(missingNodes > 0 ? List.of() : options.givenUp().keySet(),
+    var unknown = NodeArguments.refusal(missingNodes > 0 ? List.of() : options.givenUp().keySet(),
         bound.get().groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name).distinct().toList(),
         "this playbook");
     if (unknown.isPresent()) {
       return environment.refuse(unknown.get());
     }
-    Transports.notices(options.transport().orElse(Transport.auto), target.sshConfig(), bound.get().addresses())
+    Transports.notices(options.access().transport().orElse(Transport.auto), target.sshConfig(), bound.get().addresses())
         .forEach(environment.err()::println);
     environment.err().flush();
-    return SudoOption.offer(bound.get().sudo(), options.asksSudoPassword(), display.passphrases())
+    return display.passphrases().offer(bound.get().sudo(), options.access().asksSudoPassword())
         ? work.with(bound.get(), target.with(settings), signals)
         : environment
             .refuse("`--ask-become-pass` needs a terminal: set `ansible_become_password` in the inventory instead");
   }
 
   Connector connector(RunTarget target) {
-    var connector = Transports.connector(options.transport().orElse(Transport.auto), target.sshConfig(),
+    var connector = Transports.connector(options.access().transport().orElse(Transport.auto), target.sshConfig(),
         display.passphrases());
     return options.practice().filter(RunOptions.Practice::isSimulated)
         .<Connector>map(practice -> new FastConnector(connector,

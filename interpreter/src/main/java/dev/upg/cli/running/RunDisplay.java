@@ -75,15 +75,11 @@ abstract sealed class RunDisplay {
     return environment.person().map(person -> new TypedLine(person, this::ask, this::answered));
   }
 
-  final Confirmation confirmation() {
-    return new Question(options.policy().yes(), typed());
-  }
-
   /** Asks while there is no run yet that Ctrl-C could stop, so it interrupts the question. */
   final boolean confirmBeforeRun(String question) throws Confirmation.CannotAsk, InterruptedException {
     try (var signals = new Signals()) {
       signals.on("INT", Thread.currentThread()::interrupt);
-      return confirmation().confirm(question);
+      return new Question(options.policy().yes(), typed()).confirm(question);
     }
   }
 
@@ -167,15 +163,8 @@ abstract sealed class RunDisplay {
     Optional<FailurePolicy> failurePolicy(Bound bound, Optional<Path> sshConfig, boolean practice,
         Runnable rollBack) {
       var shell = new NodeShell(bound.addresses(), sshConfig, practice,
-          environment.variable().apply("SHELL").orElse("sh"), view::note,
-          busy -> {
-            if (busy) {
-              ask("");
-            } else {
-              answered();
-            }
-          });
-      return typed().map(person -> new FailurePrompt(person, view::note, Terminal::isForeground, shell, rollBack));
+          environment.variable().apply("SHELL").orElse("sh"), view::note, () -> ask(""), this::answered);
+      return typed().map(person -> new FailurePrompt(person, view::note, shell, rollBack));
     }
 
     @Override
@@ -199,9 +188,8 @@ abstract sealed class RunDisplay {
       // Without `stty`, or a terminal that it can set, no key would come.
       if (environment.outScreen(options.policy().colour()).live() && Terminal.settings().isPresent()) {
         keyboard = environment.person().map(person -> {
-          var keys = new RunKeys(view, options.policy().verbosity() > 1, run, signals, clock, Clock.system());
-          view.hasKeys();
-          return Keyboard.start(person, keys::pressed, view::stayAway, () -> view.comeBack(clock.now()));
+          var keys = new RunKeys(view, options.policy().verbosity() > 1, run, signals, clock);
+          return new Keyboard(person, keys::pressed, view::stayAway, () -> view.comeBack(clock.now()));
         });
       }
       try {

@@ -4,6 +4,7 @@ import dev.upg.cli.options.RunFacts;
 import dev.upg.cli.options.RunOptions;
 import dev.upg.cli.options.RunTarget;
 import dev.upg.cli.terminal.Environment;
+import dev.upg.cli.terminal.Question;
 import dev.upg.cli.terminal.StopSignals;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.FileErrors;
@@ -133,30 +134,10 @@ record TerminalFrontEnd(Environment environment, RunOptions options, RunDisplay 
               ? Optional.empty()
               : display.failurePolicy(bound, target.sshConfig(), target.practice().isPresent(),
                   () -> rollsBack.set(true)));
-      return new Operator(System.getProperty("user.name") + "@" + ThisProcess.machine(),
-          withNotice(display.confirmation()),
-          options.policy().yes(), display.person(), onFailure);
-    }
-
-    /** A question that {@code --yes} answers waits for nobody, so it needs no notice. */
-    private Confirmation withNotice(Confirmation confirmation) {
-      return options.policy().yes() ? confirmation : new Confirmation() {
-        @Override
-        public boolean isApproved(String id) {
-          return approved().contains(id);
-        }
-
-        @Override
-        public boolean confirm(String question) throws CannotAsk, InterruptedException {
-          notices.asked(clock.now(), question);
-          return confirmation.confirm(question);
-        }
-
-        @Override
-        public boolean prompts() {
-          return confirmation.prompts();
-        }
-      };
+      boolean yes = options.policy().yes();
+      var question = new Question(yes, display.typed(), approved(), text -> notices.asked(clock.now(), text));
+      return new Operator(System.getProperty("user.name") + "@" + ThisProcess.machine(), question, yes,
+          display.person(), onFailure);
     }
 
     /** What a practice cluster has measured comes right before the end. That stops its client, so it waits for a rollback that follows. */

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -16,17 +15,16 @@ import java.util.function.Consumer;
  * {@code require}, {@code guard}, {@code if}, {@code with} and loops, which are what makes the playbook safe.
  *
  * @param tell shows a line
- * @param isForeground false while a shell keeps this process in the background: to read from the terminal would stop it
  * @param rollBack has the run rolled back once it has stopped
  */
-public record FailurePrompt(TypedLine person, Consumer<String> tell, BooleanSupplier isForeground, NodeShell shell,
+public record FailurePrompt(TypedLine person, Consumer<String> tell, NodeShell shell,
     Runnable rollBack) implements FailurePolicy {
   /** A longer word has a line of its own. */
   private static final int COLUMN = 7;
 
   @Override
   public Decision decide(Matter matter) throws InterruptedException {
-    if (!isForeground.getAsBoolean()) {
+    if (!Terminal.isForeground()) {
       tell.accept("Can't prompt while running in the background.");
       return Decision.STOP;
     }

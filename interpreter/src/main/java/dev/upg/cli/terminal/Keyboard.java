@@ -21,33 +21,30 @@ public final class Keyboard {
   private final Runnable regained;
   private final Signals signals = new Signals();
   private final Thread atExit = Thread.ofPlatform().unstarted(this::rest);
-  private Optional<Thread> reader = Optional.empty();
+  private final Thread reader;
   /** What the terminal was like; empty while it is so again. */
   private Optional<String> before = Optional.empty();
   private boolean isResting;
   private boolean isLost;
 
-  private Keyboard(Person person, IntConsumer pressed, Runnable lost, Runnable regained) {
-    this.person = person;
-    this.pressed = pressed;
-    this.lost = lost;
-    this.regained = regained;
-  }
-
   /**
+   * Starts at once.
+   *
    * @param pressed is given each key, and {@link #NONE} now and then
    * @param lost is told when a shell has the terminal
    * @param regained when it is this process's again
    */
-  public static Keyboard start(Person person, IntConsumer pressed, Runnable lost, Runnable regained) {
-    var keyboard = new Keyboard(person, pressed, lost, regained);
-    keyboard.look();
+  public Keyboard(Person person, IntConsumer pressed, Runnable lost, Runnable regained) {
+    this.person = person;
+    this.pressed = pressed;
+    this.lost = lost;
+    this.regained = regained;
+    look();
     // The shell that Ctrl-Z goes back to wants to be typed into.
-    keyboard.signals.on("TSTP", keyboard::suspend);
-    keyboard.signals.on("CONT", keyboard::continued);
-    Runtime.getRuntime().addShutdownHook(keyboard.atExit);
-    keyboard.reader = Optional.of(Ticker.repeat("keys", PERIOD, keyboard::read));
-    return keyboard;
+    signals.on("TSTP", this::suspend);
+    signals.on("CONT", this::continued);
+    Runtime.getRuntime().addShutdownHook(atExit);
+    reader = Ticker.repeat("keys", PERIOD, this::read);
   }
 
   /** Somebody is asked something, and types a line. */
@@ -62,7 +59,7 @@ public final class Keyboard {
   }
 
   public void stop() {
-    reader.ifPresent(Thread::interrupt);
+    reader.interrupt();
     signals.close();
     Runtime.getRuntime().removeShutdownHook(atExit);
     rest();
@@ -102,13 +99,13 @@ public final class Keyboard {
   private synchronized void take() {
     if (!isResting && before.isEmpty() && Terminal.isForeground()) {
       before = Terminal.settings();
-      before.ifPresent(ignored -> Terminal.set(SINGLE_KEYS));
+      before.ifPresent(ignored -> Terminal.stty(SINGLE_KEYS));
     }
   }
 
   private synchronized void giveBack() {
     if (before.isPresent() && Terminal.isForeground()) {
-      Terminal.set(before.get());
+      Terminal.stty(before.get());
       before = Optional.empty();
     }
   }
@@ -125,7 +122,7 @@ public final class Keyboard {
   /** Whoever stopped the process otherwise may have set the terminal, too. */
   private synchronized void continued() {
     if (before.isPresent() && Terminal.isForeground()) {
-      Terminal.set(SINGLE_KEYS);
+      Terminal.stty(SINGLE_KEYS);
     }
     look();
   }

@@ -19,11 +19,10 @@ import java.util.function.Consumer;
  * @param addresses of the nodes, by name
  * @param practice whether the node is one of a practice cluster: those have no terminals
  * @param tell shows a line
- * @param busy is told whether the terminal belongs to the shell
+ * @param lend runs before the terminal belongs to the shell, and {@code takeBack} after
  */
 public record NodeShell(Map<String, HostAddress> addresses, Optional<Path> sshConfig, boolean practice, String ownShell,
-    Consumer<String> tell,
-    Consumer<Boolean> busy) {
+    Consumer<String> tell, Runnable lend, Runnable takeBack) {
 
   /** Returns when the shell is left. */
   public void open(Value.NodeRef node) throws InterruptedException {
@@ -35,14 +34,14 @@ public record NodeShell(Map<String, HostAddress> addresses, Optional<Path> sshCo
     node.become()
         .ifPresent(user -> tell.accept("The run executes commands as " + user + " on this node: use `sudo -u " + user
             + " …`."));
-    busy.accept(true);
+    lend.run();
     try {
       int code = run(command);
-      busy.accept(false);
+      takeBack.run();
       tell.accept(
           "The shell on " + node.name() + " exited" + (code == 0 ? "." : " with status " + code + "."));
     } catch (IOException e) {
-      busy.accept(false);
+      takeBack.run();
       tell.accept("Can't start `" + command.getFirst() + "` (" + FileErrors.reason(e)
           + "). Run the command above in another terminal, then return here.");
     }

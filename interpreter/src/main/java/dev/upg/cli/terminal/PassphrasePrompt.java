@@ -1,5 +1,6 @@
 package dev.upg.cli.terminal;
 
+import dev.upg.transport.host.SudoPasswords;
 import dev.upg.transport.openssh.Questions;
 import dev.upg.transport.ssh.PassphraseSource;
 import java.nio.file.Path;
@@ -66,6 +67,26 @@ public final class PassphrasePrompt implements PassphraseSource, Questions {
   public synchronized void tell(String text) {
     ask.accept(text.strip() + "\n");
     answered.run();
+  }
+
+  /**
+   * Asks for the sudo password of the nodes that have none in the inventory, now or when one needs it. Returns false if
+   * it is to be asked for now, and there is no terminal.
+   */
+  public boolean offer(SudoPasswords passwords, boolean asksNow) {
+    if (!isSomebodyThere()) {
+      return !asksNow;
+    }
+    if (asksNow) {
+      nonEmpty("sudo password: ").ifPresent(passwords::useByDefault);
+    } else {
+      passwords.askWhenNeeded(node -> nonEmpty("sudo password for " + node + " and any other node that needs one: "));
+    }
+    return true;
+  }
+
+  private Optional<String> nonEmpty(String question) {
+    return password(question).map(String::new).filter(password -> !password.isEmpty());
   }
 
   /** What is typed below the question; whoever asks remembers it. */

@@ -1,21 +1,36 @@
 package dev.upg.cli.terminal;
 
 import dev.upg.run.execute.Confirmation;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Asks the person at the terminal; anything but yes is no.
  *
  * @param yes every answer is yes
  * @param person empty when nobody is there
+ * @param approved the names of the questions that are answered in advance
+ * @param announce gets each question that {@code yes} does not answer
  */
-public record Question(boolean yes, Optional<TypedLine> person) implements Confirmation {
+public record Question(boolean yes, Optional<TypedLine> person, List<String> approved,
+    Consumer<String> announce) implements Confirmation {
+  public Question(boolean yes, Optional<TypedLine> person) {
+    this(yes, person, List.of(), question -> {});
+  }
+
+  @Override
+  public boolean isApproved(String id) {
+    return !yes && approved.contains(id);
+  }
+
   @Override
   public boolean confirm(String question) throws CannotAsk, InterruptedException {
     if (yes) {
       return true;
     }
+    announce.accept(question);
     if (person.isEmpty()) {
       throw new CannotAsk("can't prompt: stdin is not a terminal");
     }

@@ -17,45 +17,34 @@ public final class RunKeys {
   private final StopSignals signals;
   /** The run's; a practice cluster's may be faster. */
   private final Clock clock;
-  private final Clock wall;
+  private final Clock wall = Clock.system();
   private boolean pausing;
   private boolean details;
   private boolean stopped;
   private Optional<Instant> stopping = Optional.empty();
 
-  public RunKeys(TextView view, boolean details, Run run, StopSignals signals, Clock clock, Clock wall) {
+  public RunKeys(TextView view, boolean details, Run run, StopSignals signals, Clock clock) {
     this.view = view;
     this.details = details;
     this.run = run;
     this.signals = signals;
     this.clock = clock;
-    this.wall = wall;
+    show();
   }
 
   /** From one thread. */
   public void pressed(int key) {
-    switch (key) {
-      case 'p' -> {
-        pausing = !pausing;
-        run.pause(pausing);
-        view.pausing(pausing, clock.now());
-      }
-      case 'd' -> {
-        details = !details;
-        view.details(details, clock.now());
-      }
-      case 's' -> stop();
-      case Keyboard.NONE -> {
-        if (stopping.filter(since -> wall.since(since).compareTo(MEANT) > 0).isPresent()) {
-          notMeant();
-        }
-        return;
-      }
-      default -> {
-      }
+    if (key == 'p') {
+      pausing = !pausing;
+      run.pause(pausing);
+    } else if (key == 'd') {
+      details = !details;
     }
-    if (key != 's' && stopping.isPresent()) {
-      notMeant();
+    if (key == 's') {
+      stop();
+    } else {
+      stopping = stopping.filter(since -> key == Keyboard.NONE && wall.since(since).compareTo(MEANT) <= 0);
+      show();
     }
   }
 
@@ -64,18 +53,15 @@ public final class RunKeys {
     if (stopped) {
       return;
     }
-    if (stopping.isEmpty()) {
-      stopping = Optional.of(wall.now());
-      view.stopping(true, clock.now());
-      return;
+    stopped = stopping.isPresent();
+    stopping = stopped ? Optional.empty() : Optional.of(wall.now());
+    show();
+    if (stopped) {
+      signals.stop("by key");
     }
-    stopped = true;
-    notMeant();
-    signals.stop("by key");
   }
 
-  private void notMeant() {
-    stopping = Optional.empty();
-    view.stopping(false, clock.now());
+  private void show() {
+    view.keys(new TextView.Keys(true, details, pausing, stopping.isPresent()), clock.now());
   }
 }

@@ -53,13 +53,9 @@ public final class Terminal {
         : TerminalSize.USUAL;
   }
 
-  /** What it is set to, for {@link #set}; empty where there is none. */
+  /** What it is set to, for {@link #stty}; empty where there is none. */
   public static Optional<String> settings() {
     return stty("-g").filter(text -> !text.isEmpty());
-  }
-
-  static void set(String... settings) {
-    stty(settings);
   }
 
   /** Stops this process as Ctrl-Z does, until it is continued. */
@@ -73,7 +69,7 @@ public final class Terminal {
   }
 
   /** What it says; empty when there is no terminal, or no `stty`. */
-  private static Optional<String> stty(String... arguments) {
+  static Optional<String> stty(String... arguments) {
     try {
       var line = new ArrayList<>(List.of("stty"));
       line.addAll(List.of(arguments));

@@ -1,8 +1,8 @@
 package dev.upg.cli.terminal;
 
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 
 /**
@@ -25,14 +25,8 @@ public record TypedLine(Person person, Consumer<String> show, Runnable answered)
 
   /** Reading from a terminal can't be interrupted, waiting for another thread can. */
   private Optional<String> await() throws InterruptedException {
-    var answer = new CompletableFuture<Optional<String>>();
-    Thread.ofPlatform().daemon().name("answer").start(() -> {
-      try {
-        answer.complete(Optional.ofNullable(person.line()));
-      } catch (RuntimeException e) {
-        answer.completeExceptionally(e);
-      }
-    });
+    var answer = new FutureTask<>(() -> Optional.ofNullable(person.line()));
+    Thread.ofPlatform().daemon().name("answer").start(answer);
     try {
       return answer.get();
     } catch (ExecutionException e) {

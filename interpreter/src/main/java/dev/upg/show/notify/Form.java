@@ -2,7 +2,9 @@ package dev.upg.show.notify;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
@@ -95,16 +97,10 @@ public enum Form {
     if (text.getBytes(StandardCharsets.UTF_8).length <= most) {
       return text;
     }
-    var kept = new StringBuilder();
-    int room = most - "…".getBytes(StandardCharsets.UTF_8).length;
-    for (int sign : text.codePoints().toArray()) {
-      room -= Character.toString(sign).getBytes(StandardCharsets.UTF_8).length;
-      if (room < 0) {
-        break;
-      }
-      kept.appendCodePoint(sign);
-    }
-    return kept.append('…').toString();
+    var room = ByteBuffer.allocate(most - "…".getBytes(StandardCharsets.UTF_8).length);
+    var rest = CharBuffer.wrap(text);
+    StandardCharsets.UTF_8.newEncoder().onMalformedInput(CodingErrorAction.REPLACE).encode(rest, room, true);
+    return text.substring(0, rest.position()) + "…";
   }
 
   private static String content(String type, String holder, String field, String text) {

@@ -18,6 +18,7 @@ public final class Notices implements EventListener, AutoCloseable {
   private final Caveats caveats = new Caveats();
   private String title = "";
   private int done;
+  private List<String> complaints = List.of();
   /** Whether the next failure lists findings. Of any other, only the title is sent: the rest may be a server's log. */
   private boolean hasFindings;
 
@@ -79,11 +80,11 @@ public final class Notices implements EventListener, AutoCloseable {
 
   /** What didn't arrive, a line for each webhook; after {@link #close}. */
   public List<String> complaints() {
-    return webhooks.stream().flatMap(webhook -> webhook.complaint().stream()).toList();
+    return complaints;
   }
 
   @Override
   public void close() {
-    webhooks.forEach(Webhook::close);
+    complaints = webhooks.stream().flatMap(webhook -> webhook.finish().stream()).toList();
   }
 }

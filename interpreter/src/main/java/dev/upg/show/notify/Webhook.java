@@ -7,15 +7,19 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Sends notices in their order, on a thread of its own: nobody waits for it but the end, and that not for long. */
-final class Webhook implements AutoCloseable {
+final class Webhook {
   private static final int MOST_WAITING = 200;
 
   private final Target target;
@@ -23,11 +27,9 @@ final class Webhook implements AutoCloseable {
   private final HttpClient client;
   private final ExecutorService sender = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(
       MOST_WAITING), Thread.ofPlatform().name("notices").daemon().factory());
-  /** Of which isn't known whether they arrive. */
-  private int open;
-  private int failures;
-  private Optional<String> firstFailure = Optional.empty();
-  private boolean over;
+  private final AtomicInteger sent = new AtomicInteger();
+  private final AtomicInteger arrived = new AtomicInteger();
+  private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
   /** @param patience with one notice, and with what is on its way at the end */
   Webhook(Target target, Duration patience) {
@@ -37,11 +39,11 @@ final class Webhook implements AutoCloseable {
   }
 
   void send(Notice notice) {
-    begun();
+    sent.incrementAndGet();
     try {
-      sender.execute(() -> settled(post(notice)));
+      sender.execute(() -> post(notice).ifPresentOrElse(failures::add, arrived::incrementAndGet));
     } catch (RejectedExecutionException e) {
-      settled(Optional.of("the queue was full"));
+      failures.add("the queue was full");
     }
   }
 
@@ -64,50 +66,19 @@ final class Webhook implements AutoCloseable {
     }
   }
 
-  private synchronized void begun() {
-    open++;
-  }
-
-  private synchronized void settled(Optional<String> failure) {
-    if (!over) {
-      open--;
-      failure.ifPresent(this::failed);
-    }
-  }
-
-  private void failed(String why) {
-    failures++;
-    firstFailure = firstFailure.or(() -> Optional.of(why));
-  }
-
-  /** What a person should know of it after the end; empty when every notice arrived. */
-  synchronized Optional<String> complaint() {
-    return firstFailure
-        .map(why -> (failures == 1 ? "A notification" : failures + " notifications") + " to " + target.host()
-            + " couldn't be sent: " + why);
-  }
-
-  /** Waits for what is on its way, and gives up on the rest. */
-  @Override
-  public void close() {
+  /** Waits for what is on its way, and gives up on the rest. Returns a complaint unless every notice arrived. */
+  Optional<String> finish() {
     sender.shutdown();
     try {
-      if (!sender.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-        sender.shutdownNow();
-      }
+      sender.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
-      sender.shutdownNow();
       Thread.currentThread().interrupt();
     }
-    giveUp();
+    int lost = sent.get() - arrived.get();
+    var why = Objects.requireNonNullElse(failures.peek(), "timed out");
+    sender.shutdownNow();
     client.shutdownNow();
-  }
-
-  /** The one that is being sent, too: its thread may hear of the end only later. */
-  private synchronized void giveUp() {
-    over = true;
-    for (; open > 0; open--) {
-      failed("timed out");
-    }
+    var what = lost == 1 ? "A notification" : lost + " notifications";
+    return lost == 0 ? Optional.empty() : Optional.of(what + " to " + target.host() + " couldn't be sent: " + why);
   }
 }

@@ -5,6 +5,7 @@ import dev.upg.language.diagnostic.Names;
 import dev.upg.run.clock.TimeText;
 import dev.upg.show.view.Screen.Mark;
 import dev.upg.show.view.Screen.Style;
+import dev.upg.show.view.TextView.Keys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,22 +23,10 @@ record LivePanel(Screen screen) {
   /** Below this many lines or cells there is only one line. */
   private static final int LOWEST = 10;
   private static final int NARROWEST = 40;
-  private static final int NODE_COLUMN = 24;
   private static final int TIME_COLUMN = 7;
 
   /** A line, without colours. */
   record Line(Style style, String text) {}
-
-  /**
-   * What the person at the keys has asked for.
-   *
-   * @param keys whether keys are read
-   * @param pausing whether it pauses before the next node
-   * @param stopping whether one more key stops it
-   */
-  record Keys(boolean keys, boolean details, boolean pausing, boolean stopping) {
-    static final Keys NONE = new Keys(false, false, false, false);
-  }
 
   /** Empty before the run begins and after its end; no line is wider than the screen, and they take half of it at most. */
   List<Line> lines(LiveRun run, Keys keys, Instant now) {
@@ -106,8 +95,8 @@ record LivePanel(Screen screen) {
     int lines = room - extra;
     boolean isCut = all.size() > lines;
     var chosen = loop.choose(isCut ? lines - 1 : lines);
-    int column = Math.min(NODE_COLUMN, all.stream().mapToInt(node -> Cells.width(loop.label(node))).max()
-        .orElse(0));
+    int column = Math.min(Transcript.NODE_COLUMN,
+        all.stream().mapToInt(node -> Cells.width(loop.label(node))).max().orElse(0));
     var shown = new ArrayList<Line>();
     chosen.forEach(node -> shown.add(node(run, node, loop.label(node), now, column, width)));
     if (isCut) {
@@ -128,9 +117,7 @@ record LivePanel(Screen screen) {
       case AT_WORK -> {
         var elapsed = Cells.pad(TimeText.whole(Duration.between(node.started().orElseThrow(), now)), TIME_COLUMN);
         var lead = screen.mark(Mark.BEGINS) + " " + name + elapsed + "  ";
-        var work = run.work(node.name())
-            .map(its -> screen.mark(its.mark()) + " " + its.text(now, screen, width - Cells.width(lead) - 2))
-            .orElse("");
+        var work = run.work(node.name()).map(its -> its.text(now, screen, width - Cells.width(lead))).orElse("");
         yield new Line(Style.BOLD, screen.cut(lead + work, width));
       }
       case DONE -> ended(node, Mark.DONE, Style.GREEN, name, width);
@@ -149,9 +136,8 @@ record LivePanel(Screen screen) {
   }
 
   private String work(LiveRun run, Instant now, int width) {
-    return run.work().map(its -> screen.mark(its.mark()) + " " + its.text(now, screen, Math.max(0, width - 2)))
-        .map(text -> screen.cut(text, width))
-        .orElseGet(() -> screen.cut(screen.mark(Mark.BEGINS) + " running  " + TimeText.whole(run.elapsed(now)), width));
+    return screen.cut(run.work().map(its -> its.text(now, screen, width))
+        .orElseGet(() -> screen.mark(Mark.BEGINS) + " running  " + TimeText.whole(run.elapsed(now))), width);
   }
 
   private Line keys(LiveRun run, Keys keys, int width) {

@@ -65,7 +65,7 @@ public final class PlanText {
     change.directory().ifPresent(directory -> around.add("in " + Cells.oneLine(directory)));
     var where = Cells.visible(change.node()) + (around.isEmpty() ? "" : " " + String.join(" ", around)) + "  ";
     if (!whole) {
-      line(depth, Mark.CHANGES, Style.PLAIN, where + CommandText.of(change.text(), change.stdin(), screen), "",
+      line(depth, Mark.CHANGES, Style.PLAIN, where + Words.command(change.text(), change.stdin(), screen), "",
           change.since());
       return;
     }
@@ -80,8 +80,8 @@ public final class PlanText {
     boolean isBrief = !whole && !wait.text().isEmpty();
     if (isBrief) {
       // After a change, the values of now say nothing about the run.
-      line(depth, Mark.WAITS, Style.PLAIN, Cells.oneLine(wait.since().isEmpty() ? wait.text() : title(wait)),
-          "  " + limit, wait.since());
+      line(depth, Mark.WAITS, Style.PLAIN,
+          Cells.oneLine(wait.since().isEmpty() ? wait.text() : Words.title(wait.text())), "  " + limit, wait.since());
     } else {
       var often = wait.times() == 1 ? "" : " " + wait.times() + " times";
       var now = wait.holds().isEmpty() && !wait.values().containsKey(RunEvent.WaitPolled.NOT_KNOWN)
@@ -101,10 +101,6 @@ public final class PlanText {
     }
   }
 
-  private static String title(PlanItem.Wait wait) {
-    return wait.text().split(": ", 2)[0];
-  }
-
   /** One line for a step of the library: what it changes, by title. Questions and messages keep their own lines. */
   private void foldedStep(Block step, int depth) {
     var titles = titles(step.items()).distinct().collect(Collectors.joining(", "));
@@ -119,11 +115,11 @@ public final class PlanText {
 
   private Stream<String> titles(List<PlanItem> items) {
     return items.stream().flatMap(item -> switch (item) {
-      case PlanItem.Change change -> Stream.of(CommandText.of(change.text(), change.stdin(), screen));
+      case PlanItem.Change change -> Stream.of(Words.command(change.text(), change.stdin(), screen));
       case PlanItem.Wait wait ->
         wait.text().isEmpty() || (wait.library() && wait.nudges().isEmpty())
             ? titles(wait.nudges())
-            : Stream.of(title(wait));
+            : Stream.of(Words.title(wait.text()));
       case Block block when block.kind() == Block.Kind.SCOPE && block.facts().containsKey(Block.TEXT) ->
         Stream.concat(Stream.of("with " + block.facts().get(Block.TEXT)), titles(body(block)));
       case Block block -> isRepair(block) ? Stream.empty() : titles(block.items());
@@ -274,11 +270,9 @@ public final class PlanText {
     var known = since.map(change -> (screen.unicode() ? "  ≈" : "  ~") + (whole
         ? " known after " + Cells.oneLine(change)
         : "")).orElse("");
-    int room = screen.live() ? screen.width().getAsInt() - Cells.width(lead + known) : Integer.MAX_VALUE;
-    lines
-        .add(
-            (INDENT.repeat(depth) + screen.paint(style, screen.mark(mark)) + " " + screen.cut(text + end, Math.max(room,
-                16)) + screen.paint(Style.DIM, known)).stripTrailing());
+    var shown = screen.cut(text + end, Math.max(screen.lineWidth() - Cells.width(lead + known), 16));
+    lines.add((INDENT.repeat(depth) + screen.paint(style, screen.mark(mark)) + " " + shown
+        + screen.paint(Style.DIM, known)).stripTrailing());
   }
 
   /** How many changes each node and the cluster get, in the order of the first. */

@@ -184,7 +184,8 @@ public final class RunPage {
         new Command("report", "upg report " + record.folder().name() + record.folder().storeOption(),
             "generates an HTML report")),
         screen));
-    var state = StatusBlock.lines(status, record.isEndUnknown() ? "may be set" : "still set", screen, zone);
+    var state = StatusBlock.lines(status, record.isEndUnknown() ? "may be set" : "still set",
+        status.briefSettings(), screen, zone);
     var ending = new Ending(record.cause(), record.waitingFor().isPresent(), status.commands(), screen);
     lines.addAll(ending.lines(state, below, 0));
   }

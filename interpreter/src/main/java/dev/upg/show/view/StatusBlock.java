@@ -27,7 +27,6 @@ public final class StatusBlock {
   private static final int MAY_BE_DOWN = 50;
 
   private final Screen screen;
-
   private final List<String> lines = new ArrayList<>();
 
   private StatusBlock(Screen screen) {
@@ -48,12 +47,7 @@ public final class StatusBlock {
    *
    * @param title that of the settings
    */
-  static List<String> lines(ClusterStatus status, String title, Screen screen, ZoneId zone) {
-    return lines(status, title, status.briefSettings(), screen, zone);
-  }
-
-  private static List<String> lines(ClusterStatus status, String title, List<String> settings, Screen screen,
-      ZoneId zone) {
+  static List<String> lines(ClusterStatus status, String title, List<String> settings, Screen screen, ZoneId zone) {
     var block = new StatusBlock(screen);
     block.nodes(status.nodes());
     block.rows(title, settings.isEmpty() ? List.of("nothing") : settings,

@@ -139,7 +139,7 @@ final class Summary {
     }
     end.status().ifPresent(status -> {
       state.add("");
-      state.addAll(StatusBlock.lines(status, "still set", screen, zone));
+      state.addAll(StatusBlock.lines(status, "still set", status.briefSettings(), screen, zone));
     });
     var commands = end.status().map(ClusterStatus::commands).orElse(List.of());
     var ending = new Ending(cause, end.waitingFor().isPresent(), commands, screen);

@@ -7,7 +7,6 @@ import dev.upg.run.clock.TimeText;
 import dev.upg.run.event.Cause;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
-import dev.upg.show.view.LivePanel.Keys;
 import dev.upg.show.view.Screen.Mark;
 import dev.upg.show.view.Screen.Style;
 import dev.upg.transport.host.OutputListener.Stream;
@@ -35,12 +34,23 @@ public final class TextView implements EventListener {
   /** The failure prompt takes at most these. */
   private static final int PROMPT_ROWS = 9;
 
+  /**
+   * What the person at the keys has asked for.
+   *
+   * @param keys whether keys are read
+   * @param details whether the output of commands is shown as it comes
+   * @param pausing whether it pauses before the next node
+   * @param stopping whether one more key stops it
+   */
+  public record Keys(boolean keys, boolean details, boolean pausing, boolean stopping) {
+    static final Keys NONE = new Keys(false, false, false, false);
+  }
+
   private final PrintWriter out;
   private final Screen screen;
   private final ZoneId zone;
   private final LiveRun live = new LiveRun();
   private final LivePanel panel;
-  private final LiveArea area;
   private final WaitLines waits = new WaitLines();
   private final UploadLines uploads = new UploadLines();
   private final Folding folding;
@@ -66,8 +76,7 @@ public final class TextView implements EventListener {
     this.folding = new Folding(screen.live());
     this.summary = new Summary(roles, screen);
     this.panel = new LivePanel(screen);
-    this.area = new LiveArea(out, screen);
-    this.lines = new Transcript(out, screen, zone, area, roles);
+    this.lines = new Transcript(out, screen, zone, roles);
   }
 
   /** Nodes and groups that loops are limited to; before the first event. */
@@ -93,7 +102,7 @@ public final class TextView implements EventListener {
   /** Brings the live lines up to date; {@code now} is the run's clock. */
   public synchronized void tick(Instant now) {
     if (screen.live() && !lines.isAsking() && !away) {
-      area.draw(panel.lines(live, keys, now));
+      lines.draw(panel.lines(live, keys, now));
     }
     out.flush();
   }
@@ -108,41 +117,25 @@ public final class TextView implements EventListener {
     lines.answered();
   }
 
-  /** From now on keys are read: the live lines say which. */
-  public synchronized void hasKeys() {
-    keys = new Keys(true, verbosity >= DETAILS, false, false);
-  }
-
-  /** Shows the output of commands as it comes, or not any more; of those that run also what came before. */
-  public synchronized void details(boolean shown, Instant now) {
-    verbosity = shown ? DETAILS : 0;
-    if (shown) {
+  /** Shows what the keys have asked for. Details also include what the running commands have printed so far. */
+  public synchronized void keys(Keys asked, Instant now) {
+    if (asked.equals(keys)) {
+      return;
+    }
+    if (asked.details() != (verbosity >= DETAILS)) {
+      verbosity = asked.details() ? DETAILS : 0;
       for (var command : live.commands()) {
         showStarted(command.started());
         command.tail().forEach(this::showOutput);
       }
     }
-    keys(new Keys(true, shown, keys.pausing(), false), now);
-  }
-
-  /** Says in the live lines that the run pauses before the next node, or doesn't. */
-  public synchronized void pausing(boolean pausing, Instant now) {
-    keys(new Keys(true, keys.details(), pausing, false), now);
-  }
-
-  /** Says that one more key stops the run, or doesn't. */
-  public synchronized void stopping(boolean asked, Instant now) {
-    keys(new Keys(true, keys.details(), keys.pausing(), asked), now);
-  }
-
-  private void keys(Keys said, Instant now) {
-    keys = said;
+    keys = asked;
     tick(now);
   }
 
   /** The terminal is somebody else's, as a shell's: the live lines stay away until {@link #comeBack}. */
   public synchronized void stayAway() {
-    area.erase();
+    lines.erase();
     away = true;
     out.flush();
   }
@@ -181,10 +174,8 @@ public final class TextView implements EventListener {
         lines.blank();
         lines.line(e.at(), Optional.of(e.node()), Mark.BEGINS, Style.BOLD, e.index() + " of " + e.total());
       }
-      case RunEvent.NodeEnded e when e.waiting() ->
-        lines.line(e.at(), Optional.of(e.node()), Mark.ATTENTION, Style.YELLOW, e.word());
-      case RunEvent.StepEnded e when e.waiting() ->
-        lines.line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW, Cells.oneLine(e.title()) + ": waiting");
+      case RunEvent.NodeEnded e when e.waiting() -> attention(e, Optional.of(e.node()), e.word());
+      case RunEvent.StepEnded e when e.waiting() -> attention(e, e.node(), Cells.oneLine(e.title()) + ": waiting");
       case RunEvent.NodeEnded e -> lines.line(e.at(), Optional.of(e.node()), e.succeeded(),
           !e.succeeded() && stops > 0
               ? "unfinished"
@@ -240,7 +231,7 @@ public final class TextView implements EventListener {
         }
       }
       case RunEvent.StopAsked e -> stopping(e);
-      case RunEvent.Paused e -> lines.line(e.at(), Optional.empty(), Mark.ATTENTION, Style.YELLOW,
+      case RunEvent.Paused e -> attention(e, Optional.empty(),
           "paused before " + Cells.visible(e.node()) + "; temporary settings stay in place");
       case RunEvent.WentOn e ->
         lines.line(e.at(), Optional.empty(), Mark.BEGINS, Style.PLAIN, "continuing", TimeText.of(e.waited()));
@@ -306,7 +297,7 @@ public final class TextView implements EventListener {
 
   private void showStarted(RunEvent.CommandStarted e) {
     if (verbosity >= DETAILS) {
-      lines.line(e.at(), Optional.of(e.node()), Mark.of(e), Style.PLAIN, CommandText.of(e, screen));
+      lines.line(e.at(), Optional.of(e.node()), Mark.of(e), Style.PLAIN, Words.command(e.text(), e.input(), screen));
     }
   }
 
@@ -330,10 +321,10 @@ public final class TextView implements EventListener {
     if (command.isEmpty() || !command.get().changes() && verbosity == 0) {
       return;
     }
+    var text = Words.command(command.get().text(), command.get().input(), screen);
     var code = e.code().map(c -> c == 0 ? "" : "exit " + c + ", ").orElse("no exit status, ");
     lines.line(e.at(), Optional.of(e.node()), e.code().isEmpty() ? Mark.FAILED : Mark.of(command.get()),
-        e.code().isEmpty() ? Style.RED : Style.PLAIN, CommandText.of(command.get(), screen),
-        code + TimeText.of(e.took()));
+        e.code().isEmpty() ? Style.RED : Style.PLAIN, text, code + TimeText.of(e.took()));
   }
 
   private void polled(RunEvent.WaitPolled e) {
@@ -354,7 +345,7 @@ public final class TextView implements EventListener {
 
   private void stopping(RunEvent.StopAsked e) {
     stops++;
-    lines.line(e.at(), Optional.empty(), Mark.ATTENTION, Style.YELLOW,
+    attention(e, Optional.empty(),
         (stops == 1 ? "stopping (" : "stopping now (") + Cells.oneLine(e.by()) + "): "
             + (e.by().startsWith(RunEvent.StopAsked.LEASE_LOST) ? "leaving the cluster as it is" : "restoring settings")
             + (stops == 1 ? "; press Ctrl-C again to kill running commands" : ""));
@@ -362,17 +353,19 @@ public final class TextView implements EventListener {
 
   private void decided(RunEvent.Decided e) {
     var statement = Cells.oneLine(e.statement());
+    var reason = " (" + Cells.oneLine(e.reason()) + ")";
     if (e.decision() == RunEvent.Decision.SKIP) {
       e.node().ifPresent(skipped::add);
     }
-    switch (e.decision()) {
-      case RETRY -> lines.line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW,
-          "retrying" + (e.reason().isEmpty() ? "" : " (" + Cells.oneLine(e.reason()) + ")") + ": " + statement);
-      case SKIP ->
-        lines.line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW, "skipped (" + Cells.oneLine(e.reason()) + "): "
-            + statement);
-      case STOP -> lines.line(e.at(), e.node(), Mark.ATTENTION, Style.YELLOW, "stopping: restoring settings");
-    }
+    attention(e, e.node(), switch (e.decision()) {
+      case RETRY -> "retrying" + (e.reason().isEmpty() ? "" : reason) + ": " + statement;
+      case SKIP -> "skipped" + reason + ": " + statement;
+      case STOP -> "stopping: restoring settings";
+    });
+  }
+
+  private void attention(RunEvent event, Optional<String> node, String text) {
+    lines.line(event.at(), node, Mark.ATTENTION, Style.YELLOW, text);
   }
 
   private void said(RunEvent.Said e) {

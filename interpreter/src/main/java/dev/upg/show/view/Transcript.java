@@ -1,6 +1,7 @@
 package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.show.view.LivePanel.Line;
 import dev.upg.show.view.Screen.Mark;
 import dev.upg.show.view.Screen.Style;
 import java.io.PrintWriter;
@@ -11,28 +12,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Lays out and prints the lines of a run that stay on the screen, above the live lines. */
+/** Prints a run: the lines that stay on the screen, and below them the live lines, which are rewritten in place. */
 final class Transcript {
   private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
   /** A longer name doesn't widen the column of the others. */
-  private static final int NODE_COLUMN = 24;
+  static final int NODE_COLUMN = 24;
+  private static final String ERASE_TO_END_OF_LINE = "\u001b[K";
+  private static final String ERASE_BELOW = "\u001b[J";
 
   private final PrintWriter out;
   private final Screen screen;
   private final ZoneId zone;
-  private final LiveArea area;
   private final Roles roles;
+  private List<Line> drawn = List.of();
   private int nodeColumn;
   private boolean isAfterBlank = true;
   private boolean isAsking;
   private Instant lastLine = Instant.MAX;
 
-  Transcript(PrintWriter out, Screen screen, ZoneId zone, LiveArea area, Roles roles) {
+  Transcript(PrintWriter out, Screen screen, ZoneId zone, Roles roles) {
     this.roles = roles;
     this.out = out;
     this.screen = screen;
     this.zone = zone;
-    this.area = area;
   }
 
   void makeRoomFor(List<String> nodes) {
@@ -73,14 +75,14 @@ final class Transcript {
   }
 
   void print(String text) {
-    area.erase();
+    erase();
     // Something happens while a question waits for its answer.
     out.print((isAsking ? "\n" : "") + text.stripTrailing() + "\n");
     isAfterBlank = false;
   }
 
   void ask(String prompt) {
-    area.erase();
+    erase();
     isAsking = true;
     out.print(prompt.lines().map(Cells::visible).collect(Collectors.joining("\n")));
   }
@@ -92,5 +94,27 @@ final class Transcript {
 
   boolean isAsking() {
     return isAsking;
+  }
+
+  /** Replaces the live lines. */
+  void draw(List<Line> lines) {
+    if (!lines.equals(drawn)) {
+      out.print(toTop() + lines.stream().map(line -> screen.paint(line.style(), line.text()) + ERASE_TO_END_OF_LINE)
+          .collect(Collectors.joining("\n")) + ERASE_BELOW);
+      drawn = lines;
+    }
+  }
+
+  void erase() {
+    draw(List.of());
+  }
+
+  /** A window that became narrower has broken lines that were drawn before: each then takes several. */
+  private String toTop() {
+    if (drawn.isEmpty()) {
+      return "";
+    }
+    int rows = Wrap.height(drawn.stream().map(Line::text).toList(), Math.max(1, screen.width().getAsInt()));
+    return "\r" + (rows > 1 ? "\u001b[" + (rows - 1) + "A" : "");
   }
 }

@@ -1,15 +1,19 @@
 package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.source.Lines;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.event.RunEvent;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** How waits, settings, commands and the duration of a run are worded. The terminal and the report both use it. */
 public final class Words {
   /** In the description of a practice cluster that has its own clock. */
   public static final String SIMULATED = "; simulated; ";
+
+  private static final int LONGEST_COMMAND = 120;
 
   private Words() {}
 
@@ -43,7 +47,25 @@ public final class Words {
 
   /** A command in one line. */
   public static String command(String command, Optional<String> input) {
-    return CommandText.of(command, input, Screen.plain(true));
+    return command(command, input, Screen.plain(true));
+  }
+
+  /**
+   * The comment that a script begins with, else where it begins to do something. What is typed into it comes first: an
+   * admin shell is called the same way each time.
+   */
+  static String command(String command, Optional<String> input, Screen screen) {
+    var title = Lines.openingComment(command);
+    if (title.isPresent()) {
+      return screen.cut(Cells.oneLine(title.get()), LONGEST_COMMAND);
+    }
+    var lines = command.lines().map(String::strip)
+        .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.matches("set -\\S+")).toList();
+    var text = (lines.isEmpty() ? "" : Cells.oneLine(lines.getFirst()))
+        + (lines.size() > 1 ? " " + screen.ellipsis() : "");
+    var typed = input.orElse("").lines().filter(line -> !line.isBlank()).map(Cells::oneLine)
+        .collect(Collectors.joining("; "));
+    return screen.cut(typed.isEmpty() ? text : typed + " | " + text, LONGEST_COMMAND);
   }
 
   /** What follows the outcome of a process: {@code in 5m 30s}, or {@code after 12s}. */

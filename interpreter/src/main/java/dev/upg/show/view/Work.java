@@ -13,11 +13,8 @@ import java.util.Optional;
 
 /** What goes on somewhere right now: a wait, a command or a step. */
 sealed interface Work {
-  /** @param width in cells; never more */
+  /** A mark of its kind, and as much of its text as then fits into {@code width} cells. */
   String text(Instant now, Screen screen, int width);
-
-  /** As {@link #text}, behind a mark of its kind. */
-  Mark mark();
 
   /** @param first the values of the first poll; @param moved when they changed last */
   record Waiting(RunEvent.WaitStarted started, Optional<RunEvent.WaitPolled> last, Map<String, String> first,
@@ -41,14 +38,9 @@ sealed interface Work {
       var text = last.filter(poll -> !poll.text().isEmpty()).map(ShownValues::text)
           .orElse(Cells.oneLine(started.text()));
       return text.isEmpty()
-          ? screen.cutMiddle("", Cells.oneLine(started.condition()),
-              last.map(poll -> ": " + ShownValues.of(poll, first, moved, screen)).orElse("") + time, width)
-          : screen.cutMiddle("", text, time, width);
-    }
-
-    @Override
-    public Mark mark() {
-      return Mark.WAITS;
+          ? line(Mark.WAITS, Cells.oneLine(started.condition()),
+              last.map(poll -> ": " + ShownValues.of(poll, first, moved, screen)).orElse("") + time, screen, width)
+          : line(Mark.WAITS, text, time, screen, width);
     }
   }
 
@@ -72,25 +64,20 @@ sealed interface Work {
       // The rate counts the time since the last report, so that it falls while the upload is stalled.
       var amount = upload
           .map(last -> "  " + UploadLines.amount(last, last.elapsed().plus(Duration.between(last.at(), now))));
-      return screen.cutMiddle("", CommandText.of(started, screen), amount.orElse("") + since(started.at(), now), width);
-    }
-
-    @Override
-    public Mark mark() {
-      return Mark.of(started);
+      return line(Mark.of(started), Words.command(started.text(), started.input(), screen),
+          amount.orElse("") + since(started.at(), now), screen, width);
     }
   }
 
   record Stepping(RunEvent.StepStarted started) implements Work {
     @Override
     public String text(Instant now, Screen screen, int width) {
-      return screen.cutMiddle("", Cells.oneLine(started.title()), since(started.at(), now), width);
+      return line(Mark.BEGINS, Cells.oneLine(started.title()), since(started.at(), now), screen, width);
     }
+  }
 
-    @Override
-    public Mark mark() {
-      return Mark.BEGINS;
-    }
+  private static String line(Mark mark, String text, String end, Screen screen, int width) {
+    return screen.mark(mark) + " " + screen.cutMiddle("", text, end, Math.max(0, width - 2));
   }
 
   private static String since(Instant start, Instant now) {

@@ -22,7 +22,7 @@ class LivePanelPropertyTest {
     var run = new LiveRun();
     for (var event : Recorded.stopped()) {
       run.on(event);
-      var lines = new LivePanel(screen).lines(run, new LivePanel.Keys(keys, false, keys, false), event.at());
+      var lines = new LivePanel(screen).lines(run, new TextView.Keys(keys, false, keys, false), event.at());
       assertTrue(lines.size() <= Math.max(1, height / 2), lines.toString());
       lines.forEach(line -> assertTrue(Cells.width(line.text()) < Math.max(2, width), line.text()));
     }

@@ -35,7 +35,7 @@ class LivePanelTest {
     int all = Recorded.failing().size();
     frames(Recorded.failing(), at -> {
       if (List.of(0, 8, 60, all - 28, all - 18, all - 8, all - 1).contains(at)) {
-        frames.append(frame("after event " + at, usual, LivePanel.Keys.NONE));
+        frames.append(frame("after event " + at, usual, TextView.Keys.NONE));
       }
     });
     Golden.compare(EXPECTED.resolve("panel.txt"), frames.toString());
@@ -58,11 +58,11 @@ class LivePanelTest {
     on(new RunEvent.WaitStarted(now, 2, Optional.of(name(12)), "alive(node)", Duration.ofMinutes(5), "", false));
     on(new RunEvent.StepStarted(now, Optional.of(name(14)), "send the files", false));
     later(2);
-    Golden.compare(EXPECTED.resolve("panel-200.txt"), frame("80 x 24", screen(80, 24, true), LivePanel.Keys.NONE)
-        + frame("120 x 60", screen(120, 60, true), LivePanel.Keys.NONE)
-        + frame("no marks", screen(80, 24, false), LivePanel.Keys.NONE)
-        + frame("narrow", screen(30, 24, true), LivePanel.Keys.NONE)
-        + frame("low", screen(80, 9, true), LivePanel.Keys.NONE));
+    Golden.compare(EXPECTED.resolve("panel-200.txt"), frame("80 x 24", screen(80, 24, true), TextView.Keys.NONE)
+        + frame("120 x 60", screen(120, 60, true), TextView.Keys.NONE)
+        + frame("no marks", screen(80, 24, false), TextView.Keys.NONE)
+        + frame("narrow", screen(30, 24, true), TextView.Keys.NONE)
+        + frame("low", screen(80, 9, true), TextView.Keys.NONE));
   }
 
   @Test
@@ -84,16 +84,16 @@ class LivePanelTest {
     on(new RunEvent.NodeStarted(now, name(1), 1, 3));
     on(new RunEvent.ScopeEntered(now, Optional.of(name(1)), "restart_window()", "", false));
     later(30);
-    var frames = frame("keys", screen(80, 24, true), new LivePanel.Keys(true, false, false, false))
-        + frame("details, pausing", screen(80, 24, true), new LivePanel.Keys(true, true, true, false))
-        + frame("stopping", screen(80, 24, true), new LivePanel.Keys(true, false, false, true));
+    var frames = frame("keys", screen(80, 24, true), new TextView.Keys(true, false, false, false))
+        + frame("details, pausing", screen(80, 24, true), new TextView.Keys(true, true, true, false))
+        + frame("stopping", screen(80, 24, true), new TextView.Keys(true, false, false, true));
     on(new RunEvent.NodeEnded(now, name(1), true, false, Duration.ofSeconds(30), false, false, false));
     on(new RunEvent.Paused(now, name(2)));
     later(7);
-    frames += frame("paused", screen(80, 24, true), new LivePanel.Keys(true, false, true, false));
+    frames += frame("paused", screen(80, 24, true), new TextView.Keys(true, false, true, false));
     on(new RunEvent.WentOn(now, name(2), Duration.ofSeconds(7)));
     Golden.compare(EXPECTED.resolve("panel-keys.txt"), frames
-        + frame("gone on", screen(80, 24, true), new LivePanel.Keys(true, false, false, false)));
+        + frame("gone on", screen(80, 24, true), new TextView.Keys(true, false, false, false)));
   }
 
   /** A value that stands still is what a person looks for at night. */
@@ -103,13 +103,13 @@ class LivePanelTest {
     on(new RunEvent.NodeStarted(now, name(1), 1, 1));
     var here = Optional.of(name(1));
     on(new RunEvent.WaitStarted(now, 1, here, "primaries(node) == 0", Duration.ofMinutes(5), "", false));
-    var frames = new StringBuilder(frame("not asked", screen(80, 24, true), LivePanel.Keys.NONE));
+    var frames = new StringBuilder(frame("not asked", screen(80, 24, true), TextView.Keys.NONE));
     int[] values = {58, 58, 31, 3, 3, 3};
     for (int i = 0; i < values.length; i++) {
       on(new RunEvent.WaitPolled(now, 1, here, "primaries(node) == 0", Map.of("primaries(node)", "" + values[i]),
           Duration.ofSeconds(20 * i), Duration.ofSeconds(300 - 20 * i), ""));
       later(5);
-      frames.append(frame("poll " + i, screen(80, 24, true), LivePanel.Keys.NONE));
+      frames.append(frame("poll " + i, screen(80, 24, true), TextView.Keys.NONE));
       later(15);
     }
     Golden.compare(EXPECTED.resolve("panel-values.txt"), frames.toString());
@@ -202,7 +202,7 @@ class LivePanelTest {
     }
   }
 
-  private String frame(String title, Screen screen, LivePanel.Keys keys) {
+  private String frame(String title, Screen screen, TextView.Keys keys) {
     var lines = new ArrayList<>(new LivePanel(screen).lines(run, keys, now));
     lines.forEach(line -> assertTrue(Cells.width(line.text()) < screen.width().getAsInt(), line.text()));
     assertTrue(lines.size() <= Math.max(1, screen.height().getAsInt() / 2), lines.toString());

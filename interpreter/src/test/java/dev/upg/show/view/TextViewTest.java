@@ -127,7 +127,7 @@ class TextViewTest {
   @Test
   void aKeyShowsTheOutputOfWhatRunsAndWhatComes() throws IOException {
     var view = view(terminal(80), 0);
-    view.hasKeys();
+    view.keys(new TextView.Keys(true, false, false, false), Recorded.at(0));
     var events = Recorded.failing();
     int started = 0;
     while (!(events.get(started) instanceof RunEvent.CommandStarted command && command.id() == 7)) {
@@ -135,10 +135,11 @@ class TextViewTest {
     }
     events.subList(0, started + 2).forEach(view::on);
     written.getBuffer().setLength(0);
-    view.details(true, events.get(started + 1).at());
-    view.details(false, events.get(started + 1).at());
-    view.pausing(true, events.get(started + 1).at());
-    view.stopping(true, events.get(started + 1).at());
+    var now = events.get(started + 1).at();
+    view.keys(new TextView.Keys(true, true, false, false), now);
+    view.keys(new TextView.Keys(true, false, false, false), now);
+    view.keys(new TextView.Keys(true, false, true, false), now);
+    view.keys(new TextView.Keys(true, false, true, true), now);
     Golden.compare(EXPECTED.resolve("keys.txt"), escaped().replace("\\r", "\n\\r"));
   }
 
