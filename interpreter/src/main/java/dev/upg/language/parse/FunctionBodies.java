@@ -1,110 +1,68 @@
 package dev.upg.language.parse;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Finds the bodies of a file's functions by brackets, quotes and comments alone, many times as fast as by the grammar. Right for
  * files without mistakes only.
  */
-final class FunctionBodies {
-  /** What is between the braces of a body. */
-  record Inside(int start, int end) {}
-
+record FunctionBodies(String text) {
   private static final List<String> WORDS = List.of("fun ", "probe ", "action ");
   private static final String RAW = "\"\"\"";
 
-  private final String text;
-  private final List<Inside> found = new ArrayList<>();
-  /** What is open: brackets, {@code "} for a string and {@code R} for a raw one. */
-  private final Deque<Character> open = new ArrayDeque<>();
-  private boolean isFunction;
-  private int opened;
-  private Inside last;
-  private int at;
-
-  private FunctionBodies(String text) {
-    this.text = text;
-  }
-
-  static List<Inside> in(String text) {
-    var bodies = new FunctionBodies(text);
-    bodies.find();
-    return bodies.found;
-  }
-
-  private void find() {
-    begin();
+  /** For the offset of each body's opening brace, that of its closing one. */
+  Map<Integer, Integer> find() {
+    var bodies = new HashMap<Integer, Integer>();
+    int at = 0;
     while (at < text.length()) {
-      char sign = text.charAt(at++);
-      // Blanks, letters, digits and operators make up most of a file, and mean nothing here.
-      if (sign == ' ' || sign >= 'a' && sign <= 'z' || sign >= '*' && sign <= 'Z') {
-        continue;
-      }
-      if (!open.isEmpty() && (open.peek() == '"' || open.peek() == 'R')) {
-        inString(sign);
-      } else {
-        inCode(sign);
-      }
-    }
-    end();
-  }
-
-  private void inCode(char sign) {
-    switch (sign) {
-      case '#' -> at = text.indexOf('\n', at) < 0 ? text.length() : text.indexOf('\n', at);
-      case '"' -> {
-        boolean isRaw = text.startsWith(RAW, at - 1);
-        at += isRaw ? RAW.length() - 1 : 0;
-        open.push(isRaw ? 'R' : '"');
-      }
-      case '{' -> {
-        opened = open.isEmpty() ? at : opened;
-        open.push(sign);
-      }
-      case '(', '[' -> open.push(sign);
-      case '}', ')', ']' -> {
-        open.pop();
-        if (open.isEmpty() && sign == '}') {
-          last = new Inside(opened, at - 1);
-        }
-      }
-      case '\n' -> {
-        if (open.isEmpty() && at < text.length() && Character.isLetter(text.charAt(at))) {
-          end();
-          begin();
-        }
-      }
-      default -> {
+      boolean isFunction = isFunction(at);
+      // The last braces of a function are its body; those before belong to the type of its result.
+      int body = -1;
+      do {
+        body = text.charAt(at) == '{' ? at : body;
+        at = afterElement(at);
+      } while (at < text.length() && !beginsDeclaration(at));
+      if (isFunction && body >= 0) {
+        bodies.put(body, afterBrackets(body) - 1);
       }
     }
+    return bodies;
   }
 
-  private void inString(char sign) {
-    boolean isRaw = open.peek() == 'R';
-    if (sign == '\\' && !isRaw) {
-      at++;
-    } else if (sign == '$' && text.startsWith("{", at)) {
-      at++;
-      open.push('$');
-    } else if (sign == '"' && (!isRaw || text.startsWith(RAW, at - 1))) {
-      at += isRaw ? RAW.length() - 1 : 0;
-      open.pop();
+  private boolean beginsDeclaration(int at) {
+    return text.charAt(at - 1) == '\n' && Character.isLetter(text.charAt(at));
+  }
+
+  private boolean isFunction(int at) {
+    return WORDS.stream().anyMatch(word -> text.startsWith(word, at));
+  }
+
+  /** Skips a comment, a string, a pair of brackets, or else one character. */
+  private int afterElement(int at) {
+    return switch (text.charAt(at)) {
+      case '#' -> text.indexOf('\n', at) < 0 ? text.length() : text.indexOf('\n', at);
+      case '"' -> afterString(at, text.startsWith(RAW, at) ? RAW : "\"");
+      case '(', '[', '{' -> afterBrackets(at);
+      default -> at + 1;
+    };
+  }
+
+  private int afterBrackets(int opening) {
+    int at = opening + 1;
+    while (")]}".indexOf(text.charAt(at)) < 0) {
+      at = afterElement(at);
     }
+    return at + 1;
   }
 
-  /** A line that begins something. */
-  private void begin() {
-    isFunction = WORDS.stream().anyMatch(word -> text.startsWith(word, at));
-    last = null;
-  }
-
-  /** The last braces of a function are its body; those before belong to the type of its result. */
-  private void end() {
-    if (isFunction && last != null) {
-      found.add(last);
+  private int afterString(int opening, String quote) {
+    int at = opening + quote.length();
+    while (!text.startsWith(quote, at)) {
+      boolean isEscape = text.charAt(at) == '\\' && !quote.equals(RAW);
+      at = text.startsWith("${", at) ? afterBrackets(at + 1) : at + (isEscape ? 2 : 1);
     }
+    return at + quote.length();
   }
 }

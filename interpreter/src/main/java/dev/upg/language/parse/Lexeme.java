@@ -8,6 +8,7 @@ import org.antlr.v4.runtime.Token;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** A token, for tools that must also work on text with syntax errors. A closing quote that is missing has an empty span. */
 public record Lexeme(Kind kind, Span span) {
@@ -19,7 +20,7 @@ public record Lexeme(Kind kind, Span span) {
   /** All tokens before an offset, without white space. */
   public static List<Lexeme> of(SourceFile file, int end) {
     var all = new ArrayList<Lexeme>();
-    var lexer = new StringLexer(file.text(), 0, end, List.of());
+    var lexer = new StringLexer(file.text(), 0, end, Map.of());
     for (var token = lexer.nextToken(); token.getStartIndex() < end; token = lexer.nextToken()) {
       if (token.getChannel() != Token.HIDDEN_CHANNEL) {
         all.add(new Lexeme(kind(token.getType()), new Span(file, token.getStartIndex(), token.getStopIndex() + 1)));

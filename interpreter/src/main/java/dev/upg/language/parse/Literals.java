@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 
 /** The values of numbers. One that doesn't fit is reported and taken as 0. */
 record Literals(Problems problems) {
-  static final Pattern DURATION = Pattern.compile("(?:[0-9]++(?:ms|s|m|h|d))++");
   private static final Pattern DURATION_PART = Pattern.compile("([0-9]+)(ms|s|m|h|d)");
 
   static boolean isUnit(String text) {

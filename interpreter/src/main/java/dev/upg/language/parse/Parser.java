@@ -28,6 +28,7 @@ import org.antlr.v4.runtime.tree.TerminalNode;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -77,7 +78,7 @@ public final class Parser {
    */
   public static Optional<SourceUnit> outline(SourceFile file, Diagnostics diagnostics) {
     var text = file.text();
-    var parser = new Parser(file, new StringLexer(text, 0, text.length(), FunctionBodies.in(text)));
+    var parser = new Parser(file, new StringLexer(text, 0, text.length(), new FunctionBodies(text).find()));
     return parser.ifValid(parser.file(true).map(Whole::unit), diagnostics);
   }
 
@@ -89,7 +90,7 @@ public final class Parser {
 
   /** The statements of one block of a file. */
   static List<Statement> statements(Span block, List<Expression.MapLiteral> inherited) {
-    var parser = new Parser(block.file(), new StringLexer(block.file().text(), block.start(), block.end(), List.of()));
+    var parser = new Parser(block.file(), new StringLexer(block.file().text(), block.start(), block.end(), Map.of()));
     var diagnostics = new Diagnostics();
     return parser
         .ifValid(parser.tree(UpgParser::block).map(context -> parser.statements(context, inherited)), diagnostics)

@@ -1,5 +1,6 @@
 package dev.upg.language.parse;
 
+import dev.upg.grammar.UpgLexer;
 import org.antlr.v4.runtime.CommonToken;
 import org.antlr.v4.runtime.Token;
 
@@ -7,20 +8,20 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-
-import static dev.upg.grammar.UpgLexer.*;
+import java.util.Map;
 
 /**
  * The lexer, made safe for texts with errors: a {@code "…"} string and a {@code ${…}} end at the end of their line at the latest, so that one missing quote
  * doesn't turn the rest of the file inside out. What is missing is put in as tokens without text.
  */
-final class StringLexer extends Lexer {
+final class StringLexer extends UpgLexer {
   /** The tokens that opened the modes on ANTLR's own stack, outermost first. */
   private final List<Token> openers = new ArrayList<>();
   /** Where among them those are that end with their line. */
   private final Deque<Integer> openInLine = new ArrayDeque<>();
   private final Deque<Token> waiting = new ArrayDeque<>();
   private final List<Unclosed> unclosed = new ArrayList<>();
+  private final Map<Integer, Integer> skipped;
 
   /**
    * A string without its end, or a {@code ${} of a raw string without its.
@@ -31,11 +32,13 @@ final class StringLexer extends Lexer {
   record Unclosed(Token start, Token hole) {}
 
   StringLexer(String text) {
-    this(text, 0, text.length(), List.of());
+    this(text, 0, text.length(), Map.of());
   }
 
-  StringLexer(String text, int start, int end, List<FunctionBodies.Inside> passedOver) {
-    super(text, start, end, passedOver);
+  /** @param skipped the offsets of pairs of braces whose content isn't read. The tokens' line numbers leave it out too */
+  StringLexer(String text, int start, int end, Map<Integer, Integer> skipped) {
+    super(new Characters(text, start, end));
+    this.skipped = skipped;
   }
 
   /** The strings that had to be closed so far. */
@@ -43,14 +46,24 @@ final class StringLexer extends Lexer {
     return unclosed;
   }
 
+  /** A closing brace too many doesn't leave a mode that was never entered. */
   @Override
-  Token nextToken() {
+  public int popMode() {
+    return _modeStack.isEmpty() ? _mode : super.popMode();
+  }
+
+  @Override
+  public Token nextToken() {
     if (!waiting.isEmpty()) {
       return waiting.remove();
     }
     var token = super.nextToken();
     switch (token.getType()) {
-      case LBRACE, RAW_START -> openers.add(token);
+      case LBRACE -> {
+        openers.add(token);
+        _input.seek(skipped.getOrDefault(token.getStartIndex(), _input.index()));
+      }
+      case RAW_START -> openers.add(token);
       case HOLE, RAW_HOLE, STRING_START -> {
         openInLine.add(openers.size());
         openers.add(token);
@@ -64,7 +77,7 @@ final class StringLexer extends Lexer {
         if (!openInLine.isEmpty()) {
           closeFrom(openInLine.getFirst(), token);
         }
-        if (isInRawString()) {
+        if (_mode == RAW_STRING) {
           ((CommonToken) token).setType(TEXT);
         }
       }

@@ -40,7 +40,7 @@ final class ContinuedStringTest {
     int last = command.text().indexOf("last");
     assertEquals("last", command.span(last, last + 4).text());
     assertEquals("remote node \"./kv stop } \\\"now\\\" last\\\\\"", Lines.oneLine(command.command().span().text()));
-    assertEquals(2, FunctionBodies.in(file.text()).size());
+    assertEquals(2, new FunctionBodies(file.text()).find().size());
     assertEquals(TEXT, Formatter.format(file, new Diagnostics()).orElseThrow());
   }
 

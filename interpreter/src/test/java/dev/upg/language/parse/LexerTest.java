@@ -11,6 +11,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.Token;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Our lexer is the one that the grammar defines: for any text both give the same tokens. */
+/** For any text, the lexer makes the same tokens of our stream of characters as of ANTLR's, at offsets in UTF-16 units. */
 final class LexerTest {
   private static final Path ROOT = Path.of(System.getProperty("upg.root", ".."));
 
@@ -63,7 +64,7 @@ final class LexerTest {
   }
 
   private static List<String> ours(String text) {
-    var lexer = new Lexer(text, 0, text.length(), List.of());
+    var lexer = lexer(new Characters(text, 0, text.length()));
     var tokens = new ArrayList<String>();
     Token token;
     do {
@@ -73,13 +74,17 @@ final class LexerTest {
     return tokens;
   }
 
-  private static List<String> byGrammar(String text) {
-    var lexer = new UpgLexer(CharStreams.fromString(text)) {
+  private static UpgLexer lexer(CharStream characters) {
+    return new UpgLexer(characters) {
       @Override
       public int popMode() {
         return _modeStack.isEmpty() ? _mode : super.popMode();
       }
     };
+  }
+
+  private static List<String> byGrammar(String text) {
+    var lexer = lexer(CharStreams.fromString(text));
     var tokens = new ArrayList<String>();
     Token token;
     do {
