@@ -2,6 +2,7 @@ package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.source.Span;
 import dev.upg.language.tree.Expression;
@@ -235,11 +236,10 @@ final class CallChecker {
             + (module.name().isEmpty() ? "this playbook" : "`" + module.name() + "`"),
         name.span(),
         Spelling.label(name.text(), known, "unknown function"));
-    return context.modules().libraryModules().contains(module.name())
-        ? error.help("Run `upg doc " + module.name() + "` to list its functions.")
-        : known.isEmpty()
-            ? error
-            : error.note("Available: " + String.join(", ", known.stream().map(one -> "`" + one + "`").toList()) + ".");
+    if (context.modules().libraryModules().contains(module.name())) {
+      return error.help("Run `upg doc " + module.name() + "` to list its functions.");
+    }
+    return known.isEmpty() ? error : error.note("Available: " + Names.quoted(known) + ".");
   }
 
   private static Diagnostic noMethod(Expression.Member member, Type receiver, Optional<CheckedModule> owner,

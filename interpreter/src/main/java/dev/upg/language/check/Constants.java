@@ -27,18 +27,14 @@ final class Constants {
   }
 
   private static void version(Expression text, Context context) {
-    constant(text).ifPresent(written -> {
-      try {
-        Version.parse(written);
-      } catch (IllegalArgumentException e) {
-        context.report(Diagnostic.error(Code.BAD_CONSTANT, "Invalid version", text.span(),
-            "expected numbers separated by dots, such as `2.5.0` or `2.00.8.12-rc1`"));
-      }
-    });
+    if (text.constant().filter(written -> !Version.isValid(written)).isPresent()) {
+      context.report(Diagnostic.error(Code.BAD_CONSTANT, "Invalid version", text.span(),
+          "expected numbers separated by dots, such as `2.5.0` or `2.00.8.12-rc1`"));
+    }
   }
 
   static void regex(Expression text, Context context) {
-    constant(text).ifPresent(written -> {
+    text.constant().ifPresent(written -> {
       try {
         Pattern.compile(written);
       } catch (PatternSyntaxException e) {
@@ -50,13 +46,9 @@ final class Constants {
   }
 
   static void variable(Expression text, Context context) {
-    if (constant(text).filter(name -> !VARIABLE.matcher(name).matches()).isPresent()) {
+    if (text.constant().filter(name -> !VARIABLE.matcher(name).matches()).isPresent()) {
       context.report(Diagnostic.error(Code.BAD_CONSTANT, "Invalid environment variable name",
           text.span(), "expected ASCII letters, digits and `_`, not starting with a digit"));
     }
-  }
-
-  private static Optional<String> constant(Expression text) {
-    return text instanceof Expression.Template template ? template.constant() : Optional.empty();
   }
 }

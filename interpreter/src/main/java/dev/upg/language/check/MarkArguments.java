@@ -86,7 +86,7 @@ record MarkArguments(CheckedFunction function, Marks written) {
       case TEXT -> Optional.empty();
       case NODE -> unless(word.equals("node"), "expected `node` or nothing");
       case DURATION -> unless(Quantities.duration(word).isPresent(), "expected a duration like `30s`");
-      case VERSION -> unless(isVersion(word), "expected a version like `2.5.0`");
+      case VERSION -> unless(Version.isValid(word), "expected a version like `2.5.0`");
       case PARAMETER -> among(function.parameters().stream().map(parameter -> parameter.name().text()), word,
           "not a parameter of `" + function.signature().name() + "`");
       case FIELD -> written.isClusterGate() || written.isNodeGate()
@@ -116,14 +116,5 @@ record MarkArguments(CheckedFunction function, Marks written) {
   private static Optional<String> among(Stream<String> names, String word, String problem) {
     var known = names.distinct().toList();
     return known.contains(word) ? Optional.empty() : Optional.of(Spelling.label(word, known, problem));
-  }
-
-  private static boolean isVersion(String word) {
-    try {
-      Version.parse(word);
-      return true;
-    } catch (IllegalArgumentException invalid) {
-      return false;
-    }
   }
 }

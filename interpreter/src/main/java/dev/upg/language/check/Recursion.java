@@ -3,6 +3,7 @@ package dev.upg.language.check;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.language.source.Span;
 
 import java.util.ArrayDeque;
@@ -82,9 +83,10 @@ final class Recursion {
       Collections.rotate(circle, 1);
     }
     var last = circle.getLast();
-    var name = circle.getFirst().getKey().signature().name();
+    var names = circle.stream().map(step -> step.getKey().signature().name()).toList();
+    var name = names.getFirst();
     var error = Diagnostic.error(Code.RECURSION, "`" + name + "` calls itself"
-        + (circle.size() > 1 ? " through " + String.join(", ", names(circle.subList(1, circle.size()))) : ""),
+        + (circle.size() > 1 ? " through " + Names.quoted(names.subList(1, names.size())) : ""),
         last.getValue(), "calls `" + name + "` again");
     for (var step : circle.subList(0, circle.size() - 1)) {
       error = error.related(step.getValue(), "called from `" + step.getKey().signature().name() + "`");
@@ -92,10 +94,6 @@ final class Recursion {
     diagnostics
         .add(error
             .help("Recursion is not allowed, so that every run finishes. Use `foreach` or `wait until … timeout`."));
-  }
-
-  private static List<String> names(List<Map.Entry<CheckedFunction, Span>> circle) {
-    return circle.stream().map(step -> "`" + step.getKey().signature().name() + "`").toList();
   }
 
   /** Sorts each call, in the order written, to the function that it stands in; those of a playbook's statements to none. */

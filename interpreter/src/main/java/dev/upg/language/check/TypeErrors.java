@@ -2,6 +2,7 @@ package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Expression;
@@ -74,15 +75,14 @@ final class TypeErrors {
           "expected a `" + wanted + "`, found a `" + actual + "`");
     }
     var label = "expected " + a(wanted) + ", found " + a(actual);
+    long number = expression instanceof Expression.IntLiteral literal ? literal.value() : 30;
     if (wanted == Simple.DURATION && (actual == Simple.INT || actual == Simple.FLOAT)) {
       return Diagnostic.error(Code.MISSING_UNIT, "Missing time unit for " + purpose, span, label)
-          .help(
-              "Add a unit: `" + sample(expression) + "ms`, `" + sample(expression) + "s` or `" + sample(expression)
-                  + "m`.");
+          .help("Add a unit: `" + number + "ms`, `" + number + "s` or `" + number + "m`.");
     }
     if (wanted == Simple.SIZE && actual == Simple.INT) {
       return Diagnostic.error(Code.MISSING_UNIT, "Missing size unit for " + purpose, span, label)
-          .help("Add a unit: `" + sample(expression) + "MiB` or `" + sample(expression) + "GiB`.");
+          .help("Add a unit: `" + number + "MiB` or `" + number + "GiB`.");
     }
     if (actual instanceof Type.OptionalOf(var item) && Types.accepts(wanted, item) || actual == Simple.NONE) {
       var error = Diagnostic.error(Code.MAY_BE_NONE, "A value that may be `none` can't be used for " + purpose, span,
@@ -101,18 +101,18 @@ final class TypeErrors {
               "Secrets, and strings that contain them, can only be passed through `stdin` or `env`. This keeps them out of logs and process lists.");
     }
     if (wanted instanceof Type.Literals literals && actual instanceof Type.Literals given) {
+      var word = given.values().stream().filter(one -> !literals.values().contains(one)).findFirst().orElseThrow();
       return Diagnostic.error(Code.WRONG_TYPE, "This string is not allowed for " + purpose,
-          Words.place(expression, offending(literals, given)).span(),
-          Spelling.label(offending(literals, given), literals.values(),
-              "found `\"" + offending(literals, given) + "\"`"))
+          Words.place(expression, word).orElse(expression).span(),
+          Spelling.label(word, literals.values(), "found `\"" + word + "\"`"))
           .note("Allowed: `" + wanted + "`.");
     }
     var error = Diagnostic.error(Code.WRONG_TYPE, "Expected " + a(wanted) + " for " + purpose, span, label);
     if (wanted.toString().equals(actual.toString())) {
       return error.note("These are two different records with the same name, declared in different files.");
     }
-    if (wanted == Simple.FLOAT && expression instanceof Expression.IntLiteral(var place, var value)) {
-      return error.help("Add a decimal point: `" + value + ".0`.");
+    if (wanted == Simple.FLOAT && expression instanceof Expression.IntLiteral) {
+      return error.help("Add a decimal point: `" + number + ".0`.");
     }
     if (wanted instanceof Type.Literals literals && Types.isText(actual)) {
       var word = "\"" + literals.values().iterator().next() + "\"";
@@ -123,7 +123,7 @@ final class TypeErrors {
     if (wanted == Simple.STRING && actual == Simple.COMMAND_RESULT) {
       return error.help("Use the command's output: `.stdout.trim()`.");
     }
-    var quoted = expression instanceof Expression.Template template ? template.constant() : Optional.<String>empty();
+    var quoted = expression.constant();
     if (quoted.filter(text -> isLiteral(text, wanted)).isPresent()) {
       return error.help("Remove the quotes: `" + quoted.get() + "`.");
     }
@@ -152,8 +152,7 @@ final class TypeErrors {
     var missing = missing(wanted, actual);
     if (!missing.isEmpty()) {
       return Diagnostic.error(Code.MISSING_VARIABLE, "Missing node variable for " + purpose, span, label)
-          .help("Add " + String.join(", ", missing.stream().map(one -> "`" + one + "`").toList())
-              + " to the group in the `inventory` block.");
+          .help("Add " + Names.quoted(missing) + " to the group in the `inventory` block.");
     }
     return wanted instanceof Type.ListOf(var inner) && actual instanceof Type.ListOf(var given)
         && inner instanceof Type.NodeWith && given instanceof Type.NodeWith
@@ -183,14 +182,6 @@ final class TypeErrors {
       case BOOL -> text.equals("true") || text.equals("false");
       default -> false;
     };
-  }
-
-  private static String offending(Type.Literals wanted, Type.Literals given) {
-    return given.values().stream().filter(word -> !wanted.values().contains(word)).findFirst().orElseThrow();
-  }
-
-  private static String sample(Expression expression) {
-    return expression instanceof Expression.IntLiteral(var span, var value) ? Long.toString(value) : "30";
   }
 
   /** Why a value of this type can't be part of a text; empty when it can. */
@@ -249,8 +240,7 @@ final class TypeErrors {
         member.name().span(),
         foreign != null ? "upg calls it `" + foreign + "`" : Spelling.label(name, fields, "unknown field"));
     if (!fields.isEmpty()) {
-      error = error
-          .note("Available: " + String.join(", ", fields.stream().map(field -> "`" + field + "`").toList()) + ".");
+      error = error.note("Available: " + Names.quoted(fields) + ".");
     }
     if (target instanceof Type.ListOf(var item) && MemberChecker.fields(item).containsKey(name)) {
       return error.help("To read it from each item, use `.map(item -> item." + name + ")`.");

@@ -2,6 +2,7 @@ package dev.upg.language.compile;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.tree.SourceUnit.Use;
 
@@ -30,7 +31,7 @@ final class NearFiles {
     var error = Diagnostic.error(Code.UNKNOWN_MODULE, "Module `" + written + "` not found", use.span(),
         isFile ? "no such file" : "no such directory: `" + name + "`");
     var around = entries(missing.getParent(), !isFile);
-    var near = Spelling.nearest(name, around).or(() -> withEnding(name, around));
+    var near = Spelling.nearest(name, around).or(() -> Optional.of(name + ".upg").filter(around::contains));
     if (near.isPresent()) {
       return error.help("Did you mean `" + replaced(written, name, near.get()) + "`?");
     }
@@ -41,12 +42,8 @@ final class NearFiles {
         ? error.help("The path is relative to " + (SharedModules.isName(written)
             ? "the root of the shared repository."
             : "the file that contains the `use`."))
-        : error.note("That directory contains " + String.join(", ", around.stream().limit(MOST_SHOWN)
-            .map(file -> "`" + file + "`").toList()) + (around.size() > MOST_SHOWN ? ", …" : "") + ".");
-  }
-
-  private static Optional<String> withEnding(String name, List<String> around) {
-    return Optional.of(name + ".upg").filter(around::contains);
+        : error.note("That directory contains " + Names.quoted(around.stream().limit(MOST_SHOWN).toList())
+            + (around.size() > MOST_SHOWN ? ", …" : "") + ".");
   }
 
   /** The path as written, with the one part of it exchanged that isn't there. */

@@ -51,12 +51,13 @@ public record Diagnostic(Severity severity, Code code, String title, Optional<La
     return new Diagnostic(severity, code, title, at, related, plus(notes, note));
   }
 
+  /** Adds something that the reader can do now. */
   public Diagnostic help(String text) {
-    return with(Note.help(text));
+    return with(new Note("help", text));
   }
 
   public Diagnostic note(String text) {
-    return with(Note.note(text));
+    return with(new Note("note", text));
   }
 
   private static <T> List<T> plus(List<T> list, T item) {

@@ -22,6 +22,11 @@ public final class Names {
         : names.stream().limit(FIRST).collect(Collectors.joining(", ")) + more(names.size() - FIRST);
   }
 
+  /** All of them, each in backticks. */
+  public static String quoted(Collection<String> names) {
+    return names.stream().map(name -> "`" + name + "`").collect(Collectors.joining(", "));
+  }
+
   /** What follows the names that are told. */
   public static String more(int count) {
     return String.format(Locale.ROOT, " and %,d more", count);

@@ -5,15 +5,6 @@ package dev.upg.language.diagnostic;
  * {@code node}, {@code command}, {@code output}, {@code done}, {@code left}, {@code put back}, {@code next}.
  */
 public record Note(String name, String text) {
-  public static Note note(String text) {
-    return new Note("note", text);
-  }
-
-  /** Something the reader can do now. */
-  public static Note help(String text) {
-    return new Note("help", text);
-  }
-
   /** How a note's name is shown to people. The name itself is fixed: it is in JSON output and in stored runs. */
   public static String label(String name) {
     return switch (name) {

@@ -35,9 +35,4 @@ final class Word implements Piece {
   boolean isLong() {
     return text.indexOf('\n') >= 0;
   }
-
-  @Override
-  public String toString() {
-    return text;
-  }
 }

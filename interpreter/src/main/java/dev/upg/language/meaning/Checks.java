@@ -115,9 +115,7 @@ public final class Checks {
       return of(probed, isEqual == expected.truth().get());
     }
     var check = value(probed).and(value(expected));
-    var text = expected.value().node() instanceof Expression.Template template
-        ? template.constant()
-        : Optional.<String>empty();
+    var text = expected.value().node() instanceof Expression value ? value.constant() : Optional.<String>empty();
     if (text.filter(state -> state.matches("[a-zA-Z]+")).isPresent() && !term.module().isLibrary()) {
       var named = check.named(text.orElseThrow(), isEqual);
       return named.gate() == Gate.NONE ? named : check;

@@ -3,6 +3,7 @@ package dev.upg.language.parse;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Span;
+import dev.upg.language.value.Quantities;
 
 import java.util.Locale;
 import java.util.Map;
@@ -75,9 +76,8 @@ final class BadNumbers {
     if (smaller == null) {
       return digits.substring(0, dot) + unit;
     }
-    double factor = unit.endsWith("iB")
-        ? 1024
-        : unit.endsWith("B") || unit.equals("s") ? 1000 : unit.equals("d") ? 24 : 60;
+    var units = Quantities.BYTES.containsKey(unit) ? Quantities.BYTES : Quantities.MILLISECONDS;
+    long factor = units.get(unit) / units.get(smaller);
     return Math.round(Double.parseDouble(digits) * factor) + smaller;
   }
 }

@@ -43,7 +43,7 @@ final class ForeignWords {
           "Use `fail \"why\"` to stop with an error. A successful run finishes after its last statement."));
 
   /** They have a condition before a block, so that a mistake may be found far behind them. */
-  private static final Set<String> WITH_BLOCK = Set.of("while", "until", "for", "unless", "switch", "match", "case");
+  static final Set<String> WITH_BLOCK = Set.of("while", "until", "for", "unless", "switch", "match", "case");
 
   private static final Map<String, String> CONTINUING = Map.of("elif", "else if", "elsif", "else if", "elseif",
       "else if");
@@ -65,7 +65,8 @@ final class ForeignWords {
       "!=", "like", "matches");
 
   /** What ends a block elsewhere. */
-  private static final Set<String> ENDING = Set.of("end", "fi", "done", "endif", "endfor", "esac");
+  static final Set<String> ENDING = Set.of("end", "fi", "done", "endif", "endfor", "esac");
+  static final Set<String> LEAVING = Set.of("break", "continue", "pass", "next");
 
   private ForeignWords() {}
 
@@ -77,10 +78,6 @@ final class ForeignWords {
   /** A sentence where the one word isn't all that is different. */
   static Optional<String> help(String word) {
     return Optional.ofNullable(HELPS.get(word));
-  }
-
-  static boolean hasBlock(String word) {
-    return WITH_BLOCK.contains(word);
   }
 
   /** What a word behind a block stands for. */
@@ -96,13 +93,5 @@ final class ForeignWords {
   /** An operator that elsewhere is a word, or another one. */
   static Optional<String> operator(String word) {
     return Optional.ofNullable(OPERATORS.get(word));
-  }
-
-  static boolean leavesBlock(String word) {
-    return word.equals("break") || word.equals("continue") || word.equals("pass") || word.equals("next");
-  }
-
-  static boolean endsBlock(String word) {
-    return ENDING.contains(word);
   }
 }

@@ -96,7 +96,7 @@ final class Habits {
     }
     var word = statement.get().start;
     var text = wrong.spans().text(word);
-    if (word != wrong.context().stop && !ForeignWords.hasBlock(text)
+    if (word != wrong.context().stop && !ForeignWords.WITH_BLOCK.contains(text)
         || !NAMES.contains(word.getType()) && word.getType() != UpgParser.UNTIL
         || wrong.token().getLine() != word.getLine()) {
       return Optional.empty();

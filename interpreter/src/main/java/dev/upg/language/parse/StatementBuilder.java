@@ -138,9 +138,9 @@ final class StatementBuilder extends Family {
     var expression = expressions.build(context.operation());
     var span = span(context);
     var text = span.text();
-    if (ForeignWords.endsBlock(text)) {
+    if (ForeignWords.ENDING.contains(text)) {
       report(Diagnostic.error(Code.UNEXPECTED, "Unknown statement `" + text + "`", span, "a block ends with `}`"));
-    } else if (ForeignWords.leavesBlock(text)) {
+    } else if (ForeignWords.LEAVING.contains(text)) {
       report(Diagnostic.error(Code.UNEXPECTED, "Unknown statement `" + text + "`", span,
           "upg has no way to exit a loop or block early")
           .help(

@@ -11,6 +11,11 @@ import java.util.stream.Collectors;
 
 /** What has a value. */
 public sealed interface Expression extends Node {
+  /** The text, if this is a string in which nothing is interpolated. */
+  default Optional<String> constant() {
+    return Optional.empty();
+  }
+
   /** A literal without parts. */
   sealed interface Scalar extends Expression {}
 
@@ -54,7 +59,7 @@ public sealed interface Expression extends Node {
       };
     }
 
-    /** The text, when nothing is interpolated. */
+    @Override
     public Optional<String> constant() {
       var text = new StringBuilder();
       for (var part : parts) {

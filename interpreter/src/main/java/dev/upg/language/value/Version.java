@@ -21,6 +21,15 @@ public final class Version implements Comparable<Version> {
     this.preRelease = preRelease;
   }
 
+  public static boolean isValid(String text) {
+    try {
+      parse(text);
+      return true;
+    } catch (IllegalArgumentException invalid) {
+      return false;
+    }
+  }
+
   /** @throws IllegalArgumentException when it doesn't begin with a digit (after an optional {@code v}), with a sentence for people */
   public static Version parse(String text) {
     var bare = text.strip();
