@@ -1,6 +1,7 @@
 package dev.upg.clusters.pegasus;
 
 import dev.upg.clusters.pegasus.model.PegasusModel;
+import dev.upg.clusters.pegasus.model.Role;
 import dev.upg.clusters.pegasus.model.ServerVersion;
 import dev.upg.clusters.pegasus.shell.AdminShell;
 import dev.upg.clusters.pegasus.shell.ShellRequest;
@@ -90,11 +91,9 @@ final class ProcessController extends ScriptServer {
           countStart();
         } else {
           model.serverStarted(name, faults.versionOf(process, version));
-          for (var meta : model.cluster().metas()) {
-            if (meta.process() == process) {
-              meta.configure(Files.readString(
-                  Installation.home(Path.of(request.words().get(5)).getParent()).resolve("bin/config.ini")));
-            }
+          if (process.role() == Role.META) {
+            model.cluster().meta(process.address()).orElseThrow().configure(Files.readString(
+                Installation.home(Path.of(request.words().get(5)).getParent()).resolve("bin/config.ini")));
           }
           faults.restarted(process);
         }

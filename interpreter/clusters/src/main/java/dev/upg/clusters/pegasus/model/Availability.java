@@ -25,18 +25,11 @@ final class Availability {
         if (!primary) {
           withoutPrimary.merge(id, time, Duration::plus);
         }
-        if (table.replicaCount() >= SAFE && (primary ? 1 : 0) + secondaries(partition, cluster) < SAFE) {
+        long secondaries = partition.secondaries().stream().filter(node -> cluster.serves(node, id)).count();
+        if (table.replicaCount() >= SAFE && (primary ? 1 : 0) + secondaries < SAFE) {
           withoutTwo.merge(id, time, Duration::plus);
         }
       }
     }
-  }
-
-  private static int secondaries(Partition partition, Cluster cluster) {
-    var live = 0;
-    for (var node : partition.secondaries()) {
-      live += cluster.serves(node, partition.id()) ? 1 : 0;
-    }
-    return live;
   }
 }

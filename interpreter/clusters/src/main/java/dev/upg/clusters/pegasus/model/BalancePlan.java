@@ -3,49 +3,38 @@ package dev.upg.clusters.pegasus.model;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
 /** Which primaries the balancer would move. It only moves primaries: the practice cluster never copies data to balance. */
-public record BalancePlan(List<Move> moves) {
-  public static final BalancePlan EMPTY = new BalancePlan(List.of());
-
+public final class BalancePlan {
   /** One primary to one of its secondaries. */
   public record Move(Gpid partition, Address from, Address to) {}
 
-  public BalancePlan {
-    moves = List.copyOf(moves);
-  }
+  private BalancePlan() {}
 
   /** Moves primaries from the server with most to the one with fewest until they differ by one at most, or no secondary fits. */
-  static BalancePlan of(List<Table> tables, List<Address> servers) {
+  static List<Move> of(List<Partition> partitions, List<Address> servers) {
     var primaries = new HashMap<Address, Integer>();
     servers.forEach(server -> primaries.put(server, 0));
-    var partitions = tables.stream().flatMap(table -> table.partitions().stream()).toList();
     for (var partition : partitions) {
       partition.primary().ifPresent(primary -> primaries.merge(primary, 1, Integer::sum));
     }
-    var moved = new HashSet<Gpid>();
     var moves = new ArrayList<Move>();
-    while (true) {
-      var move = next(partitions, primaries, moved);
-      if (move == null) {
-        return new BalancePlan(moves);
-      }
+    for (var move = next(partitions, primaries, moves); move != null; move = next(partitions, primaries, moves)) {
       moves.add(move);
-      moved.add(move.partition());
       primaries.merge(move.from(), -1, Integer::sum);
       primaries.merge(move.to(), 1, Integer::sum);
     }
+    return List.copyOf(moves);
   }
 
-  private static Move next(List<Partition> partitions, Map<Address, Integer> primaries, HashSet<Gpid> moved) {
+  private static Move next(List<Partition> partitions, Map<Address, Integer> primaries, List<Move> planned) {
     Move best = null;
     var bestGain = 1;
     for (var partition : partitions) {
       var from = partition.primary().filter(primaries::containsKey);
-      if (from.isEmpty() || moved.contains(partition.id())) {
+      if (from.isEmpty() || planned.stream().anyMatch(move -> move.partition().equals(partition.id()))) {
         continue;
       }
       var to = partition.secondaries().stream().filter(primaries::containsKey)

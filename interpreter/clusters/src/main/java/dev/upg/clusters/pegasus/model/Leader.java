@@ -14,7 +14,7 @@ public final class Leader {
   public boolean onlyMovePrimary;
   public List<Address> blackList = List.of();
   private Instant nextTick;
-  private BalancePlan plan = BalancePlan.EMPTY;
+  private List<BalancePlan.Move> plan = List.of();
 
   Leader(ServerState server, PegasusConfig config, Instant now) {
     this.server = server;
@@ -39,11 +39,11 @@ public final class Leader {
   }
 
   /** What the balancer would do, as of the last tick. */
-  public BalancePlan plan() {
+  public List<BalancePlan.Move> plan() {
     return plan;
   }
 
-  void setPlan(BalancePlan value) {
+  void setPlan(List<BalancePlan.Move> value) {
     plan = value;
   }
 

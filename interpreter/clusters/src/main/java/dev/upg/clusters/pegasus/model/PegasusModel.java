@@ -49,8 +49,7 @@ public final class PegasusModel extends Model<Role, ServerState> {
     this.election = new Election(cluster.metas(), leader, config, now);
     this.detector = new FailureDetector(cluster, now);
     for (var server : cluster.replicas()) {
-      cluster.partitions().filter(partition -> partition.has(server.address()))
-          .forEach(partition -> server.serve(partition.id(), now));
+      partitionsOf(server).forEach(partition -> server.serve(partition.id(), now));
       server.beacon(now);
       server.takeCounts(now);
     }
@@ -88,7 +87,7 @@ public final class PegasusModel extends Model<Role, ServerState> {
   }
 
   private MetaServer metaOf(Leader current) {
-    return cluster.metas().stream().filter(meta -> meta.process() == current.server()).findFirst().orElseThrow();
+    return cluster.meta(current.server().address()).orElseThrow();
   }
 
   @Override
@@ -151,9 +150,9 @@ public final class PegasusModel extends Model<Role, ServerState> {
     }
     var alive = cluster.replicas().stream().filter(ReplicaServer::alive).map(ReplicaServer::address).toList();
     var balanceable = cluster.healthy() && alive.size() == knownReplicaServers().size();
-    current.setPlan(balanceable ? BalancePlan.of(cluster.tables(), alive) : BalancePlan.EMPTY);
+    current.setPlan(balanceable ? BalancePlan.of(cluster.partitions().toList(), alive) : List.of());
     if (effectiveLevel(current) == MetaLevel.LIVELY) {
-      current.plan().moves().forEach(
+      current.plan().forEach(
           move -> propose(move.partition(), BalanceType.MOVE_PRI.actions(move.from(), move.to(), move.from())));
     }
   }
@@ -220,8 +219,7 @@ public final class PegasusModel extends Model<Role, ServerState> {
     process.start(version, now());
     if (process.role() == Role.META) {
       observations.metaStarted(now());
-      cluster.metas().stream().filter(meta -> meta.process() == process)
-          .forEach(meta -> meta.setLivePercentage(cluster.config().livePercentage()));
+      cluster.meta(process.address()).orElseThrow().setLivePercentage(cluster.config().livePercentage());
       election.joins(process);
     }
   }

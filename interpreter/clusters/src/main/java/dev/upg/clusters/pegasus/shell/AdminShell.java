@@ -2,16 +2,15 @@ package dev.upg.clusters.pegasus.shell;
 
 import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.run.clock.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * {@code pegasus_shell} fed from a pipe: a banner, the answer to each line, a last line. The version of the shell forms tables
  * and remote commands, that of each server its own replies. Thread-safe.
  */
 public record AdminShell(PegasusModel model, Clock clock, ShellListener listener) {
-  private static final Duration NAME_PATIENCE = Duration.ofSeconds(1);
   /**
    * Width of the command names in help texts: that of the longest name of the real shell, and two blanks. As seen of 2.1 to
    * 2.5; in other releases it may be another.
@@ -46,7 +45,7 @@ public record AdminShell(PegasusModel model, Clock clock, ShellListener listener
   public ShellAnswer run(ShellRequest request, boolean starts, boolean exits) throws InterruptedException {
     var metas = new MetaLink(model, clock, request.version(), request.metas());
     var console = new Console(request.directory());
-    if (metas.unresolvable().isPresent()) {
+    if (!metas.resolves()) {
       return new ShellAnswer("", "./run.sh: line 1: " + request.pid() + " Aborted                 ./pegasus_shell\n",
           ABORTED);
     }
@@ -77,7 +76,7 @@ public record AdminShell(PegasusModel model, Clock clock, ShellListener listener
     if (request.version().number().startsWith("2.4.")) {
       warnings(request.pid(), clock.now(), console);
     }
-    var name = metas.ask(NAME_PATIENCE, leader -> model.cluster().config().clusterName()).orElse("unknown");
+    var name = metas.ask(Query.NAME, leader -> model.cluster().config().clusterName()).orElse("unknown");
     console.line("Pegasus Shell " + request.version().number());
     console.line("Type \"help\" for more information.");
     console.line("Type \"Ctrl-D\" or \"Ctrl-C\" to exit the shell.");
@@ -101,11 +100,7 @@ public record AdminShell(PegasusModel model, Clock clock, ShellListener listener
       throws InterruptedException {
     var command = COMMANDS.stream().filter(candidate -> candidate.name.equals(words.getFirst())).findFirst();
     if (command.isPresent()) {
-      var options = command.get().parse(words.subList(1, words.size()));
-      console.error(options.error());
-      if (options.failed() || !command.get().run(options, metas, console)) {
-        console.out("USAGE: " + usage(command.get().name, command.get().usage));
-      }
+      execute(command.get(), words.subList(1, words.size()), metas, console);
       return;
     }
     switch (words.getFirst()) {
@@ -123,6 +118,19 @@ public record AdminShell(PegasusModel model, Clock clock, ShellListener listener
     }
   }
 
+  private static void execute(ShellCommand command, List<String> arguments, MetaLink metas, Console console)
+      throws InterruptedException {
+    var options = command.parse(arguments);
+    console.error(options.error());
+    try {
+      if (options.failed() || !command.run(options, metas, console)) {
+        console.out("USAGE: " + usage(command.name, command.usage));
+      }
+    } catch (MetaLink.NoLeader e) {
+      console.line(e.getMessage());
+    }
+  }
+
   private static void help(Console console) {
     console.line("Usage:");
     console.out(usage("help", List.of("")));
@@ -133,11 +141,6 @@ public record AdminShell(PegasusModel model, Clock clock, ShellListener listener
   }
 
   private static String usage(String name, List<String> lines) {
-    var text = new StringBuilder();
-    for (var i = 0; i < lines.size(); i++) {
-      var start = i == 0 ? name : "";
-      text.append('\t').append(start).append(" ".repeat(NAME_WIDTH - start.length())).append(lines.get(i)).append('\n');
-    }
-    return text.toString();
+    return "\t" + StringUtils.rightPad(name, NAME_WIDTH) + String.join("\n\t" + " ".repeat(NAME_WIDTH), lines) + "\n";
   }
 }

@@ -1,8 +1,11 @@
 package dev.upg.clusters.pegasus.shell;
 
+import static dev.upg.clusters.pegasus.model.PegasusModel.NOT_FOUND;
+
 import dev.upg.clusters.pegasus.model.Address;
 import dev.upg.clusters.pegasus.model.Partition;
 import dev.upg.clusters.pegasus.model.Table;
+import dev.upg.clusters.pegasus.shell.MetaLink.NoLeader;
 import dev.upg.clusters.pegasus.shell.Report.Align;
 import java.util.List;
 import java.util.TreeSet;
@@ -17,21 +20,15 @@ final class AppCommand extends ShellCommand {
   }
 
   @Override
-  boolean run(Options options, MetaLink metas, Console console) throws InterruptedException {
+  boolean run(Options options, MetaLink metas, Console console) throws NoLeader, InterruptedException {
     if (options.operands().isEmpty()) {
       return false;
     }
     var app = options.operands().getFirst();
-    var answer = metas.ask(NodesCommand.PATIENCE,
-        leader -> metas.model().cluster().tables().stream().filter(table -> table.name().equals(app))
-            .map(table -> report(table, options, metas)).toList());
-    if (answer.isEmpty()) {
-      console.line("query app " + app + " failed, error=" + Failures.ofLists(metas));
-    } else if (answer.get().isEmpty()) {
-      console.line("query app " + app + " failed, error=ERR_OBJECT_NOT_FOUND");
-    } else {
-      console.print(answer.get().getFirst(), options);
-    }
+    var failure = "query app " + app + " failed, error=";
+    var found = metas.require(Query.LIST, failure,
+        leader -> metas.model().cluster().table(app).map(table -> report(table, options, metas)));
+    found.ifPresentOrElse(report -> console.print(report, options), () -> console.line(failure + NOT_FOUND));
     return true;
   }
 

@@ -3,7 +3,7 @@ package dev.upg.clusters.pegasus.shell;
 import dev.upg.clusters.pegasus.model.Leader;
 import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.clusters.pegasus.model.ReplicaServer;
-import java.time.Duration;
+import dev.upg.clusters.pegasus.shell.MetaLink.NoLeader;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,21 +13,15 @@ import java.util.stream.Collectors;
 
 /** {@code cluster_info}: the meta servers, the leader, what it is doing. */
 final class ClusterInfoCommand extends ShellCommand {
-  static final Duration PATIENCE = Duration.ofSeconds(11);
-
   ClusterInfoCommand() {
     super("cluster_info", List.of("r=resolve_ip", "o=output:", "j=json"),
         "[-r|--resolve_ip] [-o|--output file_name] [-j|--json]");
   }
 
   @Override
-  boolean run(Options options, MetaLink metas, Console console) throws InterruptedException {
-    var report = metas.ask(PATIENCE, leader -> report(metas, leader, options));
-    if (report.isPresent()) {
-      console.print(report.get(), options);
-    } else {
-      console.line("get cluster info failed, error=" + Failures.ofClusterInfo(metas));
-    }
+  boolean run(Options options, MetaLink metas, Console console) throws NoLeader, InterruptedException {
+    console.print(metas.require(Query.CLUSTER_INFO, "get cluster info failed, error=",
+        leader -> report(metas, leader, options)), options);
     return true;
   }
 
@@ -57,7 +51,7 @@ final class ClusterInfoCommand extends ShellCommand {
    * @param kind {@code detail}, or one of the counts
    */
   static String operations(Leader leader, String kind) {
-    var moves = leader.plan().moves().size();
+    var moves = leader.plan().size();
     if (leader.server().version().speaksJson()) {
       var told = new TreeMap<>(Map.of("copy_pri", 0, "copy_sec", 0, "move_pri", moves, "total", moves));
       told.keySet().removeIf(name -> !kind.equals("detail") && !kind.equals(name));

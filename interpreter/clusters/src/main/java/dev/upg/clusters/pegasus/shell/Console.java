@@ -39,14 +39,13 @@ final class Console {
 
   /** Prints the report, or writes it to the file of {@code -o}. */
   void print(Report report, Options options) {
-    var text = options.has('j') ? report.json() : report.text();
+    var text = report.print(options);
     if (!options.has('o')) {
       out(text);
       return;
     }
-    var file = file(options.value('o'));
     try {
-      Files.writeString(file, text);
+      Files.writeString(file(options.value('o')), text);
     } catch (IOException e) {
       errorLine("open file " + options.value('o') + " failed");
     }

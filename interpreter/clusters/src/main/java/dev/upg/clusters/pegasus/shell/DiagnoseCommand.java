@@ -1,11 +1,10 @@
 package dev.upg.clusters.pegasus.shell;
 
-import dev.upg.clusters.pegasus.model.Address;
 import dev.upg.clusters.pegasus.model.Gpid;
 import dev.upg.clusters.pegasus.model.Partition;
 import dev.upg.clusters.pegasus.model.PegasusModel;
+import dev.upg.clusters.pegasus.shell.MetaLink.NoLeader;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * {@code ddd_diagnose}, with the words of {@code shell.any.ddd_diagnose} (derived): partitions that lost all replicas. Here the leader takes
@@ -13,7 +12,7 @@ import java.util.function.Function;
  * decrees of a log aren't modelled: they read 0.
  */
 final class DiagnoseCommand extends ShellCommand {
-  private static final String RULE = "    ----";
+  private static final String RULE = "    ----\n";
 
   DiagnoseCommand() {
     super("ddd_diagnose", List.of("g=gpid:", "d=diagnose", "a=auto_diagnose", "s=skip_prompt",
@@ -23,17 +22,12 @@ final class DiagnoseCommand extends ShellCommand {
   }
 
   @Override
-  boolean run(Options options, MetaLink metas, Console console) throws InterruptedException {
+  boolean run(Options options, MetaLink metas, Console console) throws NoLeader, InterruptedException {
     var wanted = options.value('g');
     if (!wanted.isEmpty() && !wanted.matches("\\d+") && Gpid.parse(wanted).isEmpty()) {
       return false;
     }
-    var told = metas.ask(ClusterInfoCommand.PATIENCE, leader -> told(metas, options));
-    if (told.isPresent()) {
-      console.out(told.get());
-    } else {
-      console.line("DDD diagnose failed with error " + Failures.ofControl(metas));
-    }
+    console.out(metas.require(Query.CONTROL, "DDD diagnose failed with error ", leader -> told(metas, options)));
     return true;
   }
 
@@ -42,10 +36,9 @@ final class DiagnoseCommand extends ShellCommand {
     var model = metas.model();
     var lost = model.lost().stream().filter(partition -> wanted.isEmpty() || partition.id().toString().equals(wanted)
         || String.valueOf(partition.id().table()).equals(wanted)).toList();
-    Function<Address, String> shown = node -> metas.shown(node, options);
     var text = new StringBuilder("Total " + lost.size() + " ddd partitions:\n\n");
     for (int i = 0; i < lost.size(); i++) {
-      describe(i + 1, lost.get(i), model, shown, text);
+      text.append(describe(i + 1, lost.get(i), model));
       if (options.has('d')) {
         text.append("\nProposed count: 0/").append(lost.size()).append("\n\n");
       }
@@ -53,24 +46,20 @@ final class DiagnoseCommand extends ShellCommand {
     return text.append("Diagnose ddd done.\n").toString();
   }
 
-  private static void describe(int number, Partition partition, PegasusModel model, Function<Address, String> shown,
-      StringBuilder text) {
-    text.append('(').append(number).append(") ").append(partition.id()).append("\n    config: ballot(")
-        .append(partition.ballot()).append("), last_committed(0)\n").append(RULE).append('\n');
+  private static String describe(int number, Partition partition, PegasusModel model) {
+    var dropped = new StringBuilder();
+    var lastDrops = new StringBuilder();
     var drops = partition.dropped();
     for (int i = 0; i < drops.size(); i++) {
-      var alive = model.cluster().alive(drops.get(i).node());
-      text.append("    dropped[").append(i).append("]: node(").append(shown.apply(drops.get(i).node()))
-          .append("), drop_time(").append(Names.time(drops.get(i).at())).append(".000), alive(").append(alive)
-          .append("), collected(").append(alive).append("), ballot(").append(partition.ballot())
-          .append("), last_committed(0), last_prepared(0)").append(mark(i, drops.size())).append('\n');
+      var node = drops.get(i).node();
+      boolean alive = model.cluster().alive(node);
+      dropped.append("    dropped[" + i + "]: node(" + node + "), drop_time(" + Names.time(drops.get(i).at())
+          + ".000), alive(" + alive + "), collected(" + alive + "), ballot(" + partition.ballot()
+          + "), last_committed(0), last_prepared(0)" + mark(i, drops.size()) + "\n");
+      lastDrops.append("    last_drops[" + i + "]: node(" + node + ")" + mark(i, drops.size()) + "\n");
     }
-    text.append(RULE).append('\n');
-    for (int i = 0; i < drops.size(); i++) {
-      text.append("    last_drops[").append(i).append("]: node(").append(shown.apply(drops.get(i).node())).append(')')
-          .append(mark(i, drops.size())).append('\n');
-    }
-    text.append(RULE).append('\n');
+    return "(" + number + ") " + partition.id() + "\n    config: ballot(" + partition.ballot()
+        + "), last_committed(0)\n" + RULE + dropped + RULE + lastDrops + RULE;
   }
 
   private static String mark(int i, int count) {

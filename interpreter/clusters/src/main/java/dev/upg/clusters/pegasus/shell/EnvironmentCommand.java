@@ -1,9 +1,7 @@
 package dev.upg.clusters.pegasus.shell;
 
 import dev.upg.clusters.pegasus.model.PegasusModel;
-import dev.upg.clusters.pegasus.model.Table;
 import java.util.List;
-import java.util.Optional;
 
 /** {@code get_app_envs} and {@code set_app_envs}, of the table that {@code use} named. */
 final class EnvironmentCommand extends ShellCommand {
@@ -20,9 +18,9 @@ final class EnvironmentCommand extends ShellCommand {
     if (sets && (options.operands().isEmpty() || options.operands().size() % 2 > 0)) {
       return false;
     }
-    var found = metas.ask(ClusterInfoCommand.PATIENCE, leader -> table(metas.model(), console.table));
+    var found = metas.ask(Query.CONTROL, leader -> metas.model().cluster().table(console.table));
     if (found.isEmpty() || found.get().isEmpty()) {
-      var why = found.isEmpty() ? Failures.ofControl(metas) : PegasusModel.NOT_FOUND;
+      var why = found.isEmpty() ? metas.error(Query.CONTROL) : PegasusModel.NOT_FOUND;
       console.errorLine((sets ? "set app envs" : "get app envs") + " failed with error " + why + "!");
       return true;
     }
@@ -44,9 +42,5 @@ final class EnvironmentCommand extends ShellCommand {
       }
     }
     return true;
-  }
-
-  private static Optional<Table> table(PegasusModel model, String name) {
-    return model.cluster().tables().stream().filter(table -> table.name().equals(name)).findFirst();
   }
 }

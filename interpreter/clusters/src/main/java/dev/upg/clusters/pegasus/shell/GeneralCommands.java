@@ -34,14 +34,17 @@ final class GeneralCommands {
   /** Empty when it isn't one of them. */
   static Optional<String> reply(ServerState process, Optional<ReplicaServer> replica, String command,
       List<String> arguments) {
+    if (command.equals("flush-log")) {
+      return Optional.of("Flush done.");
+    }
     if (process.version().speaksJson()) {
-      return later(process, command);
+      // Metrics have taken the place of counters (facts on generation G3).
+      return command.equals("server-info") ? Optional.of(infoObject(process)) : Optional.empty();
     }
     var counts = replica.map(ReplicaServer::counts);
     return switch (command) {
       case "server-info" ->
         Optional.of("Pegasus Server " + process.version() + ", Started at " + Names.time(process.since()));
-      case "flush-log" -> Optional.of("Flush done.");
       case "server-stat" ->
         Optional.of(counts.map(GeneralCommands::statistics).orElseGet(GeneralCommands::noStatistics));
       case "perf-counters" -> counters(counts, process, arguments, GeneralCommands::basicExpression);
@@ -52,15 +55,9 @@ final class GeneralCommands {
     };
   }
 
-  /** Servers after 2.5: metrics have taken the place of counters (facts on generation G3). */
-  private static Optional<String> later(ServerState process, String command) {
-    return switch (command) {
-      case "server-info" -> Optional.of("{\"build_type\":\"Release\",\"git_SHA\":\"" + process.version().commit()
-          + "\",\"start_time\":\"" + Names.time(process.since()) + "\",\"version\":\""
-          + process.version().number() + "\"}");
-      case "flush-log" -> Optional.of("Flush done.");
-      default -> Optional.empty();
-    };
+  private static String infoObject(ServerState process) {
+    return "{\"build_type\":\"Release\",\"git_SHA\":\"" + process.version().commit() + "\",\"start_time\":\""
+        + Names.time(process.since()) + "\",\"version\":\"" + process.version().number() + "\"}";
   }
 
   /** What the practice cluster doesn't model reads 0. */

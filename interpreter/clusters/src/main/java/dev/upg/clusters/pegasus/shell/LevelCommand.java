@@ -1,6 +1,8 @@
 package dev.upg.clusters.pegasus.shell;
 
+import dev.upg.clusters.pegasus.model.Leader;
 import dev.upg.clusters.pegasus.model.MetaLevel;
+import dev.upg.clusters.pegasus.shell.MetaLink.NoLeader;
 import java.util.List;
 import java.util.Map;
 
@@ -20,11 +22,10 @@ final class LevelCommand extends ShellCommand {
   }
 
   @Override
-  boolean run(Options options, MetaLink metas, Console console) throws InterruptedException {
+  boolean run(Options options, MetaLink metas, Console console) throws NoLeader, InterruptedException {
     if (!sets) {
-      var level = metas.ask(ClusterInfoCommand.PATIENCE, leader -> leader.level().word());
-      console.line(level.map(word -> "current meta level is fl_" + word)
-          .orElseGet(() -> "get meta level got error " + Failures.ofControl(metas)));
+      console.line("current meta level is fl_"
+          + metas.require(Query.CONTROL, "get meta level got error ", Leader::level).word());
       return true;
     }
     var arguments = options.operands();
@@ -36,9 +37,9 @@ final class LevelCommand extends ShellCommand {
       console.errorLine("parse " + arguments.getFirst() + " as meta function level failed");
       return false;
     }
-    var old = metas.ask(ClusterInfoCommand.PATIENCE, leader -> metas.model().setLevel(leader, level.get()).word());
-    console.line(old.map(word -> "control meta level ok, the old level is fl_" + word)
-        .orElseGet(() -> "control meta level got error " + Failures.ofControl(metas)));
+    var old = metas.require(Query.CONTROL, "control meta level got error ",
+        leader -> metas.model().setLevel(leader, level.get()));
+    console.line("control meta level ok, the old level is fl_" + old.word());
     return true;
   }
 }

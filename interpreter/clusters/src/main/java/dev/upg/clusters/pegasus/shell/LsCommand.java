@@ -3,8 +3,8 @@ package dev.upg.clusters.pegasus.shell;
 import dev.upg.clusters.pegasus.model.Partition;
 import dev.upg.clusters.pegasus.model.ServerVersion;
 import dev.upg.clusters.pegasus.model.Table;
+import dev.upg.clusters.pegasus.shell.MetaLink.NoLeader;
 import dev.upg.clusters.pegasus.shell.Report.Align;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -18,20 +18,15 @@ final class LsCommand extends ShellCommand {
   }
 
   @Override
-  boolean run(Options options, MetaLink metas, Console console) throws InterruptedException {
+  boolean run(Options options, MetaLink metas, Console console) throws NoLeader, InterruptedException {
     var status = options.value('s');
     if (options.has('s') && !Set.of("all", "available", "creating", "dropping", "dropped").contains(status)) {
       console.error("parse " + status + " as app_status::type failed");
       return false;
     }
     var shown = !options.has('s') || status.equals("all") || status.equals("available");
-    var report = metas.ask(NodesCommand.PATIENCE,
-        leader -> report(shown ? metas.model().cluster().tables() : List.of(), options, metas.shell()));
-    if (report.isPresent()) {
-      console.print(report.get(), options);
-    } else {
-      console.line("list apps failed, error=" + Failures.ofLists(metas));
-    }
+    console.print(metas.require(Query.LIST, "list apps failed, error=",
+        leader -> report(shown ? metas.model().cluster().tables() : List.of(), options, metas.shell())), options);
     return true;
   }
 
@@ -44,13 +39,8 @@ final class LsCommand extends ShellCommand {
       general.column(Align.LEFT, "atomic_idempotent");
     }
     for (var table : tables) {
-      var cells = new ArrayList<Object>(List.of(table.id(), "AVAILABLE", table.name(), "pegasus",
-          table.partitions().size(), table.replicaCount(), true, Names.time(table.created()).replace(' ', '_'), "-",
-          "-", 0));
-      if (shell.speaksJson()) {
-        cells.add(false);
-      }
-      general.row(cells.toArray());
+      general.row(table.id(), "AVAILABLE", table.name(), "pegasus", table.partitions().size(), table.replicaCount(),
+          true, Names.time(table.created()).replace(' ', '_'), "-", "-", 0, false);
     }
     var detailed = options.has('d') && !tables.isEmpty();
     if (detailed) {

@@ -2,8 +2,8 @@ package dev.upg.clusters.pegasus.shell;
 
 import dev.upg.clusters.pegasus.model.Address;
 import dev.upg.clusters.pegasus.model.Leader;
-import dev.upg.clusters.pegasus.model.MetaServer;
 import dev.upg.clusters.pegasus.model.PegasusModel;
+import dev.upg.clusters.pegasus.model.Role;
 import dev.upg.clusters.pegasus.model.ServerVersion;
 import dev.upg.run.clock.Clock;
 import java.time.Duration;
@@ -15,6 +15,13 @@ import java.util.function.Function;
 /** How a shell reaches the meta servers of its list: patiently, for they may be electing a leader. Holds the model's monitor while it reads. */
 final class MetaLink {
   private static final Duration RETRY = Duration.ofMillis(200);
+
+  /** A command got no answer. The shell prints the message to stdout. */
+  static final class NoLeader extends Exception {
+    NoLeader(String message) {
+      super(message);
+    }
+  }
 
   private final PegasusModel model;
   private final Clock clock;
@@ -33,9 +40,15 @@ final class MetaLink {
     return shell;
   }
 
-  /** An address as the shell prints it. */
+  /**
+   * An address as the shell prints it. No name service is asked: only loopback has a name here, and where later shells show the
+   * IP for {@code -r} they show the host all the same.
+   */
   String shown(Address address, Options options) {
-    return Names.address(address, options.has('r'), shell);
+    if (!options.has('r') || shell.speaksJson()) {
+      return address.toString();
+    }
+    return (address.host().equals("127.0.0.1") ? "localhost" : "UNRESOLVABLE") + ":" + address.port();
   }
 
   PegasusModel model() {
@@ -44,44 +57,48 @@ final class MetaLink {
 
   /** The meta servers as they were given, in that order. */
   List<Address> addresses() {
-    return list.stream().flatMap(text -> address(text).stream()).toList();
+    return list.stream().flatMap(text -> Address.parse(text.replaceFirst("^localhost:", "127.0.0.1:")).stream())
+        .toList();
   }
 
-  /** An entry that is no address and, as no host of a practice cluster has another name, can't be resolved. */
-  Optional<String> unresolvable() {
-    return list.stream().filter(text -> address(text).filter(this::resolves).isEmpty()).findFirst();
-  }
-
-  private static Optional<Address> address(String text) {
-    return Address.parse(text.replaceFirst("^localhost:", "127.0.0.1:"));
-  }
-
-  private boolean resolves(Address address) {
-    return address.isIp()
-        || model.cluster().metas().stream().anyMatch(meta -> meta.address().host().equals(address.host()))
-        || model.cluster().replicas().stream().anyMatch(server -> server.address().host().equals(address.host()));
+  /** Whether each entry of the list is an address, with an IP or the name of one of the cluster's hosts. */
+  boolean resolves() {
+    var hosts = model.servers().stream().map(server -> server.address().host()).toList();
+    return addresses().size() == list.size()
+        && addresses().stream().allMatch(address -> address.isIp() || hosts.contains(address.host()));
   }
 
   /** The list names a replica server instead of a meta server, and nothing else that answers. */
-  boolean onlyReplicaServers() {
-    synchronized (model) {
-      return !reachable() && model.cluster().replicas().stream()
-          .anyMatch(server -> server.process().running() && addresses().contains(server.address()));
-    }
+  private boolean onlyReplicaServers() {
+    return !reaches(Role.META) && reaches(Role.REPLICA);
   }
 
-  /** Asks the leader, or waits for one for at most {@code patience}; empty when there is none by then. */
-  <T> Optional<T> ask(Duration patience, Function<Leader, T> question) throws InterruptedException {
+  /** The error code of a request that no leader has answered. */
+  String error(Query query) {
+    if (onlyReplicaServers()) {
+      return "ERR_HANDLER_NOT_FOUND";
+    }
+    boolean refused = query == Query.LIST || query == Query.CLUSTER_INFO && reaches(Role.META);
+    return refused ? "ERR_NETWORK_FAILURE" : "ERR_TIMEOUT";
+  }
+
+  /** Asks the leader, or ends the command with {@code failure} and the error code. */
+  <T> T require(Query query, String failure, Function<Leader, T> question) throws NoLeader, InterruptedException {
+    return ask(query, question).orElseThrow(() -> new NoLeader(failure + error(query)));
+  }
+
+  /** Asks the leader, or waits for one; empty when there is none by then. */
+  <T> Optional<T> ask(Query query, Function<Leader, T> question) throws InterruptedException {
     var start = clock.now();
     while (true) {
       synchronized (model) {
         model.advanceTo(clock.now());
-        var leader = reachable() ? model.leader() : Optional.<Leader>empty();
+        var leader = reaches(Role.META) ? model.leader() : Optional.<Leader>empty();
         if (leader.isPresent()) {
           return leader.map(question);
         }
       }
-      if (clock.since(start).compareTo(patience) >= 0 || onlyReplicaServers()) {
+      if (clock.since(start).compareTo(query.patience()) >= 0 || onlyReplicaServers()) {
         return Optional.empty();
       }
       clock.sleepAtWork(RETRY);
@@ -99,11 +116,10 @@ final class MetaLink {
     clock.sleepAtWork(time);
   }
 
-  /** Whether any meta server of the list runs; a standby passes requests on to the leader. */
-  boolean reachable() {
+  /** Whether such a server of the list runs. A standby meta server passes requests on to the leader. */
+  private boolean reaches(Role role) {
     synchronized (model) {
-      return model.cluster().metas().stream().filter(meta -> meta.process().running()).map(MetaServer::address)
-          .anyMatch(addresses()::contains);
+      return model.of(role).stream().anyMatch(server -> server.running() && addresses().contains(server.address()));
     }
   }
 }

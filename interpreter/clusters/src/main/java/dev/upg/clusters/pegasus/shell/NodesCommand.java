@@ -1,15 +1,13 @@
 package dev.upg.clusters.pegasus.shell;
 
 import dev.upg.clusters.pegasus.model.ReplicaServer;
+import dev.upg.clusters.pegasus.shell.MetaLink.NoLeader;
 import dev.upg.clusters.pegasus.shell.Report.Align;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
 /** {@code nodes}: the replica servers. The columns of {@code -u} and {@code -q} aren't modelled. */
 final class NodesCommand extends ShellCommand {
-  static final Duration PATIENCE = Duration.ofSeconds(22);
-
   NodesCommand() {
     super("nodes", List.of("d=detailed", "j=json", "r=resolve_ip", "u=resource_usage",
         "q=qps",
@@ -19,17 +17,12 @@ final class NodesCommand extends ShellCommand {
   }
 
   @Override
-  boolean run(Options options, MetaLink metas, Console console) throws InterruptedException {
+  boolean run(Options options, MetaLink metas, Console console) throws NoLeader, InterruptedException {
     if (options.has('s') && !Set.of("all", "alive", "unalive").contains(options.value('s'))) {
       console.error("parse " + options.value('s') + " as node_status::type failed");
       return false;
     }
-    var report = metas.ask(PATIENCE, leader -> report(metas, options));
-    if (report.isPresent()) {
-      console.print(report.get(), options);
-    } else {
-      console.line("list nodes failed, error=" + Failures.ofLists(metas));
-    }
+    console.print(metas.require(Query.LIST, "list nodes failed, error=", leader -> report(metas, options)), options);
     return true;
   }
 
@@ -51,15 +44,10 @@ final class NodesCommand extends ShellCommand {
     }
     var nodes = model.knownReplicaServers().stream().filter(server -> wanted(server, options.value('s'))).toList();
     for (var server : nodes) {
-      var address = metas.shown(server.address(), options);
-      var status = server.alive() ? "ALIVE" : "UNALIVE";
-      if (options.has('d')) {
-        var replicas = model.cluster().replicasOf(server.address());
-        var primaries = model.cluster().primariesOf(server.address());
-        details.row(address, status, replicas, primaries, replicas - primaries);
-      } else {
-        details.row(address, status);
-      }
+      int replicas = model.cluster().replicasOf(server.address());
+      int primaries = model.cluster().primariesOf(server.address());
+      details.row(metas.shown(server.address(), options), server.alive() ? "ALIVE" : "UNALIVE", replicas, primaries,
+          replicas - primaries);
     }
     var alive = nodes.stream().filter(ReplicaServer::alive).count();
     report.values("summary").put("total_node_count", nodes.size()).put("alive_node_count", alive)

@@ -40,11 +40,11 @@ final class ProposalCommand extends ShellCommand {
     if (type.isEmpty()) {
       return false;
     }
-    var result = metas.ask(ClusterInfoCommand.PATIENCE, leader -> {
+    var result = metas.ask(Query.CONTROL, leader -> {
       var primary = metas.model().cluster().partition(gpid).flatMap(partition -> partition.primary()).orElse(from);
       return metas.model().propose(gpid, type.get().actions(from, to, primary));
     });
-    console.line("send balance proposal result: " + result.orElseGet(() -> Failures.ofControl(metas)));
+    console.line("send balance proposal result: " + result.orElseGet(() -> metas.error(Query.CONTROL)));
     return true;
   }
 
@@ -57,9 +57,9 @@ final class ProposalCommand extends ShellCommand {
       return false;
     }
     var action = new Action(type.get(), target, node);
-    var result = metas.ask(ClusterInfoCommand.PATIENCE,
+    var result = metas.ask(Query.CONTROL,
         leader -> options.has('f') ? metas.model().force(gpid, action) : metas.model().propose(gpid, List.of(action)));
-    console.line("send proposal response: " + result.orElseGet(() -> Failures.ofControl(metas)));
+    console.line("send proposal response: " + result.orElseGet(() -> metas.error(Query.CONTROL)));
     return true;
   }
 }

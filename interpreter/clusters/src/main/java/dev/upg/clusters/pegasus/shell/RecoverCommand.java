@@ -5,10 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * {@code recover}, with the words of {@code shell.any.recover} (derived). Nothing is lost in a practice cluster, so it ends well once all
@@ -36,12 +37,10 @@ final class RecoverCommand extends ShellCommand {
       console.errorLine("should specify one of node_list_file/node_list_str");
       return false;
     }
-    var nodes = new ArrayList<String>();
+    var nodes = new LinkedHashSet<String>();
     for (var node : given.get()) {
-      if (nodes.contains(node)) {
+      if (!nodes.add(node)) {
         console.line("duplicate replica node " + node + ", just ingore it");
-      } else {
-        nodes.add(node);
       }
     }
     console.line("Wait seconds: " + patience);
@@ -81,14 +80,12 @@ final class RecoverCommand extends ShellCommand {
     }
   }
 
-  private static boolean recovers(List<String> nodes, boolean skipsBad, MetaLink metas) {
+  private static boolean recovers(Set<String> nodes, boolean skipsBad, MetaLink metas) {
     metas.catchUp();
     var model = metas.model();
     synchronized (model) {
       return model.leader().isPresent() && (skipsBad || nodes.stream().allMatch(node -> Names.read(node, metas.shell())
-          .filter(address -> model.cluster().replicas().stream()
-              .anyMatch(server -> server.address().equals(address) && server.process().running()))
-          .isPresent()));
+          .flatMap(model.cluster()::replica).filter(server -> server.process().running()).isPresent()));
     }
   }
 }

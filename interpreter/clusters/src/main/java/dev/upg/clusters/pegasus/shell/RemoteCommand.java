@@ -22,8 +22,7 @@ final class RemoteCommand extends ShellCommand {
     this.fixed = fixed;
   }
 
-  /** @param shown the address as it is printed */
-  private record Call(String role, Address node, String shown) {}
+  private record Call(String role, Address node) {}
 
   @Override
   boolean run(Options options, MetaLink metas, Console console) throws InterruptedException {
@@ -41,11 +40,8 @@ final class RemoteCommand extends ShellCommand {
       return false;
     }
     var calls = new ArrayList<Call>();
-    if (options.has('l')
-        ? named(options, calls, metas, console)
-        : byType(type, options, calls, metas, console)) {
-      var command = fixed.isEmpty() ? options.operands() : List.of(fixed);
-      send(calls, command, metas, console);
+    if (options.has('l') ? named(options, calls, metas, console) : byType(type, calls, metas, console)) {
+      send(calls, options, metas, console);
     }
     return true;
   }
@@ -58,24 +54,24 @@ final class RemoteCommand extends ShellCommand {
         console.errorLine("parse " + text + " as a ip:port node failed");
         return false;
       }
-      calls.add(new Call("user-specified", address.get(), metas.shown(address.get(), options)));
+      calls.add(new Call("user-specified", address.get()));
     }
     return true;
   }
 
-  private static boolean byType(String type, Options options, List<Call> calls, MetaLink metas, Console console)
+  private static boolean byType(String type, List<Call> calls, MetaLink metas, Console console)
       throws InterruptedException {
     if (!type.equals("replica-server")) {
-      metas.addresses().forEach(node -> calls.add(new Call("meta-server", node, metas.shown(node, options))));
+      metas.addresses().forEach(node -> calls.add(new Call("meta-server", node)));
     }
     if (type.equals("meta-server")) {
       return true;
     }
-    var alive = metas.ask(NodesCommand.PATIENCE,
+    var alive = metas.ask(Query.LIST,
         leader -> metas.model().cluster().replicas().stream().filter(ReplicaServer::alive).map(ReplicaServer::address)
-            .map(node -> new Call("replica-server", node, metas.shown(node, options))).toList());
+            .map(node -> new Call("replica-server", node)).toList());
     if (alive.isEmpty()) {
-      console.errorLine("ERROR: list node failed: " + Failures.ofLists(metas));
+      console.errorLine("ERROR: list node failed: " + metas.error(Query.LIST));
       return false;
     }
     calls.addAll(alive.get());
@@ -83,29 +79,30 @@ final class RemoteCommand extends ShellCommand {
   }
 
   /** Up to 2.5 it prints a line for each call, all of it to stderr; later one document to stdout. */
-  private void send(List<Call> calls, List<String> command, MetaLink metas, Console console)
-      throws InterruptedException {
+  private void send(List<Call> calls, Options options, MetaLink metas, Console console) throws InterruptedException {
+    var command = fixed.isEmpty() ? options.operands() : List.of(fixed);
     var json = metas.shell().speaksJson();
     var statistics = json && name.equals("server_stat");
     var arguments = command.subList(1, command.size());
-    var endpoint = new RemoteEndpoint(metas);
+    var endpoint = new RemoteEndpoint(metas.model());
     var lines = new StringBuilder();
     var details = new TreeMap<String, Object>();
     var failed = 0;
     var timedOut = false;
     for (var call : calls) {
+      var shown = metas.shown(call.node(), options);
+      metas.catchUp();
       var reply = statistics
           ? endpoint.statistics(call.node())
           : endpoint.call(call.node(), command.getFirst(), arguments);
       failed += reply.answered() ? 0 : 1;
       timedOut |= reply.timedOut();
       if (json) {
-        details.put(call.shown(), new TreeMap<>(
+        details.put(shown, new TreeMap<>(
             Map.of("acked", reply.answered(), "message", ReplyJson.value(reply.text()), "role", call.role())));
       } else {
-        lines
-            .append("CALL [" + call.role() + "] [" + call.shown() + "] " + (reply.answered() ? "succeed: " : "failed: ")
-                + reply.text() + "\n");
+        lines.append("CALL [" + call.role() + "] [" + shown + "] " + (reply.answered() ? "succeed: " : "failed: ")
+            + reply.text() + "\n");
       }
     }
     if (timedOut) {

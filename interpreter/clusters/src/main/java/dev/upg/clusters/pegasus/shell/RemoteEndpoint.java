@@ -11,23 +11,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** The remote commands as the servers answer them. */
-final class RemoteEndpoint {
+record RemoteEndpoint(PegasusModel model) {
   /** @param timedOut it costs the caller the time of a call that isn't answered */
   record Reply(boolean answered, boolean timedOut, String text) {}
 
-  private final PegasusModel model;
-  private final MetaLink metas;
-
-  RemoteEndpoint(MetaLink metas) {
-    this.model = metas.model();
-    this.metas = metas;
-  }
-
   Reply call(Address node, String command, List<String> arguments) {
     synchronized (model) {
-      metas.catchUp();
-      var meta = model.cluster().metas().stream().filter(server -> server.address().equals(node)).findFirst();
-      var replica = model.cluster().replicas().stream().filter(server -> server.address().equals(node)).findFirst();
+      var meta = model.cluster().meta(node);
+      var replica = model.cluster().replica(node);
       var process = meta.map(MetaServer::process).or(() -> replica.map(ReplicaServer::process));
       if (process.filter(ServerState::running).isEmpty()) {
         var silent = replica.filter(ReplicaServer::alive).isPresent()
@@ -50,8 +41,7 @@ final class RemoteEndpoint {
    */
   Reply statistics(Address node) {
     synchronized (model) {
-      metas.catchUp();
-      var server = model.cluster().replicas().stream().filter(replica -> replica.address().equals(node)).findFirst();
+      var server = model.cluster().replica(node);
       if (server.filter(replica -> replica.process().running()).isEmpty()) {
         return new Reply(false, false, "ERR_NETWORK_FAILURE");
       }
@@ -96,7 +86,7 @@ final class RemoteEndpoint {
 
   private Optional<String> ofReplica(ReplicaServer server, String command, List<String> arguments) {
     if (!command.equals("replica.kill_partition")) {
-      return ReplicaQueries.reply(model, server, command, arguments);
+      return new ReplicaQueries(model, server).reply(command, arguments);
     }
     return Optional.of(model.killPartitions(server, id(arguments, 0), id(arguments, 1)));
   }

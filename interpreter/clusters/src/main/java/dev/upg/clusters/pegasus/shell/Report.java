@@ -1,35 +1,68 @@
 package dev.upg.clusters.pegasus.shell;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.lang3.StringUtils;
 
-/** The tables of one answer, as text or as JSON, laid out as Pegasus does it. */
+/** The tables of one answer, as text or as JSON, laid out as Pegasus does it. In JSON every value is a string. */
 final class Report {
   enum Align {
     LEFT, RIGHT
   }
 
-  private sealed interface Table permits Columns, Values {}
+  private interface Table {
+    String text();
+
+    Object json();
+  }
 
   /** Rows of cells under a header. */
   static final class Columns implements Table {
     private final List<String> headers = new ArrayList<>();
     private final List<Align> aligns = new ArrayList<>();
-    private final List<List<String>> rows = new ArrayList<>();
+    private final List<List<String>> lines = new ArrayList<>(List.of(headers));
 
     Columns column(Align align, String... titles) {
-      for (var title : titles) {
-        headers.add(title);
-        aligns.add(align);
-      }
+      headers.addAll(List.of(titles));
+      aligns.addAll(Collections.nCopies(titles.length, align));
       return this;
     }
 
-    Columns row(Object... cells) {
-      rows.add(List.of(cells).stream().map(String::valueOf).toList());
-      return this;
+    /** Cells beyond the last column are left out. */
+    void row(Object... cells) {
+      lines.add(Stream.of(cells).limit(headers.size()).map(String::valueOf).toList());
+    }
+
+    @Override
+    public String text() {
+      var text = new StringBuilder();
+      for (var line : lines) {
+        IntStream.range(0, line.size()).forEach(i -> text.append(padded(line.get(i), i)));
+        text.append('\n');
+      }
+      return text.toString();
+    }
+
+    private String padded(String cell, int column) {
+      int width = widest(lines.stream().map(line -> line.get(column)).toList()) + 2;
+      return aligns.get(column) == Align.LEFT ? StringUtils.rightPad(cell, width) : StringUtils.leftPad(cell, width);
+    }
+
+    @Override
+    public Object json() {
+      var rows = new LinkedHashMap<String, Object>();
+      for (var line : lines.subList(1, lines.size())) {
+        var row = new Values();
+        IntStream.range(0, line.size()).forEach(i -> row.put(headers.get(i), line.get(i)));
+        rows.put(line.getFirst(), row.json());
+      }
+      return rows;
     }
   }
 
@@ -40,6 +73,19 @@ final class Report {
     Values put(String key, Object value) {
       entries.put(key, String.valueOf(value));
       return this;
+    }
+
+    @Override
+    public String text() {
+      var text = new StringBuilder();
+      entries.forEach((key, value) -> text.append(StringUtils.rightPad(key, widest(entries.keySet()) + 2) + ": "
+          + StringUtils.rightPad(value, widest(entries.values())) + "\n"));
+      return text.toString();
+    }
+
+    @Override
+    public Object json() {
+      return entries;
     }
   }
 
@@ -57,67 +103,19 @@ final class Report {
     return table;
   }
 
-  /** Each table followed by an empty line, unless there is only one. */
-  String text() {
+  /** With {@code -j} an object with a member for each table. Otherwise an empty line follows each, unless there is only one. */
+  String print(Options options) {
+    if (options.has('j')) {
+      var members = new LinkedHashMap<String, Object>();
+      tables.forEach((name, table) -> members.put(name, table.json()));
+      return ReplyJson.print(members, "    ") + "\n";
+    }
     var text = new StringBuilder();
-    tables.forEach((name, table) -> {
-      text.append('[').append(name).append("]\n");
-      switch (table) {
-        case Columns columns -> columnText(columns, text);
-        case Values values -> valueText(values, text);
-      }
-      text.append(tables.size() > 1 ? "\n" : "");
-    });
+    tables.forEach((name, table) -> text.append("[" + name + "]\n" + table.text() + (tables.size() > 1 ? "\n" : "")));
     return text.toString();
   }
 
-  private static void columnText(Columns table, StringBuilder text) {
-    var lines = new ArrayList<List<String>>();
-    lines.add(table.headers);
-    lines.addAll(table.rows);
-    for (var line : lines) {
-      for (var i = 0; i < line.size(); i++) {
-        var column = i;
-        var width = lines.stream().mapToInt(other -> other.get(column).length()).max().orElse(0) + 2;
-        var blanks = " ".repeat(width - line.get(i).length());
-        text.append(table.aligns.get(i) == Align.LEFT ? line.get(i) + blanks : blanks + line.get(i));
-      }
-      text.append('\n');
-    }
-  }
-
-  private static void valueText(Values table, StringBuilder text) {
-    var keyWidth = table.entries.keySet().stream().mapToInt(String::length).max().orElse(0) + 2;
-    var valueWidth = table.entries.values().stream().mapToInt(String::length).max().orElse(0);
-    table.entries
-        .forEach((key, value) -> text.append(padded(key, keyWidth)).append(": ").append(padded(value, valueWidth))
-            .append('\n'));
-  }
-
-  private static String padded(String text, int width) {
-    return text + " ".repeat(width - text.length());
-  }
-
-  /** One object with a member for each table; every value is a string. */
-  String json() {
-    var members = new LinkedHashMap<String, Object>();
-    tables.forEach((name, table) -> members.put(name, switch (table) {
-      case Columns columns -> rowObjects(columns);
-      case Values values -> object(List.copyOf(values.entries.keySet()), List.copyOf(values.entries.values()));
-    }));
-    return ReplyJson.print(members, "\n", "    ") + "\n";
-  }
-
-  private static Map<String, Object> rowObjects(Columns table) {
-    return object(table.rows.stream().map(List::getFirst).toList(),
-        table.rows.stream().map(row -> object(table.headers, row)).toList());
-  }
-
-  private static Map<String, Object> object(List<String> keys, List<?> values) {
-    var object = new LinkedHashMap<String, Object>();
-    for (var i = 0; i < values.size(); i++) {
-      object.put(ReplyJson.escaped(keys.get(i)), values.get(i));
-    }
-    return object;
+  private static int widest(Collection<String> texts) {
+    return texts.stream().mapToInt(String::length).max().orElse(0);
   }
 }

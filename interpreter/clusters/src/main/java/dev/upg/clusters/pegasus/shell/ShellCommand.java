@@ -1,5 +1,6 @@
 package dev.upg.clusters.pegasus.shell;
 
+import dev.upg.clusters.pegasus.shell.MetaLink.NoLeader;
 import java.util.List;
 
 /** A command of the shell. */
@@ -21,5 +22,5 @@ abstract class ShellCommand {
   }
 
   /** Runs it with options that could be parsed. Returns false when they are wrong: the shell then shows the usage. */
-  abstract boolean run(Options options, MetaLink metas, Console console) throws InterruptedException;
+  abstract boolean run(Options options, MetaLink metas, Console console) throws NoLeader, InterruptedException;
 }

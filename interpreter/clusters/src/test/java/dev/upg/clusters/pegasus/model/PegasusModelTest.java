@@ -243,10 +243,10 @@ class PegasusModelTest {
   void livelyLevelSpreadsPrimariesAgain() {
     moveAllPrimaries(server(1));
     after(10);
-    assertTrue(leader().plan().moves().size() > 0);
+    assertTrue(leader().plan().size() > 0);
     model.setLevel(leader(), MetaLevel.LIVELY);
     after(40);
-    assertEquals(0, leader().plan().moves().size());
+    assertEquals(0, leader().plan().size());
     assertTrue(model.cluster().primariesOf(server(1).address()) >= 2);
     assertTrue(healthy());
   }

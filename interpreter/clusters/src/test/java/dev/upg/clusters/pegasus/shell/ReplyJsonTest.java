@@ -22,6 +22,6 @@ class ReplyJsonTest {
   @ParameterizedTest
   @ValueSource(strings = {"OK", "", "{\"a\":1", "{\"a\" 1}", "[1,]", "1 2", "{1:2}", "get ok: a,b", "total=0"})
   void anythingElseIsAString(String text) {
-    assertEquals(ReplyJson.string(text).text(), ReplyJson.print(ReplyJson.value(text)));
+    assertEquals('"' + text.replace("\"", "\\\"") + '"', ReplyJson.print(ReplyJson.value(text)));
   }
 }
