@@ -2,10 +2,10 @@ package dev.upg.clusters.openmldb.client;
 
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** The command line of {@code openmldb_ops.py}, as python's optparse reads it: {@code --name=value}, {@code --name value}, unique beginnings. */
-record OpsOptions(String folder, Map<String, String> values) {
+record OpsOptions(String folder, String binary, String zookeeper, String root, String command, List<String> endpoints,
+    String statfile, boolean allowsSingleReplica, String database, String filter) {
   private static final List<String> NAMES = List.of("openmldb_bin_path", "zk_cluster", "zk_root_path", "cmd",
       "endpoints", "statfile", "allow_single_replica", "db", "filter");
 
@@ -24,42 +24,10 @@ record OpsOptions(String folder, Map<String, String> values) {
       values.put(matching.get(),
           isFlag ? "true" : parts.length > 1 ? parts[1] : i + 1 < words.size() ? words.get(++i) : "");
     }
-    return new OpsOptions(folder, values);
-  }
-
-  String binary() {
-    return values.getOrDefault("openmldb_bin_path", "");
-  }
-
-  String zookeeper() {
-    return values.getOrDefault("zk_cluster", "");
-  }
-
-  String root() {
-    return values.getOrDefault("zk_root_path", "");
-  }
-
-  String command() {
-    return values.getOrDefault("cmd", "None");
-  }
-
-  List<String> endpoints() {
-    return values.containsKey("endpoints") ? List.of(values.get("endpoints").split(",")) : List.of();
-  }
-
-  String statfile() {
-    return values.getOrDefault("statfile", ".stat");
-  }
-
-  boolean allowsSingleReplica() {
-    return values.containsKey("allow_single_replica");
-  }
-
-  String database() {
-    return values.getOrDefault("db", "");
-  }
-
-  String filter() {
-    return values.getOrDefault("filter", "");
+    return new OpsOptions(folder, values.getOrDefault("openmldb_bin_path", ""), values.getOrDefault("zk_cluster", ""),
+        values.getOrDefault("zk_root_path", ""), values.getOrDefault("cmd", "None"),
+        values.containsKey("endpoints") ? List.of(values.get("endpoints").split(",")) : List.of(),
+        values.getOrDefault("statfile", ".stat"), values.containsKey("allow_single_replica"),
+        values.getOrDefault("db", ""), values.getOrDefault("filter", ""));
   }
 }

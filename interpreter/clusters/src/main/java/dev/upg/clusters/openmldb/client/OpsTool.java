@@ -5,30 +5,16 @@ import dev.upg.run.clock.Clock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import org.apache.commons.lang3.ArrayUtils;
 
 /**
  * {@code tools/openmldb_ops.py} of 0.9.2, with its habits: exit status 0 after what it handles, a traceback and {@code auto_failover} left
  * off after what it doesn't. Of its commands all but {@code scalein} and {@code scaleout}. Tracebacks are without their frames.
  */
-public final class OpsTool {
+public record OpsTool(OpenmldbModel model, Clock clock, Site site, OpsLog log) {
   private static final List<String> COMMANDS = List.of("pre-upgrade", "post-upgrade", "recoverdata", "showopstatus",
       "showtablestatus");
-
-  private final OpenmldbModel model;
-  private final Clock clock;
-  private final Site site;
-  private final OpsLog log;
-
-  public OpsTool(OpenmldbModel model, Clock clock, Site site, OpsLog.Sink sink) {
-    this.model = model;
-    this.clock = clock;
-    this.site = site;
-    this.log = new OpsLog(sink);
-  }
 
   /** @param words the folder it was called in, and its options */
   public void run(List<String> words) throws IOException, InterruptedException {
@@ -69,37 +55,30 @@ public final class OpsTool {
     switch (options.command()) {
       case "showopstatus" -> showOps(executor, options);
       case "showtablestatus" -> {
-        var table = new PrettyTable("Table_id", "Table_name", "Database_name", "Storage_type", "Rows",
+        var table = new PlainTable("Table_id", "Table_name", "Database_name", "Storage_type", "Rows",
             "Memory_data_size", "Disk_data_size", "Partition", "Partition_unalive", "Replica", "Offline_path",
             "Offline_format", "Offline_symbolic_paths", "Warnings");
         // A row with a warning has more words than there are columns, and is dropped.
         executor.tableStatus(options.filter().isEmpty() ? "%" : options.filter()).stream()
-            .filter(row -> row.size() == table.columns() - 1).forEach(row -> table.row(with(row, "")));
-        log.print(table.print());
+            .filter(row -> row.size() == table.columns() - 1)
+            .forEach(row -> table.row(ArrayUtils.add(row.toArray(), "")));
+        log.print(table.printPretty());
       }
       default -> manage(executor, options);
     }
   }
 
-  private static List<String> with(List<String> row, String last) {
-    var all = new ArrayList<>(row);
-    all.add(last);
-    return all;
-  }
-
   private void showOps(OpsExecutor executor, OpsOptions options) throws OpsFailure, IOException {
-    var table = new PrettyTable("db", "op_id", "op_type", "name", "pid", "status", "start_time", "execute_time",
+    var table = new PlainTable("db", "op_id", "op_type", "name", "pid", "status", "start_time", "execute_time",
         "end_time", "cur_task", "for_replica_cluster");
     for (var db : options.database().isEmpty() ? executor.databases() : List.of(options.database())) {
       for (var row : executor.ops(db, "", "")) {
         if (options.filter().isEmpty() || row.get(4).equals(options.filter())) {
-          var all = new ArrayList<>(List.of(db));
-          all.addAll(row);
-          table.row(all);
+          table.row(ArrayUtils.addFirst(row.toArray(), db));
         }
       }
     }
-    log.print(table.print());
+    log.print(table.printPretty());
   }
 
   /** The frame around what changes something: {@code auto_failover} is off meanwhile. */
@@ -123,44 +102,6 @@ public final class OpsTool {
     }
     if (wasOn) {
       executor.autoFailover(true);
-    }
-  }
-
-  /** A table as python's PrettyTable prints it: cells in the middle. */
-  private static final class PrettyTable {
-    private final List<List<String>> rows = new ArrayList<>();
-
-    PrettyTable(String... columns) {
-      rows.add(List.of(columns));
-    }
-
-    int columns() {
-      return rows.getFirst().size();
-    }
-
-    void row(List<String> cells) {
-      rows.add(cells);
-    }
-
-    String print() {
-      var widths = PlainTable.widths(rows);
-      var ruler = IntStream.of(widths).mapToObj(width -> "-".repeat(width + 2))
-          .collect(Collectors.joining("+", "+", "+\n"));
-      var text = new StringBuilder(ruler).append(print(rows.getFirst(), widths)).append(ruler);
-      rows.stream().skip(1).forEach(row -> text.append(print(row, widths)));
-      return text.append(ruler).toString();
-    }
-
-    private static String print(List<String> row, int[] widths) {
-      return IntStream.range(0, widths.length).mapToObj(i -> " " + centred(row.get(i), widths[i]) + " ")
-          .collect(Collectors.joining("|", "|", "|\n"));
-    }
-
-    private static String centred(String text, int width) {
-      int blanks = width - text.length();
-      // An odd blank goes before an even text, after an odd one.
-      int before = blanks / 2 + (blanks % 2 == 1 && text.length() % 2 == 0 ? 1 : 0);
-      return " ".repeat(before) + text + " ".repeat(blanks - before);
     }
   }
 }

@@ -2,12 +2,10 @@ package dev.upg.clusters.openmldb.client;
 
 import dev.upg.clusters.openmldb.model.Health;
 import dev.upg.clusters.openmldb.model.OpenmldbModel;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** {@code --role=sql_client}. */
 record SqlClient(OpenmldbModel model, Site site) {
@@ -43,8 +41,15 @@ record SqlClient(OpenmldbModel model, Site site) {
       return "Error: [2000] Job not found: " + words.get(2) + "\n";
     }
     return new SqlViews(model, site.zone()).run(statement, call.flag("database"), call.build())
-        .map(result -> ResultTable.print(result.columns(), result.rows()))
+        .map(SqlClient::print)
         .orElse("Error: [2000] the practice cluster doesn't know: " + statement.strip() + "\n");
+  }
+
+  /** When a component connected is shown in UTC+8, whatever the machine's zone. */
+  private static String print(SqlViews.Result result) {
+    var table = new PlainTable(result.columns().toArray(String[]::new));
+    result.cells(time -> SqlViews.time(time, ZoneOffset.ofHours(8))).forEach(row -> table.row(row.toArray()));
+    return table.printResult();
   }
 
   /** What the client tells of unhealthy tables before it does anything. */
@@ -64,36 +69,5 @@ record SqlClient(OpenmldbModel model, Site site) {
       }
     }
     return text.isEmpty() ? "" : text + "HINT: Use `openmldb_tool inspect` to get full report.\n";
-  }
-
-  /** The table of {@code sql_client}; a cell may have several lines. */
-  private static final class ResultTable {
-    private ResultTable() {}
-
-    static String print(List<String> header, List<List<String>> rows) {
-      var widths = IntStream.range(0, header.size())
-          .map(i -> Stream.concat(Stream.of(header), rows.stream()).flatMap(row -> row.get(i).lines())
-              .mapToInt(String::length).max().orElse(0))
-          .toArray();
-      var ruler = IntStream.of(widths).mapToObj(width -> " " + "-".repeat(width + 2)).collect(Collectors.joining())
-          + " \n";
-      var text = new StringBuilder(ruler).append(print(header, widths)).append(ruler);
-      rows.forEach(row -> text.append(print(row, widths)));
-      return text.append(rows.isEmpty() ? "" : ruler).append('\n').append(rows.size()).append(" rows in set\n")
-          .toString();
-    }
-
-    private static String print(List<String> row, int[] widths) {
-      int height = row.stream().mapToInt(cell -> (int) cell.lines().count()).max().orElse(1);
-      var text = new StringBuilder();
-      for (int line = 0; line < Math.max(1, height); line++) {
-        for (int i = 0; i < widths.length; i++) {
-          var part = row.get(i).lines().skip(line).findFirst().orElse("");
-          text.append("  ").append(part).append(" ".repeat(widths[i] + 1 - part.length()));
-        }
-        text.append(" \n");
-      }
-      return text.toString();
-    }
   }
 }

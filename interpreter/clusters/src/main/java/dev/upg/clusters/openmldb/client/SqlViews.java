@@ -4,17 +4,18 @@ import dev.upg.clusters.openmldb.model.Build;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.Health;
 import dev.upg.clusters.openmldb.model.OpenmldbModel;
+import dev.upg.clusters.openmldb.model.Replica;
 import dev.upg.clusters.openmldb.model.Role;
 import dev.upg.clusters.openmldb.model.Table;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -22,48 +23,40 @@ import java.util.stream.Collectors;
 public record SqlViews(OpenmldbModel model, ZoneId zone) {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
   private static final String NULL = "NULL";
+  private static final String CONNECT_TIME = "Connect_time";
 
-  /**
-   * A statement's result.
-   *
-   * @param types of the columns, as the apiserver tells them
-   */
-  public record Result(List<String> columns, List<String> types, List<List<String>> rows) {}
+  /** A statement's result. All columns are text, except for the time at which a component connected. */
+  public record Result(List<String> columns, List<? extends List<?>> rows) {
+    /** Of the columns, as the apiserver reports them. */
+    public List<String> types() {
+      return columns.stream().map(column -> column.equals(CONNECT_TIME) ? "Timestamp" : "String").toList();
+    }
 
-  /** Components; when each connected is told in UTC+8, whatever the machine's zone. */
-  Result components() {
-    var rows = new ArrayList<List<String>>();
-    connected().forEach(one -> rows.add(List.of(one.endpoint(), one.role(), time(one.at(), ZoneOffset.ofHours(8)),
-        one.status(), one.nsRole())));
-    return new Result(List.of("Endpoint", "Role", "Connect_time", "Status", "Ns_role"),
-        List.of("String", "String", "Timestamp", "String", "String"), rows);
+    /** The rows as text, with their timestamps in this form. */
+    public List<List<Object>> cells(Function<Instant, Object> form) {
+      return rows.stream().map(row -> row.stream()
+          .map(cell -> cell instanceof Instant time ? form.apply(time) : cell.toString()).toList()).toList();
+    }
   }
 
-  /** A row of {@code SHOW COMPONENTS}. */
-  public record Connected(String endpoint, String role, Instant at, String status, String nsRole) {}
-
-  public List<Connected> connected() {
-    var rows = new ArrayList<Connected>();
+  private Result components() {
+    var rows = new ArrayList<List<?>>();
     model.tablets().forEach(view -> rows.add(
-        new Connected(view.endpoint(), "tablet", view.since(), view.isHealthy() ? "online" : "offline", NULL)));
+        List.of(view.endpoint(), "tablet", view.since(), view.isHealthy() ? "online" : "offline", NULL)));
     var nameservers = model.registeredNameservers();
-    nameservers.forEach(one -> rows.add(new Connected(one.endpoint(), "nameserver", one.connected(), "online",
+    nameservers.forEach(one -> rows.add(List.of(one.endpoint(), "nameserver", one.connected(), "online",
         one == nameservers.getFirst() ? "master" : "standby")));
     model.of(Role.TASKMANAGER).stream().filter(Component::isRegistered)
-        .forEach(one -> rows.add(new Connected(one.endpoint(), "taskmanager", one.connected(), "online", NULL)));
-    return rows;
+        .forEach(one -> rows.add(List.of(one.endpoint(), "taskmanager", one.connected(), "online", NULL)));
+    return new Result(List.of("Endpoint", "Role", CONNECT_TIME, "Status", "Ns_role"), rows);
   }
 
-  private static String time(Instant moment, ZoneId zone) {
+  static String time(Instant moment, ZoneId zone) {
     return LocalDateTime.ofInstant(moment, zone).format(TIME);
   }
 
   Result databases() {
-    return strings(List.of("Databases"), model.databases().stream().map(List::of).toList());
-  }
-
-  private static Result strings(List<String> columns, List<List<String>> rows) {
-    return new Result(columns, columns.stream().map(one -> "String").toList(), rows);
+    return new Result(List.of("Databases"), model.databases().stream().map(List::of).toList());
   }
 
   /**
@@ -76,10 +69,10 @@ public record SqlViews(OpenmldbModel model, ZoneId zone) {
         "Disk_data_size", "Partition", "Partition_unalive", "Replica", "Offline_path", "Offline_format",
         build.isAtLeast("0.8.2") ? "Offline_symbolic_paths" : "Offline_deep_copy", "Warnings");
     if (model.leader().isEmpty()) {
-      return strings(columns, List.of());
+      return new Result(columns, List.of());
     }
     var pattern = like.map(SqlViews::pattern);
-    return strings(columns, model.tables().stream()
+    return new Result(columns, model.tables().stream()
         .filter(table -> pattern.map(one -> one.matcher(table.db()).matches())
             .orElse(database.isEmpty() ? !table.isInternal() : table.db().equals(database)))
         .map(this::status).toList());
@@ -90,20 +83,16 @@ public record SqlViews(OpenmldbModel model, ZoneId zone) {
         .map(one -> one.equals("%") ? ".*" : one.equals("_") ? "." : Pattern.quote(one)).collect(Collectors.joining()));
   }
 
-  private List<String> status(Table table) {
+  private List<?> status(Table table) {
     long rows = 0;
-    long memory = 0;
     long disk = 0;
     for (var partition : table.partitions()) {
-      long offset = partition.leader().map(leader -> leader.offset()).orElse(0L);
-      rows += table.rows(offset);
-      memory += table.memory(offset);
+      rows += table.rows(partition.leader().map(Replica::offset).orElse(0L));
       disk += partition.diskUsed();
     }
-    return List.of(String.valueOf(table.tid()), table.name(), table.db(), table.onDisk() ? "hdd" : "memory",
-        String.valueOf(rows), String.valueOf(memory), String.valueOf(disk),
-        String.valueOf(table.partitions().size()), String.valueOf(Health.unalive(table)),
-        String.valueOf(table.replicaNum()), NULL, NULL, NULL, String.join("\n", model.health().warnings(table)));
+    return List.of(table.tid(), table.name(), table.db(), table.onDisk() ? "hdd" : "memory", rows,
+        rows * table.rowBytes(), disk, table.partitions().size(), Health.unalive(table), table.replicaNum(), NULL, NULL,
+        NULL, String.join("\n", model.health().warnings(table)));
   }
 
   /** Operations as jobs, which are all of all databases. */
@@ -119,13 +108,8 @@ public record SqlViews(OpenmldbModel model, ZoneId zone) {
     return moment.map(at -> time(at, zone)).orElse(NULL);
   }
 
-  /** The practice cluster has no jobs of the taskmanager. */
-  Result taskmanagerJobs() {
-    return jobs(List.of());
-  }
-
   private static Result jobs(List<List<String>> rows) {
-    return strings(List.of("job_id", "job_type", "state", "start_time", "end_time", "parameter", "cluster",
+    return new Result(List.of("job_id", "job_type", "state", "start_time", "end_time", "parameter", "cluster",
         "application_id", "error", "db", "name", "pid", "cur_task", "component"), rows);
   }
 
@@ -141,7 +125,8 @@ public record SqlViews(OpenmldbModel model, ZoneId zone) {
     return switch (words) {
       case "show components" -> Optional.of(components());
       case "show databases" -> Optional.of(databases());
-      case "show jobs", "show jobs from taskmanager" -> Optional.of(taskmanagerJobs());
+      // The practice cluster has no jobs of the taskmanager.
+      case "show jobs", "show jobs from taskmanager" -> Optional.of(jobs(List.of()));
       case "show jobs from nameserver" -> build.isAtLeast("0.8.1") ? Optional.of(nameserverJobs()) : Optional.empty();
       default -> Optional.empty();
     };

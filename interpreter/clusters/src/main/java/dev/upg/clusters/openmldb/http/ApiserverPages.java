@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.upg.clusters.openmldb.client.SqlViews;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.Refused;
-import java.util.List;
+import java.time.Instant;
 import java.util.Set;
 
 /**
@@ -15,17 +15,7 @@ final class ApiserverPages extends Pages {
   private static final Set<String> MODES = Set.of("online", "onsync", "offsync", "offasync");
 
   ApiserverPages(Component component, Cluster cluster) {
-    super(component, cluster);
-  }
-
-  @Override
-  String service() {
-    return "/";
-  }
-
-  @Override
-  boolean needsAuthorization() {
-    return false;
+    super(component, cluster, "/");
   }
 
   @Override
@@ -56,20 +46,12 @@ final class ApiserverPages extends Pages {
     if (!MODES.contains(body.path("mode").asText())) {
       return Reply.code(-1, "Invalid mode " + body.path("mode").asText());
     }
-    var views = new SqlViews(model, cluster.zone());
     var sql = body.path("sql").asText();
-    var found = views.run(sql, db, component.version());
+    var found = new SqlViews(model, cluster.zone()).run(sql, db, component.version());
     if (found.isEmpty()) {
       return Reply.code(-1, "the practice cluster doesn't know: " + sql);
     }
     return Reply.ok("data", Reply.object().putPOJO("schema", found.get().types())
-        .putPOJO("data", found.get().types().contains("Timestamp") ? components(views) : found.get().rows()));
-  }
-
-  /** With milliseconds, where the client shows a text. */
-  private static List<List<Object>> components(SqlViews views) {
-    return views.connected().stream()
-        .map(one -> List.<Object>of(one.endpoint(), one.role(), one.at().toEpochMilli(), one.status(), one.nsRole()))
-        .toList();
+        .putPOJO("data", found.get().cells(Instant::toEpochMilli)));
   }
 }

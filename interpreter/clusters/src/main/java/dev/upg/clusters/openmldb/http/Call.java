@@ -20,12 +20,4 @@ record Call(String method, String path, String query, boolean authorized, String
   JsonNode json() throws JsonProcessingException {
     return body.isBlank() ? JSON.createObjectNode() : JSON.readTree(body);
   }
-
-  static String print(Object value) {
-    try {
-      return JSON.writeValueAsString(value);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
-  }
 }

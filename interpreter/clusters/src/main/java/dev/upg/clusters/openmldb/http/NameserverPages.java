@@ -16,12 +16,7 @@ import java.util.Optional;
 /** Calls of a nameserver. A standby refuses them all. */
 final class NameserverPages extends Pages {
   NameserverPages(Component component, Cluster cluster) {
-    super(component, cluster);
-  }
-
-  @Override
-  String service() {
-    return "/NameServer/";
+    super(component, cluster, "/NameServer/");
   }
 
   @Override

@@ -4,17 +4,21 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.OpenmldbModel;
 import dev.upg.clusters.openmldb.model.Refused;
+import dev.upg.clusters.openmldb.model.Role;
 
 /** The pages of one component. */
 abstract class Pages {
   final Component component;
   final Cluster cluster;
   final OpenmldbModel model;
+  /** The path of its calls: {@code /NameServer/}. */
+  final String service;
 
-  Pages(Component component, Cluster cluster) {
+  Pages(Component component, Cluster cluster, String service) {
     this.component = component;
     this.cluster = cluster;
     this.model = cluster.model();
+    this.service = service;
   }
 
   static Pages of(Component component, Cluster cluster) {
@@ -50,23 +54,16 @@ abstract class Pages {
       case "/version" -> Reply.text(component.version().toString());
       case "/status" -> status(call);
       default -> {
-        if (!call.path().startsWith(service())) {
+        if (!call.path().startsWith(service)) {
           yield unknown(call.path());
         }
-        if (!call.authorized() && needsAuthorization() && component.version().isAtLeast("0.9.0")) {
+        // Since 0.9, all but apiservers cut off calls without an Authorization header; what it says doesn't matter.
+        if (!call.authorized() && component.role() != Role.APISERVER && component.version().isAtLeast("0.9.0")) {
           yield Reply.CUT;
         }
-        yield method(call.path().substring(service().length()), call);
+        yield method(call.path().substring(service.length()), call);
       }
     };
-  }
-
-  /** {@code /NameServer/}. */
-  abstract String service();
-
-  /** Whether calls without an Authorization header are cut off, since 0.9; what it says doesn't matter. */
-  boolean needsAuthorization() {
-    return true;
   }
 
   abstract Reply method(String name, Call call) throws Refused, JsonProcessingException;

@@ -22,8 +22,8 @@ record Reply(int status, String type, String body) {
     return new Reply(status, "text/plain", body);
   }
 
-  static Reply json(Object value) {
-    return new Reply(200, "application/json", Call.print(value));
+  static Reply json(ObjectNode value) {
+    return new Reply(200, "application/json", value.toString());
   }
 
   static Reply code(int code, String message) {

@@ -7,17 +7,12 @@ import dev.upg.clusters.openmldb.model.Component;
 import dev.upg.clusters.openmldb.model.Copy;
 import dev.upg.clusters.openmldb.model.PartitionId;
 import dev.upg.clusters.openmldb.model.Refused;
-import java.util.Map;
+import dev.upg.clusters.openmldb.model.Tablet;
 
 /** Calls of a tablet. */
 final class TabletPages extends Pages {
   TabletPages(Component component, Cluster cluster) {
-    super(component, cluster);
-  }
-
-  @Override
-  String service() {
-    return "/TabletServer/";
+    super(component, cluster, "/TabletServer/");
   }
 
   @Override
@@ -25,10 +20,10 @@ final class TabletPages extends Pages {
     var body = call.json();
     var tablet = model.tablet(component.endpoint()).orElseThrow();
     return switch (name) {
-      case "GetTableStatus" -> status(body);
+      case "GetTableStatus" -> status(tablet, body);
       case "SetMode" -> {
         tablet.refuseWrites(body.path("follower").asBoolean());
-        yield Reply.json(Map.of("code", 0));
+        yield Reply.json(Reply.object().put("code", 0));
       }
       // Only for a partition that doesn't exist.
       case "GetBulkLoadInfo" -> throw tablet.refusesWrites() ? new Refused(453, "is follower cluster") : noTable();
@@ -52,8 +47,7 @@ final class TabletPages extends Pages {
     return new Refused(100, "table does not exist");
   }
 
-  private Reply status(JsonNode body) {
-    var tablet = model.tablet(component.endpoint()).orElseThrow();
+  private Reply status(Tablet tablet, JsonNode body) {
     var reply = Reply.object();
     tablet.copies().forEach((id, copy) -> {
       boolean wanted = (!body.has("tid") || body.path("tid").asInt() == id.tid())

@@ -13,12 +13,7 @@ final class TaskmanagerPages extends Pages {
   private static final int SHORT_COMMIT = 7;
 
   TaskmanagerPages(Component component, Cluster cluster) {
-    super(component, cluster);
-  }
-
-  @Override
-  String service() {
-    return "/openmldb.taskmanager.TaskManagerServer/";
+    super(component, cluster, "/openmldb.taskmanager.TaskManagerServer/");
   }
 
   @Override
@@ -32,8 +27,8 @@ final class TaskmanagerPages extends Pages {
     if (!call.contentType().startsWith("application/json")) {
       return Reply.CUT;
     }
-    return call.path().startsWith(service())
-        ? method(call.path().substring(service().length()), call)
+    return call.path().startsWith(service)
+        ? method(call.path().substring(service.length()), call)
         : Reply.failed(400, "");
   }
 

@@ -14,21 +14,11 @@ final class Failover {
   private final List<TabletView> views = new ArrayList<>();
   private final List<Table> tables;
   private final OpQueue queue;
-  private boolean enabled = true;
 
   /** @param tables by database and name, as the nameserver goes through them */
   Failover(List<Table> tables, OpQueue queue) {
     this.tables = tables;
     this.queue = queue;
-  }
-
-  /** Whether {@code auto_failover} is on. */
-  boolean isEnabled() {
-    return enabled;
-  }
-
-  void enable(boolean on) {
-    enabled = on;
   }
 
   void sees(Component tablet, Instant now) {
@@ -43,7 +33,8 @@ final class Failover {
     views.forEach(view -> view.takenOver(now, now.plus(HEARTBEAT)));
   }
 
-  void step(Tablet tablet, Instant now) {
+  /** @param enabled whether {@code auto_failover} is on */
+  void step(Tablet tablet, boolean enabled, Instant now) {
     var view = views.stream().filter(one -> one.endpoint().equals(tablet.endpoint())).findFirst();
     if (view.isEmpty()) {
       return;

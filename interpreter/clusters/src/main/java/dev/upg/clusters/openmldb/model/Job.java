@@ -2,39 +2,19 @@ package dev.upg.clusters.openmldb.model;
 
 import java.time.Instant;
 
-/** A job of the taskmanager, which runs in its process: it dies with that. Changed by the model only. */
-public final class Job {
-  private final Instant start;
-  private Instant end;
-  private boolean died;
-
-  Job(Instant start, Instant end) {
-    this.start = start;
-    this.end = end;
-  }
-
-  void die(Instant now) {
-    if (end.isAfter(now)) {
-      died = true;
-      end = now;
-    }
-  }
-
-  public Instant start() {
-    return start;
-  }
-
-  public Instant end() {
-    return end;
-  }
-
-  /** Whether its taskmanager ended before it did. */
-  public boolean hasDied() {
-    return died;
+/**
+ * A job of the taskmanager, which runs in its process: it dies with that.
+ *
+ * @param hasDied whether its taskmanager ended before it did
+ */
+public record Job(Instant start, Instant end, boolean hasDied) {
+  /** The job after its taskmanager has ended. */
+  Job killed(Instant now) {
+    return end.isAfter(now) ? new Job(start, now, true) : this;
   }
 
   /** As the taskmanager tells it. */
   public String state(Instant now) {
-    return end.isAfter(now) ? "RUNNING" : died ? "LOST" : "FINISHED";
+    return end.isAfter(now) ? "RUNNING" : hasDied ? "LOST" : "FINISHED";
   }
 }

@@ -12,7 +12,7 @@ public record NameserverCalls(OpenmldbModel model) {
     if (!key.equals("auto_failover") || !Set.of("true", "false").contains(wanted)) {
       throw Refused.invalid();
     }
-    model.failover().enable(wanted.equals("true"));
+    model.setAutoFailover(wanted.equals("true"));
   }
 
   /** Nobody is named: only a partition whose leader is dead gets another one. */
@@ -111,7 +111,7 @@ public record NameserverCalls(OpenmldbModel model) {
   }
 
   private void refuseWithFailover() throws Refused {
-    if (model.failover().isEnabled()) {
+    if (model.autoFailover()) {
       throw new Refused(301, "auto_failover is enabled");
     }
   }

@@ -79,32 +79,53 @@ final class OpWork {
 
   /** A task is through; false: it has failed. */
   boolean ended(Op op, String task, Instant now) {
-    var leader = leaderCopy(op.partition());
-    if (task.equals("kPauseSnapshot")) {
-      return leader.filter(copy -> copy.pauseSnapshot(now)).isPresent();
-    }
-    if (task.equals("kRecoverSnapshot")) {
-      leader.ifPresent(Copy::resumeSnapshot);
-    }
-    return switch (op.type()) {
-      case CHANGE_LEADER -> changesLeader(op, task);
-      case RECOVER_TABLE -> {
-        leader.ifPresent(copy -> copy.followers().remove(op.endpoint()));
-        if (!isOnly(op.partition())) {
-          copy(op.endpoint(), op.partition()).filter(Copy::isLeader).ifPresent(copy -> copy.lead(false));
+    var partition = op.partition();
+    var leader = leaderCopy(partition);
+    var tablet = tablets.get(op.endpoint());
+    switch (task) {
+      case "kSelectLeader", "kChangeLeader", "kUpdateLeaderInfo" -> {
+        return changesLeader(op, task);
+      }
+      case "kPauseSnapshot" -> {
+        return leader.filter(copy -> copy.pauseSnapshot(now)).isPresent();
+      }
+      case "kRecoverSnapshot" -> leader.ifPresent(Copy::resumeSnapshot);
+      case "kSendSnapshot" -> {
+        if (tablet.isFull() && op.type() == OpType.ADD_REPLICA) {
+          return false;
         }
-        yield true;
+        tablet.save(partition.id(), leader.orElseThrow().offset());
       }
-      case READD, READD_NO_SEND, READD_SIMPLIFY, READD_WITH_DROP, ADD_REPLICA -> joins(op, task);
-      case DEL_REPLICA -> deletes(op, task);
-      case OFFLINE_REPLICA, UPDATE_STATUS -> marksDead(op, task);
-      case RELOAD_TABLE -> {
-        op.partition().replica(op.endpoint()).filter(one -> task.equals("kUpdatePartitionStatus"))
-            .ifPresent(replica -> replica.alive(true));
-        yield true;
+      case "kAddReplica" -> {
+        leader.orElseThrow().followers().add(op.endpoint());
+        copy(op.endpoint(), partition).ifPresent(copy -> copy.lead(false));
       }
-      case DEPLOY -> true;
-    };
+      case "kDelReplica", "kRecoverTable" -> {
+        leader.ifPresent(copy -> copy.followers().remove(op.endpoint()));
+        if (op.type() == OpType.RECOVER_TABLE && !isOnly(partition)) {
+          copy(op.endpoint(), partition).filter(Copy::isLeader).ifPresent(copy -> copy.lead(false));
+        }
+      }
+      case "kDropTable" -> tablet.drop(partition.id());
+      case "kAddTableInfo" -> partition.add(new Replica(op.endpoint(), false, 0));
+      case "kDelTableInfo" -> partition.replica(op.endpoint()).ifPresent(partition::remove);
+      case "kUpdatePartitionStatus" -> partition.replica(op.endpoint()).ifPresent(replica -> mark(replica, op.type()));
+      default -> {
+        // Loading was begun; the real one looks here whether the copy is less than 100,000 rows behind, as those here always are.
+      }
+    }
+    return true;
+  }
+
+  private static void mark(Replica replica, OpType type) {
+    switch (type) {
+      case OFFLINE_REPLICA, UPDATE_STATUS -> replica.alive(false);
+      case RELOAD_TABLE -> replica.alive(true);
+      default -> {
+        replica.lead(false);
+        replica.alive(true);
+      }
+    }
   }
 
   private boolean changesLeader(Op op, String task) {
@@ -155,59 +176,12 @@ final class OpWork {
         .max(Comparator.comparingLong(endpoint -> copy(endpoint, partition).orElseThrow().offset()));
   }
 
-  /** A tablet's copy comes to follow the leader, a new one or one that was there. */
-  private boolean joins(Op op, String task) {
-    var partition = op.partition();
-    var tablet = tablets.get(op.endpoint());
-    var leader = leaderCopy(partition).orElseThrow();
-    switch (task) {
-      case "kDropTable" -> tablet.drop(partition.id());
-      case "kSendSnapshot" -> {
-        if (tablet.isFull() && op.type() == OpType.ADD_REPLICA) {
-          return false;
-        }
-        tablet.save(partition.id(), leader.offset());
-      }
-      case "kAddReplica" -> {
-        leader.followers().add(op.endpoint());
-        copy(op.endpoint(), partition).ifPresent(copy -> copy.lead(false));
-      }
-      case "kAddTableInfo" -> partition.add(new Replica(op.endpoint(), false, 0));
-      case "kUpdatePartitionStatus" -> partition.replica(op.endpoint()).ifPresent(replica -> {
-        replica.lead(false);
-        replica.alive(true);
-      });
-      default -> {
-        // Loading was begun; the real one looks here whether the copy is less than 100,000 rows behind, as those here always are.
-      }
-    }
-    return true;
-  }
-
   /** Followers get what their leader had a moment ago, as fast as their tablets take it. */
   void replicate(Partition partition, Instant now) {
     leaderCopy(partition).ifPresent(leader -> leader.followers().stream().map(tablets::get)
         .forEach(tablet -> tablet.copy(partition.id())
             .filter(copy -> copy.isLoaded(now) && copy.offset() < leader.offset())
             .ifPresent(copy -> copy.offset(Math.min(leader.offset(), copy.offset() + tablet.takes(now))))));
-  }
-
-  private boolean deletes(Op op, String task) {
-    switch (task) {
-      case "kDelReplica" -> leaderCopy(op.partition()).ifPresent(leader -> leader.followers().remove(op.endpoint()));
-      case "kDelTableInfo" -> op.partition().replica(op.endpoint()).ifPresent(op.partition()::remove);
-      default -> tablets.get(op.endpoint()).drop(op.partition().id());
-    }
-    return true;
-  }
-
-  private boolean marksDead(Op op, String task) {
-    if (task.equals("kDelReplica")) {
-      leaderCopy(op.partition()).ifPresent(leader -> leader.followers().remove(op.endpoint()));
-    } else {
-      op.partition().replica(op.endpoint()).ifPresent(replica -> replica.alive(false));
-    }
-    return true;
   }
 
   /** What follows on an operation that is done: how a replica comes back depends on what its tablet has of it. */

@@ -31,6 +31,7 @@ public final class OpenmldbModel extends Model<Role, Component> {
   private final Set<String> doomed = new HashSet<>();
   /** The nameserver with the oldest node in ZooKeeper, also while its process is gone and the node isn't. */
   private Optional<Component> elected = Optional.empty();
+  private boolean autoFailover = true;
   private int nextNode;
   private Instant nextPoll;
   private Optional<Job> job = Optional.empty();
@@ -76,7 +77,7 @@ public final class OpenmldbModel extends Model<Role, Component> {
     }
     if (leader().isPresent()) {
       var before = tablets().stream().map(TabletView::state).toList();
-      tablets.values().forEach(tablet -> failover.step(tablet, now));
+      tablets.values().forEach(tablet -> failover.step(tablet, autoFailover, now));
       if (!before.equals(tablets().stream().map(TabletView::state).toList())) {
         distributeMode();
       }
@@ -176,7 +177,7 @@ public final class OpenmldbModel extends Model<Role, Component> {
       tablets.get(component.endpoint()).end();
     }
     if (component.role() == Role.TASKMANAGER) {
-      job.ifPresent(one -> one.die(now()));
+      job = job.map(one -> one.killed(now()));
     }
     component.end(now(), now().plus(SESSION));
   }
@@ -217,7 +218,7 @@ public final class OpenmldbModel extends Model<Role, Component> {
 
   /** The taskmanager has a job from the start to the end. */
   public void runJob(Instant start, Instant end) {
-    job = Optional.of(new Job(start, end));
+    job = Optional.of(new Job(start, end, false));
   }
 
   public Optional<Job> job() {
@@ -278,12 +279,12 @@ public final class OpenmldbModel extends Model<Role, Component> {
     return queue.ops();
   }
 
-  Failover failover() {
-    return failover;
+  void setAutoFailover(boolean on) {
+    autoFailover = on;
   }
 
   public boolean autoFailover() {
-    return failover.isEnabled();
+    return autoFailover;
   }
 
   public NameserverCalls calls() {
