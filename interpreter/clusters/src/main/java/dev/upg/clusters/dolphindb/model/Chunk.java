@@ -29,9 +29,9 @@ public final class Chunk {
   }
 
   /** One transaction: all of these replicas take it. */
-  void write(List<Row> written, List<String> nodes, Instant now) {
+  void write(Row row, List<String> nodes, Instant now) {
     version++;
-    rows.addAll(written);
+    rows.add(row);
     lastUpdated = now;
     nodes.forEach(node -> replicas.put(node, version));
   }

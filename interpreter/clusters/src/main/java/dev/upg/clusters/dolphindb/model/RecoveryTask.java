@@ -1,96 +1,49 @@
 package dev.upg.clusters.dolphindb.model;
 
 import java.time.Instant;
-import java.util.Optional;
 
-/** A replica that is brought to its chunk's version, or made anew on another node. */
-public final class RecoveryTask {
+/**
+ * A replica that is brought to its chunk's version, or made anew on another node.
+ *
+ * @param since when it reached its stage
+ */
+public record RecoveryTask(String id, Chunk chunk, String source, String target, Instant created, Stage stage,
+    Instant since) {
   private static final int MOST_ATTEMPTS = 5;
 
-  private final String id;
-  private final Chunk chunk;
-  private final String source;
-  private final String target;
-  private final Instant created;
-  private Optional<Instant> started = Optional.empty();
-  private Optional<Instant> finished = Optional.empty();
-  private boolean aborted;
-
-  RecoveryTask(String id, Chunk chunk, String source, String target, Instant created) {
-    this.id = id;
-    this.chunk = chunk;
-    this.source = source;
-    this.target = target;
-    this.created = created;
+  /** An aborted task was given up after its last attempt. */
+  public enum Stage {
+    WAITING, RUNNING, FINISHED, ABORTED
   }
 
-  void start(Instant now) {
-    started = Optional.of(now);
+  RecoveryTask reached(Stage next, Instant now) {
+    return new RecoveryTask(id, chunk, source, target, created, next, now);
   }
 
-  void finish(Instant now) {
-    finished = Optional.of(now);
-  }
-
-  void abort(Instant now) {
-    finished = Optional.of(now);
-    aborted = true;
-  }
-
-  /** Whether it was given up after its last attempt. */
   public boolean isAborted() {
-    return aborted;
+    return stage == Stage.ABORTED;
   }
 
   /** How often it was tried; five times at most. */
   public int attempts() {
-    return aborted ? MOST_ATTEMPTS : isWaiting() ? 0 : 1;
+    return isAborted() ? MOST_ATTEMPTS : isWaiting() ? 0 : 1;
   }
 
   public boolean isOpen() {
-    return finished.isEmpty();
+    return isWaiting() || stage == Stage.RUNNING;
   }
 
   public boolean isWaiting() {
-    return started.isEmpty() && finished.isEmpty();
+    return stage == Stage.WAITING;
   }
 
   /** Before 2.00.10 a finished one is {@code Finish}, and one that was given up {@code Abort}. */
   public String status(boolean oldWords) {
-    if (aborted) {
-      return oldWords ? "Abort" : "Aborted";
-    }
-    if (finished.isPresent()) {
-      return oldWords ? "Finish" : "Finished";
-    }
-    return started.isPresent() ? "In-Progress" : "Waiting";
-  }
-
-  public String id() {
-    return id;
-  }
-
-  public Chunk chunk() {
-    return chunk;
-  }
-
-  public String source() {
-    return source;
-  }
-
-  public String target() {
-    return target;
-  }
-
-  public Instant created() {
-    return created;
-  }
-
-  public Optional<Instant> started() {
-    return started;
-  }
-
-  public Optional<Instant> finished() {
-    return finished;
+    return switch (stage) {
+      case WAITING -> "Waiting";
+      case RUNNING -> "In-Progress";
+      case FINISHED -> oldWords ? "Finish" : "Finished";
+      case ABORTED -> oldWords ? "Abort" : "Aborted";
+    };
   }
 }

@@ -1,5 +1,6 @@
 package dev.upg.clusters.dolphindb.model;
 
+import dev.upg.clusters.dolphindb.model.RecoveryTask.Stage;
 import dev.upg.clusters.dolphindb.wire.Node.Refused;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,16 +70,16 @@ public final class Storage {
         replacement(chunk, serving).ifPresent(target -> addTask(chunk, serving, target));
       }
     }
-    for (var task : tasks) {
+    for (int i = 0; i < tasks.size(); i++) {
+      var task = tasks.get(i);
       if (task.isWaiting() && recovers && serving.contains(task.target()) && !stuck.contains(task.chunk())
-          && tasks.stream().filter(RecoveryTask::isOpen).filter(other -> !other.isWaiting()).count() < 2) {
-        task.start(now);
-      }
-      if (task.isOpen() && !task.isWaiting() && !task.started().orElseThrow().plus(TASK).isAfter(now)) {
+          && tasks.stream().filter(other -> other.stage() == Stage.RUNNING).count() < 2) {
+        tasks.set(i, task.reached(Stage.RUNNING, now));
+      } else if (task.stage() == Stage.RUNNING && !task.since().plus(TASK).isAfter(now)) {
         if (givenUp.contains(task.chunk())) {
-          task.abort(now);
+          tasks.set(i, task.reached(Stage.ABORTED, now));
         } else {
-          task.finish(now);
+          tasks.set(i, task.reached(Stage.FINISHED, now));
           task.chunk().caughtUp(task.target());
         }
       }
@@ -99,13 +100,12 @@ public final class Storage {
     live(chunk).stream().filter(node -> serving.contains(node) && !node.equals(target))
         .filter(node -> chunk.replicas().get(node) == chunk.version())
         .findFirst()
-        .ifPresent(source -> tasks.add(new RecoveryTask(id(), chunk, source, target, now)));
+        .ifPresent(source -> tasks.add(new RecoveryTask(id(), chunk, source, target, now, Stage.WAITING, now)));
   }
 
   void left(String node) {
     offlineSince.put(node, now);
-    tasks.stream().filter(RecoveryTask::isOpen).filter(task -> task.target().equals(node))
-        .forEach(task -> task.finish(now));
+    tasks.replaceAll(task -> task.isOpen() && task.target().equals(node) ? task.reached(Stage.FINISHED, now) : task);
   }
 
   void returned(String node, Instant at) {
@@ -133,7 +133,7 @@ public final class Storage {
         throw new Refused(
             "No available replica for the chunk " + chunk.id() + " is found on the controller. RefId:S01012");
       }
-      chunk.write(List.of(row), current, at);
+      chunk.write(row, current, at);
     }
   }
 

@@ -62,7 +62,7 @@ record Views(DolphindbModel model) {
             + " Status STRING, AttemptCount INT, DeleteSource BOOL, StartTime TIMESTAMP, FinishTime TIMESTAMP, FailureReason STRING");
     model.storage().tasks().forEach(task -> table.row(task.id(), "ChunkRecovery", task.chunk().id(),
         task.chunk().file(), task.source(), task.target(), task.status(oldWords), task.attempts(), false,
-        task.created(), task.finished().orElse(null), task.isAborted() ? GIVEN_UP : ""));
+        task.created(), task.isOpen() ? null : task.since(), task.isAborted() ? GIVEN_UP : ""));
     return table;
   }
 }
