@@ -33,6 +33,15 @@ public final class HostProcesses {
     return new ProcessBuilder(Stream.concat(Stream.of(HAS_SESSIONS ? SETSID : "env"), words.stream()).toList());
   }
 
+  /** A zombie is dead: in a container nobody may be there to reap it. */
+  public static boolean isAlive(long pid) {
+    return SUPPORTED ? stat(pid).isPresent() : ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isPresent();
+  }
+
+  public static void kill(long pid) {
+    ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
+  }
+
   /** Kills the servers and abandoned jobs that run in a directory. It spares upg's own children, and a person's shell. */
   public static void killDetached(Path directory) {
     killAll(() -> pids().filter(pid -> runsIn(pid, directory)).flatMap(pid -> stat(pid).stream())
@@ -56,7 +65,7 @@ public final class HostProcesses {
       if (found.isEmpty()) {
         return;
       }
-      found.forEach(stat -> ProcessHandle.of(stat.pid).ifPresent(ProcessHandle::destroyForcibly));
+      found.forEach(stat -> kill(stat.pid));
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2L + pass));
     }
   }

@@ -33,9 +33,7 @@ public interface PracticeCluster extends AutoCloseable {
   }
 
   /** For a cluster that was started for a rehearsal. Call it once, before anything is changed. */
-  default ClusterControl control() throws IOException {
-    throw new UnsupportedOperationException("can't be rehearsed on: " + description());
-  }
+  ClusterControl control() throws IOException;
 
   /** What the measurements found that fails the run even if the playbook succeeded, such as lost writes. */
   default Optional<Diagnostic> failure() {

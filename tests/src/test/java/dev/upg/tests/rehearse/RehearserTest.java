@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Gate;
-import dev.upg.clusters.script.Processes;
 import dev.upg.clusters.script.ScriptFiles;
 import dev.upg.language.source.Span;
+import dev.upg.practice.HostProcesses;
 import dev.upg.practice.PracticeException;
 import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.Outage;
@@ -227,7 +227,7 @@ final class RehearserTest {
     });
     Thread.ofPlatform().daemon().start(job);
     assertThrows(InterruptedIOException.class, rehearser::execute);
-    assertFalse(Processes.alive(Long.parseLong(job.get()[0])));
+    assertFalse(HostProcesses.isAlive(Long.parseLong(job.get()[0])));
     assertFalse(Files.exists(Path.of(job.get()[1])));
   }
 

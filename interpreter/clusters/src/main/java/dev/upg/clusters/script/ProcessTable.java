@@ -1,5 +1,6 @@
 package dev.upg.clusters.script;
 
+import dev.upg.practice.HostProcesses;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,21 +41,21 @@ public final class ProcessTable implements AutoCloseable {
   /** SIGTERM, if it runs. */
   public void terminate(String name) {
     if (has(name)) {
-      Processes.terminate(get(name).pid());
+      ProcessHandle.of(get(name).pid()).ifPresent(ProcessHandle::destroy);
     }
   }
 
   /** SIGKILL, if it runs. */
   public void kill(String name) {
     if (has(name)) {
-      Processes.kill(get(name).pid());
+      HostProcesses.kill(get(name).pid());
     }
   }
 
   /** Removes the processes that have ended, closes their ports, and reports each. */
   public void reap(BiConsumer<String, Request> ended) {
     for (var name : names()) {
-      if (!Processes.alive(get(name).pid())) {
+      if (!HostProcesses.isAlive(get(name).pid())) {
         Optional.ofNullable(ports.remove(name)).ifPresent(Runnable::run);
         ended.accept(name, processes.remove(name));
       }

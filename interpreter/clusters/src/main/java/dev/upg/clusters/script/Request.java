@@ -1,5 +1,6 @@
 package dev.upg.clusters.script;
 
+import dev.upg.practice.HostProcesses;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -82,7 +83,7 @@ public final class Request implements AutoCloseable {
 
   /** Whether the script still waits or works. */
   public boolean isOpen() {
-    return Files.exists(folder) && Processes.alive(pid);
+    return Files.exists(folder) && HostProcesses.isAlive(pid);
   }
 
   /** Closes it and removes what its script left behind: the folder, too, unless it was kept ready and is so again. */

@@ -1,6 +1,7 @@
 package dev.upg.clusters.script;
 
 import dev.upg.clusters.model.Model;
+import dev.upg.practice.HostProcesses;
 import dev.upg.run.clock.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -195,7 +196,7 @@ public abstract class ScriptServer implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    spool.pids().forEach(Processes::kill);
+    spool.pids().forEach(HostProcesses::kill);
     open.forEach((request, thread) -> {
       thread.interrupt();
       request.close();

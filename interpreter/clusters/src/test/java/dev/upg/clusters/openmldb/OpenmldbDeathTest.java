@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.upg.Thorough;
 import dev.upg.Waiting;
 import dev.upg.clusters.pegasus.PracticeProcess;
-import dev.upg.clusters.script.Processes;
+import dev.upg.practice.HostProcesses;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -33,10 +33,10 @@ class OpenmldbDeathTest {
           processes.add(Long.parseLong(Files.readString(file).strip()));
         }
       }
-      assertEquals(14, processes.stream().filter(Processes::alive).count());
+      assertEquals(14, processes.stream().filter(HostProcesses::isAlive).count());
       processes.addAll(pausesOfMonitors(work));
       owner.destroyForcibly().waitFor();
-      Waiting.until(() -> !Files.exists(work) && processes.stream().noneMatch(Processes::alive));
+      Waiting.until(() -> !Files.exists(work) && processes.stream().noneMatch(HostProcesses::isAlive));
     } finally {
       owner.destroyForcibly();
     }

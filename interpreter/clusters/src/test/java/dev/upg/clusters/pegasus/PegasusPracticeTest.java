@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Gate;
 import dev.upg.Waiting;
 import dev.upg.clusters.host.PracticeClient;
-import dev.upg.clusters.script.Processes;
+import dev.upg.practice.HostProcesses;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeShape;
@@ -165,7 +165,7 @@ class PegasusPracticeTest {
     assertEquals(9, processes.size());
     practice.close();
     assertFalse(Files.exists(work));
-    Waiting.until(clock, () -> processes.stream().noneMatch(process -> Processes.alive(process.pid())));
+    Waiting.until(clock, () -> processes.stream().noneMatch(process -> HostProcesses.isAlive(process.pid())));
   }
 
   @Test

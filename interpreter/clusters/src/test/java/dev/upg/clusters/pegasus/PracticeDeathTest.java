@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.Thorough;
 import dev.upg.Waiting;
-import dev.upg.clusters.script.Processes;
+import dev.upg.practice.HostProcesses;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +49,6 @@ class PracticeDeathTest {
     assertTrue(shell.isAlive());
     owner.destroyForcibly().waitFor();
     Waiting.until(() -> !Files.exists(work));
-    Waiting.until(() -> processes.stream().noneMatch(Processes::alive) && !shell.isAlive());
+    Waiting.until(() -> processes.stream().noneMatch(HostProcesses::isAlive) && !shell.isAlive());
   }
 }
