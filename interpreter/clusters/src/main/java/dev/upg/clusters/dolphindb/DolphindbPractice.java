@@ -7,7 +7,6 @@ import dev.upg.clusters.dolphindb.model.Mode;
 import dev.upg.clusters.dolphindb.script.Site;
 import dev.upg.clusters.hosted.FaultKind;
 import dev.upg.clusters.hosted.HostedCluster;
-import dev.upg.clusters.script.ScriptServer;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeState;
@@ -44,7 +43,7 @@ public final class DolphindbPractice extends HostedCluster {
       var hosts = bringUpHosts(options.watcher(), options.rehearsal());
       place(model.servers().stream().map(member -> placement(member, hosts.host(member.host()))).toList());
       var site = new Site(member -> placements().get(member.name()).home(), clock, faults::licensedVersion);
-      processes = keep(new ProcessController(model, clock, faults, spool(), site));
+      processes = serveWith(new ProcessController(model, clock, faults, spool(), site));
       for (var host : hosts.hosts()) {
         var server = Installation.server(host.folder());
         Installation.write(server, layout.from(), Site.LICENSE);
@@ -72,11 +71,6 @@ public final class DolphindbPractice extends HostedCluster {
   private Placement placement(Member member, SshHost host) {
     return new Placement(member.name(), host.name(), layout.form().isCluster() ? Form.CLUSTER_GROUP : Form.SINGLE_GROUP,
         host, Installation.server(host.folder()), List.of());
-  }
-
-  @Override
-  protected ScriptServer processes() {
-    return processes;
   }
 
   @Override

@@ -42,6 +42,7 @@ public abstract class HostedCluster implements PracticeCluster {
   private final Map<String, Placement> placements = new LinkedHashMap<>();
   private SshHosts hosts;
   private Spool spool;
+  private ScriptServer processes;
   private Path work;
   private Path archive;
 
@@ -50,8 +51,6 @@ public abstract class HostedCluster implements PracticeCluster {
     this.clock = clock;
     this.active = active;
   }
-
-  protected abstract ScriptServer processes();
 
   /** Starts a server's process in the background. */
   protected abstract void launch(String server) throws IOException;
@@ -71,6 +70,16 @@ public abstract class HostedCluster implements PracticeCluster {
   /** Closes this part with the cluster, before those that were kept earlier. */
   protected final <T extends AutoCloseable> T keep(T part) {
     return parts.keep(part);
+  }
+
+  /** Makes this the server of the hosts' scripts, and closes it with the cluster. */
+  protected final <P extends ScriptServer> P serveWith(P server) {
+    processes = server;
+    return keep(server);
+  }
+
+  final ScriptServer processes() {
+    return processes;
   }
 
   /** Starts the hosts; nothing of the database is on them yet. */
@@ -138,7 +147,7 @@ public abstract class HostedCluster implements PracticeCluster {
 
   /** The state of the model as it is; the caller holds its monitor. */
   protected final PracticeState state(Map<String, String> settings, boolean healthy) {
-    var model = processes().model();
+    var model = processes.model();
     var servers = model.servers().stream()
         .map(one -> new PracticeState.Server(one.name(), one.versionNumber(), one.serves(), one.starts())).toList();
     return new PracticeState(servers, settings, healthy, model.mostDown());
@@ -146,7 +155,7 @@ public abstract class HostedCluster implements PracticeCluster {
 
   @Override
   public List<String> remarks() {
-    synchronized (processes().model()) {
+    synchronized (processes.model()) {
       return active.idle();
     }
   }

@@ -11,7 +11,6 @@ import dev.upg.clusters.openmldb.model.Role;
 import dev.upg.clusters.openmldb.model.Tablet;
 import dev.upg.clusters.port.ZookeeperPort;
 import dev.upg.clusters.script.ScriptFiles;
-import dev.upg.clusters.script.ScriptServer;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeState;
@@ -55,7 +54,7 @@ public final class OpenmldbPractice extends HostedCluster {
       var site = new Site(zookeeper, OpenmldbLayout.ROOT, ZoneId.systemDefault());
       installation = new Installation(hosts, zookeeper, active);
       place(model.servers().stream().map(this::placement).toList());
-      processes = keep(new ProcessController(model, clock, faults, spool(), site, installation));
+      processes = serveWith(new ProcessController(model, clock, faults, spool(), site, installation));
       for (var name : layout.hosts()) {
         identify(name, name);
       }
@@ -81,11 +80,6 @@ public final class OpenmldbPractice extends HostedCluster {
     var place = OpenmldbLayout.place(component.name());
     return new Placement(place.name(), place.name(), place.role().word(), sshHosts().host(place.host()),
         installation.home(place), List.of("endpoint=" + component.endpoint()));
-  }
-
-  @Override
-  protected ScriptServer processes() {
-    return processes;
   }
 
   @Override

@@ -116,7 +116,7 @@ final class PegasusFaults implements ShellListener, CommandWatcher {
   private boolean hangs(List<String> words) {
     synchronized (model) {
       return movesFrom(words).flatMap(model.cluster()::replica)
-          .filter(server -> faults.strikes(Fault.SHELL_TIMEOUT, server.process().name())).isPresent();
+          .filter(server -> faults.strikes(Fault.SHELL_TIMEOUT, server.name())).isPresent();
     }
   }
 

@@ -105,11 +105,10 @@ public record PegasusLayout(ServerVersion from, ServerVersion to, ServerVersion 
     var servers = new ArrayList<ReplicaServer>();
     var collectors = new ArrayList<ServerState>();
     for (var node : nodes) {
-      var process = new ServerState(node.name(), node.role(), node.address(), from, now);
       switch (node.role()) {
-        case META -> metas.add(new MetaServer(process, config));
-        case REPLICA -> servers.add(new ReplicaServer(process));
-        case COLLECTOR -> collectors.add(process);
+        case META -> metas.add(new MetaServer(node.name(), node.address(), from, now, config));
+        case REPLICA -> servers.add(new ReplicaServer(node.name(), node.address(), from, now));
+        case COLLECTOR -> collectors.add(new ServerState(node.name(), node.role(), node.address(), from, now));
       }
     }
     var addresses = servers.stream().map(ReplicaServer::address).toList();

@@ -7,7 +7,6 @@ import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.clusters.pegasus.model.PegasusSnapshot;
 import dev.upg.clusters.pegasus.model.Placement;
 import dev.upg.clusters.port.ZookeeperPort;
-import dev.upg.clusters.script.ScriptServer;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeState;
@@ -43,7 +42,7 @@ public final class PegasusPractice extends HostedCluster {
       var installation = new Installation(layout.metaServers(), zookeeper.hosts());
       var hosts = bringUpHosts(faults.and(options.watcher()), options.rehearsal());
       place(layout.nodes().stream().map(node -> placement(node, hosts.host(node.name()))).toList());
-      processes = keep(new ProcessController(model, clock, faults, spool(), this::launch));
+      processes = serveWith(new ProcessController(model, clock, faults, spool(), this::launch));
       for (var node : layout.nodes()) {
         var home = placements().get(node.name()).home();
         installation.write(home, layout.from());
@@ -64,11 +63,6 @@ public final class PegasusPractice extends HostedCluster {
   private static Placement placement(PegasusLayout.Node node, SshHost host) {
     return new Placement(node.name(), node.name(), node.role().word(), host, Installation.home(host.folder()),
         List.of("port=" + node.address().port()));
-  }
-
-  @Override
-  protected ScriptServer processes() {
-    return processes;
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.upg.clusters.pegasus;
 
+import dev.upg.clusters.pegasus.model.MetaServer;
 import dev.upg.clusters.pegasus.model.PegasusModel;
-import dev.upg.clusters.pegasus.model.Role;
 import dev.upg.clusters.pegasus.model.ServerVersion;
 import dev.upg.clusters.pegasus.shell.AdminShell;
 import dev.upg.clusters.pegasus.shell.ShellRequest;
@@ -91,8 +91,8 @@ final class ProcessController extends ScriptServer {
           countStart();
         } else {
           model.serverStarted(name, faults.versionOf(process, version));
-          if (process.role() == Role.META) {
-            model.cluster().meta(process.address()).orElseThrow().configure(Files.readString(
+          if (process instanceof MetaServer meta) {
+            meta.configure(Files.readString(
                 Installation.home(Path.of(request.words().get(5)).getParent()).resolve("bin/config.ini")));
           }
           faults.restarted(process);

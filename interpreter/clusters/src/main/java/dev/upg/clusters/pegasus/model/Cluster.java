@@ -54,10 +54,6 @@ public final class Cluster {
     return partitions().filter(partition -> partition.id().equals(id)).findFirst();
   }
 
-  public Optional<MetaServer> meta(Address address) {
-    return metas.stream().filter(meta -> meta.address().equals(address)).findFirst();
-  }
-
   public Optional<ReplicaServer> replica(Address address) {
     return Optional.ofNullable(byAddress.get(address));
   }

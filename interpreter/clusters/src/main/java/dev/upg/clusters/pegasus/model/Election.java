@@ -3,12 +3,13 @@ package dev.upg.clusters.pegasus.model;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /** Who leads: meta servers queue for a lock in ZooKeeper, which outlives its holder by the time of a session. */
 final class Election {
-  private final List<ServerState> queue = new ArrayList<>();
+  private final List<MetaServer> queue = new ArrayList<>();
   private final Duration session;
   private Leader leader;
   private Instant lockFree;
@@ -16,12 +17,10 @@ final class Election {
   /** @param leader one of {@code metas}, which hold places in the queue in their order from there on */
   Election(List<MetaServer> metas, MetaServer leader, PegasusConfig config, Instant now) {
     this.session = config.zookeeperSession();
-    this.leader = new Leader(leader.process(), config, now);
+    this.leader = new Leader(leader, config, now);
     this.lockFree = now;
-    var first = metas.indexOf(leader);
-    for (var i = 0; i < metas.size(); i++) {
-      queue.add(metas.get((first + i) % metas.size()).process());
-    }
+    queue.addAll(metas);
+    Collections.rotate(queue, -metas.indexOf(leader));
   }
 
   /** Empty while no meta server holds the lock. */
@@ -38,11 +37,11 @@ final class Election {
     return true;
   }
 
-  void joins(ServerState meta) {
+  void joins(MetaServer meta) {
     queue.add(meta);
   }
 
-  void leaves(ServerState meta, Instant now) {
+  void leaves(MetaServer meta, Instant now) {
     queue.remove(meta);
     if (leader != null && leader.server() == meta) {
       leader = null;

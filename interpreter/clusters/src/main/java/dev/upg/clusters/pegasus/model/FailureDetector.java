@@ -50,7 +50,7 @@ final class FailureDetector {
 
   /** After too many early restarts beacons are ignored, until one life has lasted long enough. */
   private boolean hears(ReplicaServer server, Instant now) {
-    var started = server.process().since();
+    var started = server.since();
     var stable = cluster.config().stableRun();
     var life = lives.getOrDefault(server.address(), new Life(started, 0));
     if (!life.startedAt().equals(started)) {

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The meta server that holds the lock, with all that is lost when it loses it. */
 public final class Leader {
-  private final ServerState server;
+  private final MetaServer server;
   private final PegasusConfig config;
   private MetaLevel level = MetaLevel.STEADY;
   public long assignDelayMs;
@@ -16,7 +16,7 @@ public final class Leader {
   private Instant nextTick;
   private List<BalancePlan.Move> plan = List.of();
 
-  Leader(ServerState server, PegasusConfig config, Instant now) {
+  Leader(MetaServer server, PegasusConfig config, Instant now) {
     this.server = server;
     this.config = config;
     this.assignDelayMs = config.assignDelayMs();
@@ -25,7 +25,7 @@ public final class Leader {
     this.nextTick = now.plus(config.loadBalanceInterval());
   }
 
-  public ServerState server() {
+  public MetaServer server() {
     return server;
   }
 

@@ -1,27 +1,27 @@
 package dev.upg.clusters.pegasus.model;
 
+import java.time.Instant;
 import java.util.regex.Pattern;
 
 /** A meta server process and the freeze thresholds, which every meta server has, leader or not. */
-public final class MetaServer {
+public final class MetaServer extends ServerState {
   private static final Pattern MIN_LIVE = Pattern.compile("(?m)^min_live_node_count_for_unfreeze *= *(\\d{1,9})");
 
-  private final ServerState process;
+  private final PegasusConfig config;
   private int livePercentage;
   private int minLiveNodes;
 
-  public MetaServer(ServerState process, PegasusConfig config) {
-    this.process = process;
+  public MetaServer(String name, Address address, ServerVersion version, Instant startedAt, PegasusConfig config) {
+    super(name, Role.META, address, version, startedAt);
+    this.config = config;
     this.livePercentage = config.livePercentage();
     this.minLiveNodes = config.minLiveNodes();
   }
 
-  public ServerState process() {
-    return process;
-  }
-
-  public Address address() {
-    return process.address();
+  @Override
+  void start(ServerVersion newVersion, Instant now) {
+    super.start(newVersion, now);
+    livePercentage = config.livePercentage();
   }
 
   /** Takes the minimum of live servers from the {@code config.ini} that it starts with. */

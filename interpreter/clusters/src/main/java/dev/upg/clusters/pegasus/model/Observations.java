@@ -18,10 +18,10 @@ final class Observations {
 
   void stopped(ReplicaServer server, Cluster cluster) {
     if (cluster.primariesOf(server.address()) > 0) {
-      stoppedWithPrimaries.add(server.process().name());
+      stoppedWithPrimaries.add(server.name());
     }
     if (cluster.replicasOf(server.address()) > 0) {
-      stoppedWithReplicas.add(server.process().name());
+      stoppedWithReplicas.add(server.name());
     }
   }
 

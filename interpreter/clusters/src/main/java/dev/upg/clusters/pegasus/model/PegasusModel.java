@@ -42,8 +42,8 @@ public final class PegasusModel extends Model<Role, ServerState> {
    */
   public PegasusModel(PegasusConfig config, List<MetaServer> metas, MetaServer leader, List<ReplicaServer> replicas,
       List<ServerState> collectors, List<Table> tables, Instant now) {
-    super(Stream.of(metas.stream().map(MetaServer::process), replicas.stream().map(ReplicaServer::process),
-        collectors.stream()).flatMap(processes -> processes).toList(), EnumSet.allOf(Role.class), now);
+    super(Stream.of(metas, replicas, collectors).<ServerState>flatMap(List::stream).toList(), EnumSet.allOf(Role.class),
+        now);
     this.cluster = new Cluster(config, metas, replicas, tables);
     this.reconfiguration = new Reconfiguration(cluster);
     this.election = new Election(cluster.metas(), leader, config, now);
@@ -82,12 +82,8 @@ public final class PegasusModel extends Model<Role, ServerState> {
   /** What holds: {@code freezed} while too few servers are alive, whatever is set. */
   public MetaLevel effectiveLevel(Leader current) {
     var alive = cluster.replicas().stream().filter(ReplicaServer::alive).count();
-    var frozen = metaOf(current).freezes(alive, knownReplicaServers().size());
+    var frozen = current.server().freezes(alive, knownReplicaServers().size());
     return frozen && current.level().cures() ? MetaLevel.FREEZED : current.level();
-  }
-
-  private MetaServer metaOf(Leader current) {
-    return cluster.meta(current.server().address()).orElseThrow();
   }
 
   @Override
@@ -132,7 +128,7 @@ public final class PegasusModel extends Model<Role, ServerState> {
     if (partition.primary().filter(cluster::usable).isPresent()) {
       for (var secondary : partition.secondaries()) {
         var server = cluster.replica(secondary);
-        if (server.filter(node -> node.process().downFor(DEAD_SECONDARY_NOTICED, now)
+        if (server.filter(node -> node.downFor(DEAD_SECONDARY_NOTICED, now)
             || node.ready() && node.missesFor(partition.id(), CLOSED_SECONDARY_NOTICED, now)).isPresent()) {
           partition.dropSecondary(secondary, now);
         }
@@ -210,33 +206,22 @@ public final class PegasusModel extends Model<Role, ServerState> {
 
   /** A server process has started. */
   public void serverStarted(String name, ServerVersion version) {
-    var replica = replicaNamed(name);
-    if (replica.isPresent()) {
-      replica.get().started(version, now());
-      return;
-    }
-    var process = server(name);
-    process.start(version, now());
-    if (process.role() == Role.META) {
+    server(name).start(version, now());
+    if (server(name) instanceof MetaServer meta) {
       observations.metaStarted(now());
-      cluster.meta(process.address()).orElseThrow().setLivePercentage(cluster.config().livePercentage());
-      election.joins(process);
+      election.joins(meta);
     }
   }
 
   @Override
   public void ended(String name) {
     var process = server(name);
-    var replica = replicaNamed(name);
-    if (replica.isPresent()) {
-      observations.stopped(replica.get(), cluster);
-      replica.get().stopped(now());
-    } else {
-      process.stop(now());
-      election.leaves(process, now());
-      if (process.role() == Role.META) {
-        observations.metaStopped(now());
-      }
+    process.stop(now());
+    if (process instanceof ReplicaServer replica) {
+      observations.stopped(replica, cluster);
+    } else if (process instanceof MetaServer meta) {
+      election.leaves(meta, now());
+      observations.metaStopped(now());
     }
     observations.look(cluster);
     countDown();
@@ -282,15 +267,15 @@ public final class PegasusModel extends Model<Role, ServerState> {
   }
 
   public Optional<ReplicaServer> replicaNamed(String name) {
-    return cluster.replicas().stream().filter(server -> server.process().name().equals(name)).findFirst();
+    return cluster.replicas().stream().filter(server -> server.name().equals(name)).findFirst();
   }
 
   public PegasusSnapshot snapshot() {
     var state = leader().map(current -> new PegasusSnapshot.LeaderState(current.server().name(), current.level(),
         current.assignDelayMs, current.addSecondaryMax, current.flowControl, current.onlyMovePrimary,
-        metaOf(current).livePercentage(), current.blackList));
+        current.server().livePercentage(), current.blackList));
     var nodes = servers().stream().map(process -> {
-      var alive = replicaNamed(process.name()).map(ReplicaServer::alive).orElse(process.running());
+      var alive = process instanceof ReplicaServer replica ? replica.alive() : process.running();
       return new PegasusSnapshot.NodeState(process.name(), process.role(), process.version().number(),
           process.running(), alive,
           cluster.primariesOf(process.address()), cluster.replicasOf(process.address()), process.starts());

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** A replica server: its process, the replicas it holds, and what the meta leader thinks of it. */
-public final class ReplicaServer {
+public final class ReplicaServer extends ServerState {
   static final Duration COUNTER_INTERVAL = Duration.ofSeconds(10);
 
   private static final Duration LOADING = Duration.ofSeconds(1);
@@ -22,7 +22,6 @@ public final class ReplicaServer {
 
   private record Held(Local state, Instant since) {}
 
-  private final ServerState process;
   private final Map<Gpid, Held> replicas = new HashMap<>();
   private final Set<Gpid> onDisk = new TreeSet<>();
   private final Map<Gpid, Instant> closedAt = new HashMap<>();
@@ -33,19 +32,11 @@ public final class ReplicaServer {
   private Instant nextConfigSync;
   private ReplicaCounts counts;
 
-  public ReplicaServer(ServerState process) {
-    this.process = process;
-    this.lastBeacon = process.since();
-    this.nextConfigSync = process.since();
-    this.counts = new ReplicaCounts(process.since(), 0, 0, 0, 0);
-  }
-
-  public ServerState process() {
-    return process;
-  }
-
-  public Address address() {
-    return process.address();
+  public ReplicaServer(String name, Address address, ServerVersion version, Instant startedAt) {
+    super(name, Role.REPLICA, address, version, startedAt);
+    this.lastBeacon = startedAt;
+    this.nextConfigSync = startedAt;
+    this.counts = new ReplicaCounts(startedAt, 0, 0, 0, 0);
   }
 
   /** Whether the meta leader counts it as alive: true for some time after its death. */
@@ -61,12 +52,12 @@ public final class ReplicaServer {
   /** Whether this replica can be read from or written to here. */
   boolean serves(Gpid partition) {
     var held = replicas.get(partition);
-    return process.running() && held != null && held.state() == Local.SERVING;
+    return running() && held != null && held.state() == Local.SERVING;
   }
 
   /** Whether it runs and has opened its replicas: only then it answers, sends beacons and can take a role. */
   public boolean ready() {
-    return process.running() && loaded;
+    return running() && loaded;
   }
 
   void setAlive(boolean value) {
@@ -81,19 +72,15 @@ public final class ReplicaServer {
     lastBeacon = now;
   }
 
-  void started(ServerVersion version, Instant now) {
-    process.start(version, now);
+  @Override
+  void start(ServerVersion version, Instant now) {
+    super.start(version, now);
     loaded = false;
     leased = false;
     replicas.clear();
     closedAt.clear();
     counts = new ReplicaCounts(now, 0, onDisk.size(), 0, 0);
     nextConfigSync = now.plus(LOADING);
-  }
-
-  void stopped(Instant now) {
-    process.stop(now);
-    loaded = false;
   }
 
   void serve(Gpid partition, Instant now) {
@@ -163,10 +150,10 @@ public final class ReplicaServer {
 
   /** What happens on the server alone: loading, closing, counters. */
   void step(Instant now) {
-    if (!process.running()) {
+    if (!running()) {
       return;
     }
-    if (!loaded && !process.since().plus(LOADING).isAfter(now)) {
+    if (!loaded && !since().plus(LOADING).isAfter(now)) {
       loaded = true;
       onDisk.forEach(partition -> replicas.put(partition, new Held(Local.INACTIVE, now)));
     }

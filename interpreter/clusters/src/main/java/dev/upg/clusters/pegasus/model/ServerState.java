@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** One server process as its machine sees it. */
-public final class ServerState extends ServerProcess<Role, ServerVersion> {
+public sealed class ServerState extends ServerProcess<Role, ServerVersion> permits MetaServer, ReplicaServer {
   private final Address address;
   private boolean dropsPackets;
 
@@ -14,7 +14,7 @@ public final class ServerState extends ServerProcess<Role, ServerVersion> {
   public ServerState(String name, Role role, Address address, ServerVersion version, Instant startedAt) {
     super(name, role, version);
     this.address = address;
-    start(version, startedAt);
+    started(version, startedAt);
   }
 
   public Address address() {

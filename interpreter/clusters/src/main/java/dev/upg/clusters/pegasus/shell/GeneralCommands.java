@@ -32,8 +32,7 @@ final class GeneralCommands {
   private GeneralCommands() {}
 
   /** Empty when it isn't one of them. */
-  static Optional<String> reply(ServerState process, Optional<ReplicaServer> replica, String command,
-      List<String> arguments) {
+  static Optional<String> reply(ServerState process, String command, List<String> arguments) {
     if (command.equals("flush-log")) {
       return Optional.of("Flush done.");
     }
@@ -41,7 +40,9 @@ final class GeneralCommands {
       // Metrics have taken the place of counters (facts on generation G3).
       return command.equals("server-info") ? Optional.of(infoObject(process)) : Optional.empty();
     }
-    var counts = replica.map(ReplicaServer::counts);
+    Optional<ReplicaCounts> counts = process instanceof ReplicaServer replica
+        ? Optional.of(replica.counts())
+        : Optional.empty();
     return switch (command) {
       case "server-info" ->
         Optional.of("Pegasus Server " + process.version() + ", Started at " + Names.time(process.since()));

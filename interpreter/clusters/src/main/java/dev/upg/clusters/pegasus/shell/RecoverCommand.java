@@ -1,6 +1,7 @@
 package dev.upg.clusters.pegasus.shell;
 
 import dev.upg.clusters.pegasus.model.PegasusModel;
+import dev.upg.clusters.pegasus.model.ReplicaServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +86,7 @@ final class RecoverCommand extends ShellCommand {
     var model = metas.model();
     synchronized (model) {
       return model.leader().isPresent() && (skipsBad || nodes.stream().allMatch(node -> Names.read(node, metas.shell())
-          .flatMap(model.cluster()::replica).filter(server -> server.process().running()).isPresent()));
+          .flatMap(model.cluster()::replica).filter(ReplicaServer::running).isPresent()));
     }
   }
 }

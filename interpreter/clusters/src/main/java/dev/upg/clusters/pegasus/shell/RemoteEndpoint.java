@@ -5,6 +5,7 @@ import dev.upg.clusters.pegasus.model.Leader;
 import dev.upg.clusters.pegasus.model.MetaServer;
 import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.clusters.pegasus.model.ReplicaServer;
+import dev.upg.clusters.pegasus.model.Role;
 import dev.upg.clusters.pegasus.model.ServerState;
 import java.util.List;
 import java.util.Optional;
@@ -15,24 +16,28 @@ record RemoteEndpoint(PegasusModel model) {
   /** @param timedOut it costs the caller the time of a call that isn't answered */
   record Reply(boolean answered, boolean timedOut, String text) {}
 
+  private static final Reply REFUSED = new Reply(false, false, "ERR_NETWORK_FAILURE");
+  private static final Reply TIMED_OUT = new Reply(false, true, "ERR_TIMEOUT");
+
   Reply call(Address node, String command, List<String> arguments) {
     synchronized (model) {
-      var meta = model.cluster().meta(node);
-      var replica = model.cluster().replica(node);
-      var process = meta.map(MetaServer::process).or(() -> replica.map(ReplicaServer::process));
-      if (process.filter(ServerState::running).isEmpty()) {
-        var silent = replica.filter(ReplicaServer::alive).isPresent()
-            || process.filter(ServerState::dropsPackets).isPresent();
-        return new Reply(false, silent, silent ? "ERR_TIMEOUT" : "ERR_NETWORK_FAILURE");
-      }
-      if (replica.isPresent() && !replica.get().ready()) {
-        return new Reply(false, true, "ERR_TIMEOUT");
-      }
-      var unknown = "unknown command '" + command + "'";
-      return new Reply(true, false, GeneralCommands.reply(process.get(), replica, command, arguments)
-          .or(() -> meta.flatMap(server -> ofMeta(server, command, arguments)))
-          .or(() -> replica.flatMap(server -> ofReplica(server, command, arguments))).orElse(unknown));
+      return model.servers().stream().filter(server -> server.address().equals(node) && server.role() != Role.COLLECTOR)
+          .findFirst().map(server -> call(server, command, arguments)).orElse(REFUSED);
     }
+  }
+
+  private Reply call(ServerState server, String command, List<String> arguments) {
+    if (!server.running()) {
+      return server.dropsPackets() || server instanceof ReplicaServer replica && replica.alive() ? TIMED_OUT : REFUSED;
+    }
+    if (server instanceof ReplicaServer replica && !replica.ready()) {
+      return TIMED_OUT;
+    }
+    return new Reply(true, false, GeneralCommands.reply(server, command, arguments).or(() -> switch (server) {
+      case MetaServer meta -> ofMeta(meta, command, arguments);
+      case ReplicaServer replica -> ofReplica(replica, command, arguments);
+      default -> Optional.empty();
+    }).orElse("unknown command '" + command + "'"));
   }
 
   /**
@@ -42,10 +47,10 @@ record RemoteEndpoint(PegasusModel model) {
   Reply statistics(Address node) {
     synchronized (model) {
       var server = model.cluster().replica(node);
-      if (server.filter(replica -> replica.process().running()).isEmpty()) {
-        return new Reply(false, false, "ERR_NETWORK_FAILURE");
+      if (server.filter(ReplicaServer::running).isEmpty()) {
+        return REFUSED;
       }
-      if (!server.get().process().version().speaksJson()) {
+      if (!server.get().version().speaksJson()) {
         return new Reply(false, false, "service not found for \"metrics\"");
       }
       var primaries = model.cluster().primariesOf(node);
@@ -55,12 +60,12 @@ record RemoteEndpoint(PegasusModel model) {
   }
 
   private Optional<String> ofMeta(MetaServer meta, String command, List<String> arguments) {
-    var setting = new Setting(command, arguments, meta.process().version());
+    var setting = new Setting(command, arguments, meta.version());
     if (command.equals("meta.live_percentage")) {
       return Optional.of(setting.number(0, model.cluster().config().livePercentage(), meta.livePercentage(),
           value -> meta.setLivePercentage((int) value)));
     }
-    return model.leader().filter(leader -> leader.server() == meta.process())
+    return model.leader().filter(leader -> leader.server() == meta)
         .flatMap(leader -> ofLeader(leader, command, arguments));
   }
 

@@ -22,14 +22,14 @@ record ReplicaQueries(PegasusModel model, ReplicaServer server) {
 
   private String compaction(int table) {
     var finished = model.environments().compacted(table, model.now());
-    return server.process().version().speaksJson()
+    return server.version().speaksJson()
         ? pairs(Map.of("last_finish", finished.map(Names::time).orElse("-")))
         : finished.map(time -> String.format("last finish at [%s.%03d], last used %d ms", Names.time(time),
             time.getNano() / 1_000_000, Environments.COMPACTION.toMillis())).orElse("last finish at [-]");
   }
 
   private String pairs(Map<String, String> values) {
-    return server.process().version().speaksJson()
+    return server.version().speaksJson()
         ? values.entrySet().stream().map(entry -> "\"" + entry.getKey() + "\":\"" + entry.getValue() + "\"")
             .collect(Collectors.joining(",", "{", "}"))
         : values.entrySet().stream().map(entry -> entry.getKey() + "=" + entry.getValue())

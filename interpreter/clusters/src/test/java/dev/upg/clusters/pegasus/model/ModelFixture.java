@@ -16,13 +16,11 @@ final class ModelFixture {
     var version = new ServerVersion("2.4.0", "0");
     var metas = new ArrayList<MetaServer>();
     for (var i = 1; i <= 3; i++) {
-      metas.add(new MetaServer(
-          new ServerState("meta-" + i, Role.META, new Address("10.0.0.1", 34600 + i), version, now), config));
+      metas.add(new MetaServer("meta-" + i, new Address("10.0.0.1", 34600 + i), version, now, config));
     }
     var replicas = new ArrayList<ReplicaServer>();
     for (var i = 1; i <= servers; i++) {
-      replicas.add(new ReplicaServer(
-          new ServerState("replica-" + i, Role.REPLICA, new Address("10.0.0." + (10 + i), 34801), version, now)));
+      replicas.add(new ReplicaServer("replica-" + i, new Address("10.0.0." + (10 + i), 34801), version, now));
     }
     var addresses = replicas.stream().map(ReplicaServer::address).toList();
     model = new PegasusModel(config, metas, metas.getFirst(), replicas, List.of(),

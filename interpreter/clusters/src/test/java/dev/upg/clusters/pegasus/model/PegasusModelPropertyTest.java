@@ -74,8 +74,8 @@ class PegasusModelPropertyTest {
     var partition = model.cluster().tables().get(event.number() / 8).partitions().get(event.number() % 8);
     var primary = partition.primary().orElse(server.address());
     switch (event.what()) {
-      case STOP -> stop(model, server.process().name());
-      case START -> start(model, server.process().name());
+      case STOP -> stop(model, server.name());
+      case START -> start(model, server.name());
       case STOP_META -> stop(model, "meta-" + (event.number() % 3 + 1));
       case START_META -> start(model, "meta-" + (event.number() % 3 + 1));
       case MOVE -> model.propose(partition.id(), BalanceType.MOVE_PRI.actions(primary, server.address(), primary));

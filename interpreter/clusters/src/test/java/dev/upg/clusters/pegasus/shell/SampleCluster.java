@@ -7,8 +7,6 @@ import dev.upg.clusters.pegasus.model.Partition;
 import dev.upg.clusters.pegasus.model.PegasusConfig;
 import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.clusters.pegasus.model.ReplicaServer;
-import dev.upg.clusters.pegasus.model.Role;
-import dev.upg.clusters.pegasus.model.ServerState;
 import dev.upg.clusters.pegasus.model.ServerVersion;
 import dev.upg.clusters.pegasus.model.Table;
 import java.io.IOException;
@@ -139,16 +137,16 @@ final class SampleCluster {
   PegasusModel model(PegasusConfig config, String leader, ServerVersion version, Instant startedAt, Instant now) {
     fill();
     var metaServers = metas.stream()
-        .map(address -> new MetaServer(process("meta", Role.META, address, version, startedAt), config)).toList();
+        .map(address -> new MetaServer("meta@" + address, address, version, started.getOrDefault(address, startedAt),
+            config))
+        .toList();
     var leading = metaServers.stream().filter(meta -> meta.address().equals(address(leader))).findFirst().orElseThrow();
     var replicas = missing.keySet().stream()
-        .map(address -> new ReplicaServer(process("replica", Role.REPLICA, address, version, startedAt))).toList();
+        .map(address -> new ReplicaServer("replica@" + address, address, version,
+            started.getOrDefault(address, startedAt)))
+        .toList();
     tables.sort(Comparator.comparingInt(Table::id));
     return new PegasusModel(config, metaServers, leading, replicas, List.of(), tables, now);
-  }
-
-  private ServerState process(String kind, Role role, Address address, ServerVersion version, Instant startedAt) {
-    return new ServerState(kind + "@" + address, role, address, version, started.getOrDefault(address, startedAt));
   }
 
   static Address address(String text) {
