@@ -8,6 +8,7 @@ import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import dev.upg.transport.host.Way;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +52,13 @@ public record FastConnector(Connector connector, double speed) implements Connec
     @Override
     public JobAnswer attach(String job, Duration timeout, OutputListener output)
         throws HostFailure, InterruptedException {
-      return host.attach(job, shorter(timeout), output);
+      return attach(job, timeout, SudoLogin.NONE, output);
+    }
+
+    @Override
+    public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
+        throws HostFailure, InterruptedException {
+      return host.attach(job, shorter(timeout), sudo, output);
     }
 
     @Override
