@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -25,12 +26,9 @@ import java.util.stream.IntStream;
  * before that thread meets a question that the journal doesn't answer.
  */
 public final class AskedAhead implements AutoCloseable {
-  /** What is evaluated for each item. */
-  @FunctionalInterface
-  public interface Work { void run(Value item, Frame frame); }
-
   private final List<Value> items;
-  private final Work work;
+  /** What is evaluated for each item. */
+  private final BiConsumer<Value, Frame> work;
   private final Frame frame;
   /** False where nothing is gained: then everything is evaluated as if this weren't there. */
   private final boolean isActive;
@@ -45,7 +43,7 @@ public final class AskedAhead implements AutoCloseable {
   /** The item to which a function of a list has come. */
   private int current;
 
-  private AskedAhead(List<Value> items, Work work, Frame frame, boolean isActive) {
+  private AskedAhead(List<Value> items, BiConsumer<Value, Frame> work, Frame frame, boolean isActive) {
     this.isActive = isActive;
     this.plan = frame.asking().flatMap(Asking::plan);
     this.items = items;
@@ -62,7 +60,7 @@ public final class AskedAhead implements AutoCloseable {
 
   /** What a clause of a loop is for each item. */
   static List<Value> each(Expression clause, Foreach loop, List<Value> items, Frame header) {
-    Work work = (item, at) -> Evaluator.evaluate(clause, at.forItem(loop, item));
+    BiConsumer<Value, Frame> work = (item, at) -> Evaluator.evaluate(clause, at.forItem(loop, item));
     return header.observing(frame -> {
       try (var ahead = new AskedAhead(items, work, frame, isWorthIt(items, clause, frame))) {
         return IntStream.range(0, items.size())
@@ -77,7 +75,7 @@ public final class AskedAhead implements AutoCloseable {
   }
 
   /** For the work on each item in a plan, in which nothing changes from one item to the next. */
-  public static AskedAhead planned(List<Value> items, Work work, Frame frame) {
+  public static AskedAhead planned(List<Value> items, BiConsumer<Value, Frame> work, Frame frame) {
     var plan = frame.asking().flatMap(Asking::plan)
         .orElseGet(() -> new PlanAnswers(frame.clock(), frame.program().sideBySide().free()));
     return new AskedAhead(items, work, frame.asking(plan.item()), true);
@@ -203,7 +201,7 @@ public final class AskedAhead implements AutoCloseable {
       return;
     }
     try {
-      work.run(items.get(index), frame.in(frame.context().interpreter().ahead()).ahead(answers.get(index),
+      work.accept(items.get(index), frame.in(frame.context().interpreter().ahead()).ahead(answers.get(index),
           this::isUnwanted));
     } catch (RuntimeException | Error e) {
       // The thread that goes through the items comes there, too, and tells it.

@@ -25,29 +25,11 @@ public final class Elements {
   private static final Duration REST = Duration.ofSeconds(10);
   private static final Set<String> FUNCTIONS = Set.of("list.all", "list.any", "list.count", "list.where");
 
-  private static final class NamedElements {
-    private final List<String> first = new ArrayList<>();
-    private int count;
-    private boolean areAllKnown = true;
-
-    private void add(String name) {
-      count++;
-      areAllKnown &= !name.isEmpty();
-      if (first.size() < NAMED) {
-        first.add(name);
-      }
-    }
-
-    private String text() {
-      return areAllKnown ? named(first, count) : "";
-    }
-  }
-
   private final Watched watched;
   private final Expression.Call call;
   private final Expression.Lambda lambda;
-  private final NamedElements yes = new NamedElements();
-  private final NamedElements no = new NamedElements();
+  private final List<String> yes = new ArrayList<>();
+  private final List<String> no = new ArrayList<>();
 
   private Elements(Watched watched, Expression.Call call, Expression.Lambda lambda) {
     this.watched = watched;
@@ -64,6 +46,11 @@ public final class Elements {
   static String named(List<String> names, int count) {
     var shown = String.join(", ", names.subList(0, Math.min(NAMED, names.size())));
     return count > NAMED ? shown + Names.more(count - NAMED) : shown;
+  }
+
+  /** Empty unless each of them has a name. */
+  private static String named(List<String> names) {
+    return names.contains("") ? "" : named(names, names.size());
   }
 
   /** Those that {@link #named} tells, without what is told of them. */
@@ -94,9 +81,9 @@ public final class Elements {
   private void askRest(List<Value> items, AskedAhead ahead, Frame frame) {
     var clock = frame.clock();
     var end = clock.awake().plus(REST);
-    var bad = yes.count > 0 && no.count == 0 ? yes : no;
+    var bad = !yes.isEmpty() && no.isEmpty() ? yes : no;
     var heard = heard(ahead.inOrder(lambda, frame.unrecorded().until(end)), frame);
-    for (var item : items.subList(yes.count + no.count, items.size())) {
+    for (var item : items.subList(yes.size() + no.size(), items.size())) {
       if (!hasName(item) || !clock.awake().isBefore(end) || !ahead.isNextKnownBefore(end)) {
         return;
       }
@@ -112,9 +99,9 @@ public final class Elements {
   private Watched.Reason reason(String function, Value value) {
     boolean isTrue = Value.bool(true).equals(value);
     return switch (function) {
-      case "list.all" -> new Watched.Reason(isTrue ? "" : no.text(), "");
-      case "list.any" -> isTrue ? new Watched.Reason("", yes.text()) : new Watched.Reason(no.text(), "");
-      default -> new Watched.Reason(no.text(), yes.text());
+      case "list.all" -> new Watched.Reason(isTrue ? "" : named(no), "");
+      case "list.any" -> isTrue ? new Watched.Reason("", named(yes)) : new Watched.Reason(named(no), "");
+      default -> new Watched.Reason(named(no), named(yes));
     };
   }
 
