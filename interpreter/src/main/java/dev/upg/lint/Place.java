@@ -73,8 +73,9 @@ public final class Place {
     return new Trace(commands(), part);
   }
 
-  public Fleet fleet() {
-    return subject.fleet();
+  /** The host of each node of a group. Empty without an inventory. */
+  public Optional<List<String>> hostsOf(String group) {
+    return Optional.ofNullable(subject.hosts().get(group));
   }
 
   /** The declaration that the walk is in; empty among the statements of a playbook. */

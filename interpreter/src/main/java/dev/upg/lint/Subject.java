@@ -4,6 +4,7 @@ import dev.upg.language.check.CheckedModule;
 import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.source.SourceFile;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -11,15 +12,18 @@ import java.util.stream.Stream;
  * A checked file, and what is known of it besides.
  *
  * @param program empty for a module
+ * @param hosts by group, the host of each node; empty without an inventory
  * @param found what others found in it: of a shell checker, of the time it takes
  */
-public record Subject(CheckedModule module, Optional<CheckedProgram> program, Fleet fleet, List<Finding> found) {
+public record Subject(CheckedModule module, Optional<CheckedProgram> program, Map<String, List<String>> hosts,
+    List<Finding> found) {
   public Subject {
+    hosts = Map.copyOf(hosts);
     found = List.copyOf(found);
   }
 
   public static Subject of(CheckedModule module, Optional<CheckedProgram> program) {
-    return new Subject(module, program, Fleet.UNKNOWN, List.of());
+    return new Subject(module, program, Map.of(), List.of());
   }
 
   /** A module of the library may have several. */

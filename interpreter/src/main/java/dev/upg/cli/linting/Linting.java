@@ -18,7 +18,6 @@ import dev.upg.language.value.Show;
 import dev.upg.language.value.Value;
 import dev.upg.lint.Directive;
 import dev.upg.lint.Finding;
-import dev.upg.lint.Fleet;
 import dev.upg.lint.LibraryFacts;
 import dev.upg.lint.Linter;
 import dev.upg.lint.Profile;
@@ -148,8 +147,8 @@ public final class Linting {
     compilation.program().ifPresent(program -> Directive.of(program.unit().span().file()).stream()
         .filter(directive -> directive.word().equals("window")).findFirst()
         .flatMap(window -> checkWindow(window, program, bound)).map(Finding::new).ifPresent(more::add));
-    var subject = new Subject(compilation.module().get(), compilation.program(), bound.map(Linting::fleet)
-        .orElse(Fleet.UNKNOWN), more);
+    var subject = new Subject(compilation.module().get(), compilation.program(), bound.map(Linting::hosts)
+        .orElse(Map.of()), more);
     return linter.lint(subject, settings).stream().filter(finding -> isHere(finding, compilation)).toList();
   }
 
@@ -167,11 +166,11 @@ public final class Linting {
     return bound.filter(any -> !diagnostics.hasErrors());
   }
 
-  private static Fleet fleet(Bound bound) {
+  private static Map<String, List<String>> hosts(Bound bound) {
     var hosts = new LinkedHashMap<String, List<String>>();
     bound.groups()
         .forEach((name, nodes) -> hosts.put(name, nodes.stream().map(Value.NodeRef::host).toList()));
-    return new Fleet(Optional.of(hosts));
+    return hosts;
   }
 
   private Map<Path, List<Finding>> shellcheck(List<Read> all, Path program) {

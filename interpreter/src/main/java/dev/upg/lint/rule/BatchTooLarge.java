@@ -72,7 +72,7 @@ final class BatchTooLarge {
     var group = nodes.get().group();
     boolean stateless = commands.isStateless(group)
         || (!disruptions.isEmpty() && disruptions.stream().allMatch(change -> commands.has(Trait.STATELESS, change)));
-    var known = at.fleet().hostsOf(group.name().text()).map(hosts -> (long) hosts.size());
+    var known = at.hostsOf(group.name().text()).map(hosts -> (long) hosts.size());
     long least = known.orElse(group.min());
     // A percentage is rounded down, so the next few sizes can be worse than the smallest.
     long most = known.orElse(Math.min(group.max().orElse(Long.MAX_VALUE), least + 4));

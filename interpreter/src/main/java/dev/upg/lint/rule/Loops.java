@@ -131,7 +131,7 @@ final class Loops {
         || !(loop.items() instanceof Expression.NameUse use) || !disrupts(loop, at)) {
       return;
     }
-    at.fleet().hostsOf(use.name()).ifPresent(hosts -> {
+    at.hostsOf(use.name()).ifPresent(hosts -> {
       var shared = hosts.stream().filter(host -> hosts.indexOf(host) != hosts.lastIndexOf(host)).distinct().toList();
       if (!shared.isEmpty()) {
         at.report("Nodes in the same batch may share a host", loop.items().span(),
