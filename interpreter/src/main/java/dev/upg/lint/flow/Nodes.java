@@ -101,7 +101,12 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
   public boolean areMost() {
     return filters.stream().allMatch(filter -> filter.node() instanceof Expression.Binary test
         ? Set.of(BinaryOperator.NOT_EQUAL, BinaryOperator.NOT_IN, BinaryOperator.LESS).contains(test.operator())
-        : filter.calledName().equals("due"));
+        : isDue(filter));
+  }
+
+  /** Whether the condition is false only for a node that needs nothing. */
+  public static boolean isDue(Term condition) {
+    return condition.marks().has(Mark.Kind.DUE) || condition.calledName().equals("due");
   }
 
   /** The list that one node is picked from, as in {@code db[0]}. */

@@ -70,7 +70,7 @@ final class StepOutOfOrder {
             && binary.span().text().matches("(?is).*version.*[=<].*(target|version|release).*")
             && !Vocabulary.EARLIER.names(binary.right().span().text())
             && !binary.right().span().text().matches("(?s).*(\\(|min).*")
-        : !holds && (pick.marks().has(Mark.Kind.DUE) || pick.calledName().equals("due")));
+        : !holds && Nodes.isDue(pick));
   }
 
   private static void inScope(Trace.Event event, Term scope, Place at) {
