@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A node is dead for good. */
@@ -49,6 +50,21 @@ final class GivenUpTest extends ServersInFolders {
     assertEquals(Exit.STOPPED, aborted.code(), aborted.toString());
     assertEquals("off on", log("b"));
     assertFalse(Files.exists(folder.resolve("a/log")));
+  }
+
+  @Test
+  void aSettingThatNeedsTwoOfThemIsListedOnce() throws IOException {
+    failing("""
+        scope both() {
+          enter as "both off" { remote db[1] in db[1].home "./db off" }
+          leave on failure skip { remote db[0] in db[0].home "./db on"; remote db[1] in db[1].home "./db on" }
+        }
+        with both() { remote db[0] "false" }
+        """);
+    var aborted = run("abort", "--give-up", "a", "--give-up", "b", "--reason", "the rack burned");
+    var stillSet = RunRecord.of(RunFolder.all(folder).getFirst()).openScopes();
+    assertEquals(List.of("both off"), stillSet);
+    assertTrue(aborted.out().contains("not restored both off\n\n"), aborted.out());
   }
 
   @Test

@@ -54,7 +54,9 @@ public final class Caveats {
   public void on(RunEvent event) {
     if (event instanceof RunEvent.GivenUp e) {
       add("given up", e.node() + ", by " + e.by() + ": " + e.reason());
-      e.notRestored().forEach(scope -> add("not restored", scope));
+      // A setting that needs several such nodes is listed with each of them.
+      e.notRestored().stream().filter(scope -> !rows.getOrDefault("not restored", List.of()).contains(scope))
+          .forEach(scope -> add("not restored", scope));
     } else if (event instanceof RunEvent.Accepted e) {
       add("accepted", e.line());
     } else if (event instanceof RunEvent.Remarked e) {

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * What a journal tells a person about its run.
@@ -127,8 +126,7 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
   }
 
   public List<String> openScopes(Function<OpenScope, String> shown) {
-    return Stream.of(inherited.stream(), scopes.stream().map(shown),
-        givenUp.stream().flatMap(node -> node.notRestored().stream())).flatMap(some -> some).toList();
+    return RunState.stillSet(inherited, scopes.stream().map(shown), givenUp);
   }
 
   private static State state(Optional<Entry.Ended> ended, boolean held) {

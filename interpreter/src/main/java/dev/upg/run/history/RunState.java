@@ -275,8 +275,12 @@ public final class RunState {
 
   /** Each setting that is in force, also those that only a given-up node could have restored. */
   public List<String> stillSet(Function<OpenScope, String> shown) {
-    return Stream.of(inherited().stream(), scopes().stream().map(scope -> scope.withFailure(shown)),
-        givenUp().stream().flatMap(node -> node.notRestored().stream()).distinct()).flatMap(some -> some).toList();
+    return stillSet(inherited(), scopes().stream().map(scope -> scope.withFailure(shown)), givenUp());
+  }
+
+  static List<String> stillSet(List<String> inherited, Stream<String> scopes, List<Entry.GivenUp> givenUp) {
+    var lost = givenUp.stream().flatMap(node -> node.notRestored().stream()).distinct();
+    return Stream.of(inherited.stream(), scopes, lost).flatMap(some -> some).toList();
   }
 
   /** For a rollback: what the run that it undoes still has set. */
