@@ -3,9 +3,9 @@ package dev.upg.run.execute;
 import dev.upg.language.tree.Foreach;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
+import dev.upg.run.eval.Arithmetic;
 import dev.upg.run.eval.Frame;
 import dev.upg.run.eval.LoopItems;
-import dev.upg.run.eval.Order;
 import dev.upg.run.execute.LoopList.Item;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Entry.Look.Use;
@@ -107,7 +107,7 @@ final class LoopOrder {
     taken.stream().filter(item -> keys.getOrDefault(item, Value.bool(true)).equals(Value.bool(true)))
         .forEach(item -> last.add(item.value()));
     var chosen = taken.stream().sorted(Comparator.comparing((Item item) -> !reopened.contains(item))
-        .thenComparing(keys::get, Comparator.nullsLast(Order::compare))).toList();
+        .thenComparing(keys::get, Comparator.nullsLast(Arithmetic::compare))).toList();
     // What was waited for before other nodes were changed may no longer hold.
     chosen.stream().skip(begun.isEmpty() ? 1 : 0).filter(deferred::containsKey)
         .flatMap(item -> deferred.getOrDefault(item, List.of()).stream())
