@@ -297,7 +297,7 @@ final class ShownRunsTest extends CommandsInFolder {
   private static Entry.Intent intent(String key) {
     return new Entry.Intent(AT, Place.parse(key), Optional.of("web-1"), "./kv restart", "a.upg:3", Optional.empty(),
         List.of("0"), 60_000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN,
-            Optional.empty());
+        Optional.empty());
   }
 
   private RunFolder onlyRun() throws IOException {

@@ -263,7 +263,7 @@ final class StoredRunsTest {
         var journal = paused.run(name).resume(paused.run(name).contents())) {
       journal.keep(new Entry.Intent(Instant.now(), Place.parse("9#0"), Optional.of("web-1"), "late", "a.upg:1",
           Optional.of(job), List.of("0"), 60_000, "ask", Optional.empty(), Optional.empty(), Optional.empty(),
-              ChangeMeaning.UNKNOWN, Optional.empty()));
+          ChangeMeaning.UNKNOWN, Optional.empty()));
     }
     try (var connection = database.connect(); var host = new LocalHost()) {
       connection.createStatement().execute("UPDATE upg.runs SET lease_until = now()");

@@ -70,7 +70,7 @@ final class Executor implements Interpreter {
     this.overrides = new CheckOverrides(ledger, questions);
     this.repeatPolicy = new RepeatPolicy(ledger, questions, overrides);
     this.waits = new Waits(ledger, gates, repeatPolicy);
-    this.scopes = new Scopes(ledger, reporter, run.clock(),  questions.harmful());
+    this.scopes = new Scopes(ledger, reporter, run.clock(), questions.harmful());
   }
 
   /** For conditions that are evaluated beside the run: nothing is changed there, and nobody is asked. */

@@ -181,7 +181,8 @@ public record RunReport(String run, String title, State state, String why, Optio
         known -> sentences.add(count(known.processes().size() - evidence.processes().size(), "process")
             + " of this run recorded no events."));
     for (int i = 0; i < evidence.processes().size(); i++) {
-      if (evidence.processes().get(i).end().isEmpty() && !(evidence.isRunning() && i == evidence.processes().size() - 1)) {
+      if (evidence.processes().get(i).end().isEmpty()
+          && !(evidence.isRunning() && i == evidence.processes().size() - 1)) {
         sentences.add("The event log of process " + (i + 1) + " stops early, so work in progress at that point has no "
             + "result.");
       }

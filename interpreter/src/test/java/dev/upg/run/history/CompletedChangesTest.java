@@ -106,7 +106,7 @@ final class CompletedChangesTest {
     entries.add(
         new Entry.Intent(AT, Place.parse(key), Optional.of("a"), "./start", "a.upg:1", Optional.empty(), List.of("0"),
             1000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN,
-                Optional.empty()));
+            Optional.empty()));
     entries.add(new Entry.Result(AT, Place.parse(key), new Answer.OfCommand(0, "", "", false)));
   }
 
@@ -145,7 +145,7 @@ final class CompletedChangesTest {
     entries.add(
         new Entry.Intent(AT, Place.parse("0/1#0"), Optional.of("a"), "./install", "a.upg:1", Optional.of("job"),
             List.of("0"), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN,
-                Optional.empty()));
+            Optional.empty()));
     entries.add(new Entry.Dropped(AT, Place.parse("0"), Reason.UNDONE));
     var history = History.of(entries);
     assertEquals(1, history.open().size());

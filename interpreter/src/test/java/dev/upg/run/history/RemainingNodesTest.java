@@ -107,7 +107,7 @@ final class RemainingNodesTest {
     entries.add(
         new Entry.Intent(AT, Place.parse(key), Optional.of(node), "true", "a.upg:1", Optional.empty(), List.of("0"),
             1000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN,
-                Optional.empty()));
+            Optional.empty()));
     entries.add(new Entry.Result(AT, Place.parse(key), new Answer.OfCommand(0, "", "", false)));
     entries.add(new Entry.Done(AT, Place.parse(loop + "[" + node + "]")));
     entries.add(new Entry.Node(AT, node, Entry.Node.State.DONE, false));

@@ -146,7 +146,7 @@ class RunStateTest {
   private void change(String key, String node) {
     entries.add(new Entry.Intent(AT, Place.parse(key), Optional.of(node), "restart", "a.upg:1", Optional.empty(),
         List.of("0"), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty(), ChangeMeaning.UNKNOWN,
-            Optional.empty()));
+        Optional.empty()));
   }
 
   private ClusterStatus status() {

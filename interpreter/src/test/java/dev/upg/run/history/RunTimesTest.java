@@ -106,7 +106,7 @@ final class RunTimesTest {
     entries.add(new Entry.Node(after(seconds), node, State.STARTED, false));
     entries.add(new Entry.Intent(now, Place.parse("1[" + node + "]/0#0"), Optional.of(node), "restart", "a.upg:2",
         Optional.empty(), List.of("0"), 1, "ask", Optional.empty(), Optional.empty(), Optional.empty(),
-            ChangeMeaning.UNKNOWN, Optional.empty()));
+        ChangeMeaning.UNKNOWN, Optional.empty()));
   }
 
   private void end(int seconds, String node) {

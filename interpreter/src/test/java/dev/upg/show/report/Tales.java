@@ -182,7 +182,7 @@ final class Tales {
       entries
           .add(new Entry.Intent(at(2), Place.parse(key), Optional.of(node), "./kv restart", "kv.upg:4",
               Optional.empty(), List.of(), 1000, "ask", Optional.empty(), Optional.empty(), Optional.empty(),
-                  ChangeMeaning.UNKNOWN, Optional.empty()));
+              ChangeMeaning.UNKNOWN, Optional.empty()));
     }
   }
 

@@ -237,7 +237,8 @@ class TextViewTest {
     var nodes = IntStream.rangeClosed(1, 2_000).mapToObj(i -> "node-" + i).toList();
     show(List.of(new RunEvent.LoopStarted(Recorded.at(0), "foreach node in db", nodes, nodes.subList(0, 11), false,
         List.of(), List.of(), 0, "")), Screen
-        .plain(true), 0);
+            .plain(true),
+        0);
     assertTrue(written.toString().contains(
         "to do: node-1, node-2, node-3 and 1,997 more; skipped: node-1, node-2, node-3 and 8 more\n"),
         written
