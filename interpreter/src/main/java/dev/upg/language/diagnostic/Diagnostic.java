@@ -1,6 +1,10 @@
 package dev.upg.language.diagnostic;
 
 import dev.upg.language.source.Span;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +53,11 @@ public record Diagnostic(Severity severity, Code code, String title, Optional<La
 
   public Diagnostic with(Note note) {
     return new Diagnostic(severity, code, title, at, related, plus(notes, note));
+  }
+
+  /** Adds notes after those that it has. */
+  public Diagnostic withNotes(List<Note> more) {
+    return new Diagnostic(severity, code, title, at, related, Stream.concat(notes.stream(), more.stream()).toList());
   }
 
   /** Adds something that the reader can do now. */

@@ -31,6 +31,11 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
     groups = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(groups));
   }
 
+  /** The nodes of all groups. One that is in several groups appears once for each. */
+  public Stream<Value.NodeRef> nodes() {
+    return groups.values().stream().flatMap(List::stream);
+  }
+
   public HostAddress address(Value.NodeRef node) {
     return addresses.get(node.name());
   }
@@ -42,7 +47,7 @@ public record Bound(CheckedProgram program, Map<String, Value> parameters, Map<S
 
   /** The secrets among its parameters and the variables of its nodes. */
   public Set<String> secrets() {
-    var variables = groups.values().stream().flatMap(List::stream).flatMap(node -> node.variables().values().stream());
+    var variables = nodes().flatMap(node -> node.variables().values().stream());
     return Stream.concat(parameters.values().stream(), variables).flatMap(Value::parts)
         .filter(Value.Secret.class::isInstance).map(secret -> ((Value.Secret) secret).value())
         .collect(Collectors.toSet());
