@@ -9,6 +9,7 @@ import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +57,7 @@ public record ScriptedHosts(Responder responder, Clock clock) implements Connect
 
       // A connection that is lost during a change stays lost.
       @Override
-      public JobAnswer attach(String job, Duration timeout, OutputListener output) throws HostFailure {
+      public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output) throws HostFailure {
         throw Response.lost(address.host());
       }
 

@@ -15,10 +15,4 @@ public interface CommandWatcher {
 
   /** Whether the connection is cut now, with all that runs over it. */
   boolean cutsConnection(SshHost host, String command, Moment moment);
-
-  /** Both see everything. */
-  default CommandWatcher and(CommandWatcher other) {
-    return (host, command, moment) -> cutsConnection(host, command, moment)
-        | other.cutsConnection(host, command, moment);
-  }
 }

@@ -24,10 +24,6 @@ public record FastConnector(Connector connector, double speed) implements Connec
   /** How many times shorter timeouts are. */
   public static final double USUAL = 20;
 
-  public FastConnector(Connector connector) {
-    this(connector, USUAL);
-  }
-
   @Override
   public Host host(HostAddress address) {
     return new FastHost(connector.host(address), speed);
@@ -47,12 +43,6 @@ public record FastConnector(Connector connector, double speed) implements Connec
     @Override
     public void approach() {
       host.approach();
-    }
-
-    @Override
-    public JobAnswer attach(String job, Duration timeout, OutputListener output)
-        throws HostFailure, InterruptedException {
-      return attach(job, timeout, SudoLogin.NONE, output);
     }
 
     @Override

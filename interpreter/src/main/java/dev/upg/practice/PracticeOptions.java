@@ -6,25 +6,14 @@ import java.util.List;
 /**
  * @param clock the cluster's time, shared with the run
  * @param faults as given on the command line: {@code name} or {@code name=argument}
- * @param watcher sees the commands of all hosts
  * @param rehearsal no SSH servers are started; the hosts are reached through {@link PracticeCluster#control}
  */
-public record PracticeOptions(Clock clock, List<String> faults, PracticeShape shape, CommandWatcher watcher,
-    boolean rehearsal) {
+public record PracticeOptions(Clock clock, List<String> faults, PracticeShape shape, boolean rehearsal) {
   public PracticeOptions {
     faults = List.copyOf(faults);
   }
 
-  public PracticeOptions(Clock clock, List<String> faults, PracticeShape shape, CommandWatcher watcher) {
-    this(clock, faults, shape, watcher, false);
-  }
-
   public PracticeOptions(Clock clock, List<String> faults, PracticeShape shape) {
-    this(clock, faults, shape, CommandWatcher.NONE);
-  }
-
-  /** Of the usual shape. */
-  public PracticeOptions(Clock clock, List<String> faults) {
-    this(clock, faults, PracticeShape.USUAL);
+    this(clock, faults, shape, false);
   }
 }

@@ -40,11 +40,6 @@ class FastConnectorTest {
     }
 
     @Override
-    public JobAnswer attach(String job, Duration timeout, OutputListener output) {
-      return attach(job, timeout, SudoLogin.NONE, output);
-    }
-
-    @Override
     public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output) {
       seen.add(timeout);
       seen.add(sudo);

@@ -62,13 +62,13 @@ public record PracticeChoice(PracticeDatabase database, PracticeShape shape, Lis
   }
 
   /** Why a cluster didn't start. */
-  static Diagnostic diagnostic(IOException e) {
+  static List<Diagnostic> diagnostics(IOException e) {
     return e instanceof PracticeException known
-        ? known.diagnostic()
-        : Diagnostic.error(Code.PRACTICE, "The practice cluster can't start: " + FileErrors.reason(e)
+        ? known.diagnostics()
+        : List.of(Diagnostic.error(Code.PRACTICE, "The practice cluster can't start: " + FileErrors.reason(e)
             + (e instanceof AccessDeniedException denied ? " (" + denied.getFile() + ")" : ""))
             .help("It needs a shell, free loopback ports, and free space in " + System.getProperty("java.io.tmpdir")
-                + ".");
+                + "."));
   }
 
   private static PracticeDatabase database(Practice practice, CheckedProgram program, Environment environment,

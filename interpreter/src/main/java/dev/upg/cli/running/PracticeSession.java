@@ -44,7 +44,7 @@ record PracticeSession(Environment environment, Practice practice, Clock clock, 
         display.progress("Stopped. The practice cluster was removed.");
         return Exit.STOPPED;
       }
-      display.tell(List.of(PracticeChoice.diagnostic(e)));
+      display.tell(PracticeChoice.diagnostics(e));
       return Exit.REFUSED;
     }
   }

@@ -8,7 +8,6 @@ import dev.upg.cli.terminal.Ticker;
 import dev.upg.language.source.FileErrors;
 import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.RehearsalListener;
-import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.RehearsalResult;
 import dev.upg.rehearse.TrialResult;
@@ -91,10 +90,7 @@ public final class RehearsalSession {
       environment.err().println("Interrupted. The practice cluster was removed.");
       return Exit.STOPPED;
     }
-    var diagnostics = cause instanceof RehearsalRefused refused
-        ? refused.diagnostics()
-        : List.of(PracticeChoice.diagnostic(cause));
-    environment.tell(diagnostics, colour);
+    environment.tell(PracticeChoice.diagnostics(cause), colour);
     return Exit.REFUSED;
   }
 

@@ -5,9 +5,9 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Span;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.ClusterControl.Feature;
+import dev.upg.practice.PracticeException;
 import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.RehearsalListener;
-import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.RehearsalResult;
 import dev.upg.rehearse.TrialResult;
@@ -61,7 +61,7 @@ public final class Rehearser implements Stoppable {
    * All clusters are gone when this returns.
    *
    * @throws InterruptedIOException if it was stopped before the undisturbed run ended
-   * @throws IOException if a cluster can't start, or the request is {@linkplain RehearsalRefused refused}
+   * @throws IOException if a cluster can't start, or the request is {@linkplain PracticeException refused}
    */
   public RehearsalResult execute() throws IOException {
     var plan = inParallel(1, this::plan).stream().findAny().orElseThrow(() -> new InterruptedIOException("stopped"));
@@ -146,7 +146,7 @@ public final class Rehearser implements Stoppable {
         var exit = setup.operate();
         if (!exit.finished()) {
           var failed = Diagnostic.error(Code.PRACTICE, "The setup playbook `" + playbook.source().file() + "` failed");
-          throw new RehearsalRefused(Stream.concat(Stream.of(failed), exit.failure().stream()).toList());
+          throw new PracticeException(Stream.concat(Stream.of(failed), exit.failure().stream()).toList());
         }
       }
     }

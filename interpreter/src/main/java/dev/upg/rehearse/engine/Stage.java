@@ -3,11 +3,9 @@ package dev.upg.rehearse.engine;
 import dev.upg.inventory.InventoryReader;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.practice.ClusterControl;
-import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.practice.PracticeException;
 import dev.upg.practice.PracticeOptions;
-import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.rehearse.RehearsalRequest.Playbook;
 import dev.upg.rehearse.inject.KillSwitch;
@@ -49,7 +47,7 @@ final class Stage implements AutoCloseable {
     clock.atWork(1);
     try {
       cluster = request.database()
-          .plan(new PracticeOptions(clock, request.faults(), request.shape(), CommandWatcher.NONE, true)).start();
+          .plan(new PracticeOptions(clock, request.faults(), request.shape(), true)).start();
     } catch (IllegalArgumentException e) {
       throw new PracticeException(e.getMessage(), "See `upg rehearse --help`.");
     }
@@ -87,7 +85,7 @@ final class Stage implements AutoCloseable {
     var inventory = InventoryReader.read(cluster.inventory(), diagnostics);
     var result = Binder
         .bind(playbook.program(), inventory, playbook.groups(), settings, playbook.limit(), 0, diagnostics)
-        .orElseThrow(() -> new RehearsalRefused(diagnostics.sorted()));
+        .orElseThrow(() -> new PracticeException(diagnostics.sorted()));
     for (var node : new TreeMap<>(result.addresses()).entrySet()) {
       if (control.hosts().stream().noneMatch(host -> host.isAt(node.getValue()))) {
         throw new PracticeException("`" + node.getKey() + "` doesn't point to a practice host",

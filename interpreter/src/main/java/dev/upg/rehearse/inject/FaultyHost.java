@@ -9,6 +9,7 @@ import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import dev.upg.transport.host.Way;
 import dev.upg.transport.local.LocalHost;
 import java.time.Duration;
@@ -106,10 +107,10 @@ record FaultyHost(Optional<DirectHost> target, Injector injector, KillSwitch pro
   }
 
   @Override
-  public JobAnswer attach(String job, Duration timeout, OutputListener output)
+  public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
       throws HostFailure, InterruptedException {
     var answer = sendInternal("a job status request",
-        link -> link.runner().attach(job, generous(timeout), held.releasing(job, output)));
+        link -> link.runner().attach(job, generous(timeout), SudoLogin.NONE, held.releasing(job, output)));
     if (answer instanceof JobAnswer.Finished(var result)) {
       injector.trace().finished(job, result);
     }

@@ -1,13 +1,11 @@
 package dev.upg.rehearse.plan;
 
-import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.source.Span;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.ClusterControl.Feature;
+import dev.upg.practice.PracticeException;
 import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.Disaster.Kind;
-import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.RehearsalRequest;
 import dev.upg.run.journal.Place;
 import java.nio.charset.StandardCharsets;
@@ -94,14 +92,13 @@ public final class Catalog {
         .sorted(Comparator.comparing((Span at) -> at.file().name()).thenComparingInt(Span::start)).toList();
   }
 
-  public List<Scenario> select(RehearsalRequest.Selection selection) throws RehearsalRefused {
+  public List<Scenario> select(RehearsalRequest.Selection selection) throws PracticeException {
     for (var name : selection.only()) {
       if (Stream.of(Kind.values()).map(Kind::id).noneMatch(name::equals)
           && scenarios.keySet().stream().noneMatch(one -> matches(one, name))) {
-        throw new RehearsalRefused(
-            List.of(Diagnostic.error(Code.PRACTICE, "This playbook has no disaster `" + name + "`")
-                .help("IDs can change when the playbook does. Use an ID from a new rehearsal, or a kind:\n"
-                    + Stream.of(Kind.values()).map(Kind::id).collect(Collectors.joining(", ")) + ".")));
+        throw new PracticeException("This playbook has no disaster `" + name + "`",
+            "IDs can change when the playbook does. Use an ID from a new rehearsal, or a kind:\n"
+                + Stream.of(Kind.values()).map(Kind::id).collect(Collectors.joining(", ")) + ".");
       }
     }
     var chosen = scenarios.keySet().stream()

@@ -36,16 +36,12 @@ public interface Host extends AutoCloseable {
    * does in {@link #execute}.
    *
    * @param timeout counts from the job's own start; a job that is still running then is ended. Zero ends it now
+   * @param sudo has the password that ending a job of another user may take
    * @param output is told all of the job's output, from its beginning
    * @throws HostFailure as of {@link #execute}
    */
-  JobAnswer attach(String job, Duration timeout, OutputListener output) throws HostFailure, InterruptedException;
-
-  /** The same where ending a job of another user may take a sudo password. */
-  default JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
-      throws HostFailure, InterruptedException {
-    return attach(job, timeout, output);
-  }
+  JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
+      throws HostFailure, InterruptedException;
 
   /**
    * Removes what the machine keeps of jobs that are over. May be repeated, also for jobs that never were.

@@ -103,11 +103,6 @@ public final class CommandRunner {
   }
 
   /** As {@link dev.upg.transport.host.Host#attach}. */
-  public JobAnswer attach(String job, Duration timeout, OutputListener listener)
-      throws HostFailure, InterruptedException {
-    return attach(job, timeout, SudoLogin.NONE, listener);
-  }
-
   public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener listener)
       throws HostFailure, InterruptedException {
     return new Jobs(supervisor, sudo).attach(JobPath.of(job, profile()), timeout, listener);

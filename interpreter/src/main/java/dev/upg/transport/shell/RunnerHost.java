@@ -47,12 +47,6 @@ public abstract class RunnerHost implements Host {
   }
 
   @Override
-  public JobAnswer attach(String job, Duration timeout, OutputListener output)
-      throws HostFailure, InterruptedException {
-    return attach(job, timeout, SudoLogin.NONE, output);
-  }
-
-  @Override
   public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
       throws HostFailure, InterruptedException {
     return over(() -> runner().attach(job, timeout, sudo, output));

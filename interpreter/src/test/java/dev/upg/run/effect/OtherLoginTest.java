@@ -17,6 +17,7 @@ import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import dev.upg.transport.host.SudoPasswords;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +35,7 @@ final class OtherLoginTest {
   private JobAnswer attach(Duration runs) throws HostFailure, InterruptedException {
     var host = new Host() {
       @Override
-      public JobAnswer attach(String job, Duration timeout, OutputListener output) throws HostFailure {
+      public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output) throws HostFailure {
         if (clock.since(Instant.EPOCH).compareTo(runs) < 0) {
           throw new HostFailure.OtherLoginBusy("n1", "It was sent under another login.");
         }

@@ -12,6 +12,7 @@ import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import dev.upg.transport.host.Way;
 import java.time.Duration;
 import java.util.List;
@@ -80,7 +81,7 @@ class WaysTest {
     }
 
     @Override
-    public JobAnswer attach(String job, Duration timeout, OutputListener output) {
+    public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output) {
       throw new UnsupportedOperationException();
     }
 

@@ -10,6 +10,7 @@ import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import dev.upg.transport.local.LocalHost;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,9 +99,9 @@ abstract class LocksInFolders {
     }
 
     @Override
-    public JobAnswer attach(String job, Duration timeout, OutputListener output)
+    public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
         throws HostFailure, InterruptedException {
-      return host.get().attach(job, timeout, output);
+      return host.get().attach(job, timeout, sudo, output);
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.NodeScript;
 import dev.upg.transport.host.OutputListener;
 import dev.upg.transport.host.ShellQuote;
+import dev.upg.transport.host.SudoLogin;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +63,7 @@ final class NodeScriptTest {
       assertEquals("\1upg\none\n", new String(old.stdout().readNBytes(9), StandardCharsets.UTF_8));
       machine.sessions.getLast().destroyForcibly().waitFor();
       var runner = machine.runner();
-      var running = runner.attach("old", LONG, (stream, line) -> home.resolve("gate").toFile().mkdir());
+      var running = runner.attach("old", LONG, SudoLogin.NONE, (stream, line) -> home.resolve("gate").toFile().mkdir());
       var repeated = runner.execute(Command.of(text, LONG).asJob("old"), OutputListener.NONE);
       for (var result : List.of(assertInstanceOf(JobAnswer.Finished.class, running).result(), repeated)) {
         assertEquals("one\n two\n 5", result.stdout() + " " + result.stderr() + " " + result.code());
@@ -79,7 +80,7 @@ final class NodeScriptTest {
       old.send(new ByteArrayInputStream(new byte[99]));
       old.ended().get();
       var runner = machine.runner();
-      var unknown = assertInstanceOf(JobAnswer.Unknown.class, runner.attach("old", LONG, OutputListener.NONE));
+      var unknown = assertInstanceOf(JobAnswer.Unknown.class, runner.attach("old", LONG, SudoLogin.NONE, OutputListener.NONE));
       assertTrue(unknown.known().contains("was cut off"), unknown.known());
       assertTrue(unknown.known().contains("exit status 0"), unknown.known());
       var failure = assertThrows(HostFailure.EndUnknown.class,

@@ -9,6 +9,7 @@ import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.NodeScript;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -104,7 +105,7 @@ final class RecheckTest {
       runner.execute(Command.of("kill -9 " + run(runner, "b", RESIDENT), LONG), OutputListener.NONE);
       // Without a pause there is no check. The run treats this like a lost connection.
       assertThrows(HostFailure.ConnectionLost.class, () -> run(runner, "c", "echo next"));
-      assertEquals(new JobAnswer.NeverStarted(), runner.attach("c", LONG, OutputListener.NONE));
+      assertEquals(new JobAnswer.NeverStarted(), runner.attach("c", LONG, SudoLogin.NONE, OutputListener.NONE));
       assertEquals("next\n", run(runner, "d", "echo next"));
     }
   }
@@ -115,7 +116,7 @@ final class RecheckTest {
     try (var machine = new ProcessMachine(home, shell)) {
       var runner = machine.runner();
       assertThrows(HostFailure.ConnectionLost.class, () -> run(runner, "a", "kill -9 $(" + RESIDENT + "); echo done"));
-      var answer = (JobAnswer.Finished) runner.attach("a", LONG, OutputListener.NONE);
+      var answer = (JobAnswer.Finished) runner.attach("a", LONG, SudoLogin.NONE, OutputListener.NONE);
       assertEquals("done\n", answer.result().stdout());
     }
   }

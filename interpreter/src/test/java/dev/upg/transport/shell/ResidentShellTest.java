@@ -14,6 +14,7 @@ import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.NodeScript;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import dev.upg.transport.host.Upload;
 import java.io.ByteArrayInputStream;
 import java.io.SequenceInputStream;
@@ -230,7 +231,7 @@ final class ResidentShellTest {
       run(runner, "c", "kill -9 -" + resident.pid());
       assertInstanceOf(HostFailure.ConnectionLost.class, assertThrows(ExecutionException.class, first::get).getCause());
       run(runner, "d", ": >gate");
-      var attached = assertInstanceOf(JobAnswer.Finished.class, runner.attach("a", LONG, OutputListener.NONE));
+      var attached = assertInstanceOf(JobAnswer.Finished.class, runner.attach("a", LONG, SudoLogin.NONE, OutputListener.NONE));
       for (var result : List.of(attached.result(), second.get())) {
         assertEquals("one\ntwo\n4", result.stdout() + result.code());
       }
@@ -246,7 +247,7 @@ final class ResidentShellTest {
       shell.send(stream("upg-request t run a - none 0 \"timeout 60 sh -c 'cd .upg/jobs/a;"
           + " until [ -e full ]; do rm -f more; mkdir more; sleep 0.1; done'\"\n"));
       shell.ended().get();
-      var result = assertInstanceOf(JobAnswer.Finished.class, runner.attach("a", LONG, OutputListener.NONE)).result();
+      var result = assertInstanceOf(JobAnswer.Finished.class, runner.attach("a", LONG, SudoLogin.NONE, OutputListener.NONE)).result();
       assertEquals("0 true", result.code() + " " + result.truncated());
     }
   }

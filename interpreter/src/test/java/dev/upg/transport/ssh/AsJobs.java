@@ -6,6 +6,7 @@ import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -23,9 +24,9 @@ record AsJobs(Host host) implements Host {
   }
 
   @Override
-  public JobAnswer attach(String job, Duration timeout, OutputListener output)
+  public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
       throws HostFailure, InterruptedException {
-    return host.attach(job, timeout, output);
+    return host.attach(job, timeout, sudo, output);
   }
 
   @Override

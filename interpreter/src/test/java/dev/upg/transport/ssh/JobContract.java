@@ -14,6 +14,7 @@ import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import dev.upg.transport.host.Upload;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -77,7 +78,7 @@ abstract class JobContract {
         assertThrows(ExecutionException.class, running::get).getCause());
     assertTrue(failure.remedy().contains("`upg resume` waits for it to finish"), failure.remedy());
     var lines = new ArrayList<String>();
-    var attached = threads.submit(() -> host().attach(job, LONG, (stream, line) -> {
+    var attached = threads.submit(() -> host().attach(job, LONG, SudoLogin.NONE, (stream, line) -> {
       lines.add(stream + " " + line);
       if (line.equals("two")) {
         create(gate);
@@ -103,12 +104,12 @@ abstract class JobContract {
     create(gate);
     await(jobFolder().resolve("code"));
     var characters = new AtomicLong();
-    var result = finished(host().attach(job, LONG, (stream, line) -> characters.addAndGet(line.length())));
+    var result = finished(host().attach(job, LONG, SudoLogin.NONE, (stream, line) -> characters.addAndGet(line.length())));
     assertEquals(5 + 5_000_000 + 3, characters.get());
     assertEquals("err\n", result.stderr());
     assertFalse(result.truncated());
     assertEquals(128 + 15, result.code());
-    assertEquals(143, finished(host().attach(job, LONG, OutputListener.NONE)).code());
+    assertEquals(143, finished(host().attach(job, LONG, SudoLogin.NONE, OutputListener.NONE)).code());
   }
 
   @Test
@@ -116,7 +117,7 @@ abstract class JobContract {
     var command = Command.of("kill -KILL $$", LONG).asJob(job);
     assertThrows(HostFailure.KilledBySignal.class, () -> host().execute(command, OutputListener.NONE));
     var failure = assertThrows(HostFailure.KilledBySignal.class,
-        () -> host().attach(job, LONG, OutputListener.NONE));
+        () -> host().attach(job, LONG, SudoLogin.NONE, OutputListener.NONE));
     assertEquals("KILL", failure.signal());
   }
 
@@ -169,12 +170,12 @@ abstract class JobContract {
   }
 
   private void staysForbidden() throws Exception {
-    assertEquals(new JobAnswer.NeverStarted(), host().attach(job, LONG, OutputListener.NONE));
+    assertEquals(new JobAnswer.NeverStarted(), host().attach(job, LONG, SudoLogin.NONE, OutputListener.NONE));
     var ran = folder.resolve("ran");
     assertThrows(HostFailure.CannotRun.class,
         () -> host().execute(Command.of("touch " + ran, LONG).asJob(job), OutputListener.NONE));
     assertFalse(Files.exists(ran));
-    assertEquals(new JobAnswer.NeverStarted(), host().attach(job, LONG, OutputListener.NONE));
+    assertEquals(new JobAnswer.NeverStarted(), host().attach(job, LONG, SudoLogin.NONE, OutputListener.NONE));
   }
 
   @Test
@@ -188,7 +189,7 @@ abstract class JobContract {
     run("kill -KILL -- -" + pid("pid"));
     var lines = new ArrayList<String>();
     var unknown = assertInstanceOf(JobAnswer.Unknown.class,
-        host().attach(job, LONG, (stream, line) -> lines.add(line)));
+        host().attach(job, LONG, SudoLogin.NONE, (stream, line) -> lines.add(line)));
     assertEquals(List.of("begun"), lines);
     assertFalse(unknown.known().contains("still running"), unknown.known());
   }
@@ -198,7 +199,7 @@ abstract class JobContract {
     host().execute(Command.of("true", LONG).asJob(job), OutputListener.NONE);
     Files.delete(jobFolder().resolve("code"));
     Files.writeString(jobFolder().resolve("pid"), ProcessHandle.current().pid() + "\n");
-    assertInstanceOf(JobAnswer.Unknown.class, host().attach(job, Duration.ZERO, OutputListener.NONE));
+    assertInstanceOf(JobAnswer.Unknown.class, host().attach(job, Duration.ZERO, SudoLogin.NONE, OutputListener.NONE));
   }
 
   @Test
@@ -227,10 +228,10 @@ abstract class JobContract {
     cut();
     assertThrows(ExecutionException.class, running::get);
     var failure = assertThrows(HostFailure.TimedOut.class,
-        () -> host().attach(job, Duration.ofMillis(1), OutputListener.NONE));
+        () -> host().attach(job, Duration.ofMillis(1), SudoLogin.NONE, OutputListener.NONE));
     assertTrue(failure.getMessage().contains("was killed"), failure.getMessage());
     assertFalse(HostContract.isAlive(Files.readString(pid).strip()));
-    assertThrows(HostFailure.KilledBySignal.class, () -> host().attach(job, LONG, OutputListener.NONE));
+    assertThrows(HostFailure.KilledBySignal.class, () -> host().attach(job, LONG, SudoLogin.NONE, OutputListener.NONE));
   }
 
   @Test
@@ -242,7 +243,7 @@ abstract class JobContract {
     Files.delete(jobFolder().resolve("uptime"));
     Files.writeString(jobFolder().resolve("start"), System.currentTimeMillis() / 1000 - 3600 + "\n");
     var failure = assertThrows(HostFailure.TimedOut.class,
-        () -> host().attach(job, Duration.ofMinutes(59), OutputListener.NONE));
+        () -> host().attach(job, Duration.ofMinutes(59), SudoLogin.NONE, OutputListener.NONE));
     assertEquals(Duration.ofMinutes(59), failure.timeout());
     assertFalse(HostContract.isAlive(pid("pid")));
   }
@@ -254,14 +255,14 @@ abstract class JobContract {
     cut();
     assertThrows(ExecutionException.class, running::get);
     Files.writeString(jobFolder().resolve("start"), "1000000000\n");
-    assertEquals(0, finished(host().attach(job, LONG, (stream, line) -> create(gate))).code());
+    assertEquals(0, finished(host().attach(job, LONG, SudoLogin.NONE, (stream, line) -> create(gate))).code());
   }
 
   @Test
   void leavesItsExitStatusWhenItWasEnded() throws Exception {
     var ready = folder.resolve("ready");
     ShortTimeout.after(ready, host(), timeout -> Command.of(": >" + ready + "; sleep 313; :", timeout).asJob(job));
-    assertEquals(143, finished(host().attach(job, LONG, OutputListener.NONE)).code());
+    assertEquals(143, finished(host().attach(job, LONG, SudoLogin.NONE, OutputListener.NONE)).code());
   }
 
   @Test
@@ -270,7 +271,7 @@ abstract class JobContract {
     cut();
     assertThrows(ExecutionException.class, running::get);
     var again = new CountDownLatch(1);
-    var attached = threads.submit(() -> host().attach(job, LONG, (stream, line) -> again.countDown()));
+    var attached = threads.submit(() -> host().attach(job, LONG, SudoLogin.NONE, (stream, line) -> again.countDown()));
     again.await();
     threads.shutdownNow();
     var failure = assertThrows(ExecutionException.class, attached::get);
@@ -289,10 +290,10 @@ abstract class JobContract {
     assertThrows(ExecutionException.class, running::get);
     var lines = new ArrayList<String>();
     var failure = assertThrows(HostFailure.TimedOut.class,
-        () -> host().attach(job, Duration.ofMillis(1), (stream, line) -> lines.add(line)));
+        () -> host().attach(job, Duration.ofMillis(1), SudoLogin.NONE, (stream, line) -> lines.add(line)));
     assertTrue(failure.getMessage().contains("was killed"), failure.getMessage());
     assertTrue(run("pgrep -f '[s]leep 315" + own + "' || true").stdout().isEmpty());
-    assertEquals("begun\nnobody\n", finished(host().attach(job, LONG, OutputListener.NONE)).stdout());
+    assertEquals("begun\nnobody\n", finished(host().attach(job, LONG, SudoLogin.NONE, OutputListener.NONE)).stdout());
   }
 
   /** A tool may repeat a question for ever that nobody answers. */
@@ -326,7 +327,7 @@ abstract class JobContract {
     var file = Files.write(folder.resolve("file"), new byte[3_000_000]);
     var result = host().execute(upload("wc -c <sent | tr -d ' '", file), OutputListener.NONE);
     assertEquals("3000000\n", result.stdout());
-    assertEquals("3000000\n", finished(host().attach(job, LONG, OutputListener.NONE)).stdout());
+    assertEquals("3000000\n", finished(host().attach(job, LONG, SudoLogin.NONE, OutputListener.NONE)).stdout());
     assertTrue(host().forget(List.of(job)));
     assertEquals(4, host().execute(upload("exit 4", file), OutputListener.NONE).code());
     assertTrue(host().forget(List.of(job)));

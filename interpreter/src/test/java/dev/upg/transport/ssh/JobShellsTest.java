@@ -14,6 +14,7 @@ import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
 import dev.upg.transport.host.ShellQuote;
+import dev.upg.transport.host.SudoLogin;
 import dev.upg.transport.host.Upload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -127,7 +128,7 @@ final class JobShellsTest {
       while (!Files.exists(made)) {
         Thread.sleep(5);
       }
-      assertEquals(new JobAnswer.NeverStarted(), host.attach("one", LONG, OutputListener.NONE));
+      assertEquals(new JobAnswer.NeverStarted(), host.attach("one", LONG, SudoLogin.NONE, OutputListener.NONE));
       Files.createFile(gate);
       assertInstanceOf(HostFailure.CannotRun.class,
           assertThrows(ExecutionException.class, start::get).getCause());
@@ -238,9 +239,9 @@ final class JobShellsTest {
     try (var server = server(); var connector = connector(server)) {
       var host = connector.host(SshFiles.address(server.port()));
       assertEquals("once\n", attached(host, job).result().stdout());
-      assertInstanceOf(JobAnswer.NeverStarted.class, host.attach(job + "b", LONG, OutputListener.NONE));
+      assertInstanceOf(JobAnswer.NeverStarted.class, host.attach(job + "b", LONG, SudoLogin.NONE, OutputListener.NONE));
       var hidden = assertInstanceOf(JobAnswer.Unknown.class,
-          host.attach(folder + "/unmounted/.upg/jobs/a", LONG, OutputListener.NONE));
+          host.attach(folder + "/unmounted/.upg/jobs/a", LONG, SudoLogin.NONE, OutputListener.NONE));
       assertTrue(hidden.known().contains("another login"), hidden.known());
       assertTrue(host.forget(List.of(job, "own")));
       assertFalse(Files.exists(Path.of(job)));
@@ -292,7 +293,7 @@ final class JobShellsTest {
   }
 
   private static JobAnswer.Finished attached(Host host, String job) throws HostFailure, InterruptedException {
-    return assertInstanceOf(JobAnswer.Finished.class, host.attach(job, LONG, OutputListener.NONE));
+    return assertInstanceOf(JobAnswer.Finished.class, host.attach(job, LONG, SudoLogin.NONE, OutputListener.NONE));
   }
 
   private MinaServer server() throws Exception {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import java.io.FileInputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ abstract class SshJobContract extends JobContract {
       assertInstanceOf(HostFailure.ConnectionLost.class,
           assertThrows(ExecutionException.class, running::get).getCause());
     }
-    assertEquals(new JobAnswer.NeverStarted(), host().attach(job, LONG, OutputListener.NONE));
+    assertEquals(new JobAnswer.NeverStarted(), host().attach(job, LONG, SudoLogin.NONE, OutputListener.NONE));
     Files.delete(sent);
     Files.writeString(file, "late");
     assertThrows(HostFailure.CannotRun.class, () -> host().execute(command, OutputListener.NONE));

@@ -15,6 +15,7 @@ import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import dev.upg.transport.openssh.OpenSshConnector;
 import dev.upg.transport.openssh.OpenSshOptions;
 import dev.upg.transport.openssh.Questions;
@@ -362,7 +363,7 @@ final class SshProgramTest {
       assertTrue(failure.remedy().contains("`upg resume` waits for it to finish"), failure.remedy());
       Files.createFile(gate);
       var host = connector.host(SshFiles.address(server.port()));
-      var answer = host.attach(job, Duration.ofSeconds(55), OutputListener.NONE);
+      var answer = host.attach(job, Duration.ofSeconds(55), SudoLogin.NONE, OutputListener.NONE);
       var result = assertInstanceOf(JobAnswer.Finished.class, answer).result();
       assertEquals("begun\nend\n", result.stdout());
       assertEquals(3, result.code());

@@ -24,6 +24,7 @@ import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +122,7 @@ final class LongRun {
     }
 
     @Override
-    public JobAnswer attach(String job, Duration timeout, OutputListener output) {
+    public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output) {
       throw new IllegalStateException("no command was interrupted");
     }
 

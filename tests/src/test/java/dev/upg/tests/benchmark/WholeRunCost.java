@@ -78,9 +78,9 @@ final class WholeRunCost {
     var folder = Files.createTempDirectory("upg-whole-run");
     var changes = new ArrayList<RunEvent>();
     try (
-        var cluster = new PegasusPractice(PegasusLayout.of(PracticeShape.USUAL), new PracticeOptions(clock, List.of()));
+        var cluster = new PegasusPractice(PegasusLayout.of(PracticeShape.USUAL), new PracticeOptions(clock, List.of(), PracticeShape.USUAL));
         var connector = new FastConnector(new MachineConnector(SshOptions.ofUser().withConfigFiles(List.of(cluster
-            .sshConfig()))));
+            .sshConfig()))), FastConnector.USUAL);
         var journal = journal(folder)) {
       var recording = switch (kind) {
         case WITHOUT -> Recording.none();

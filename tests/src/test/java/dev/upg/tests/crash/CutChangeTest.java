@@ -25,6 +25,7 @@ import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -112,7 +113,7 @@ class CutChangeTest {
     }
 
     @Override
-    public JobAnswer attach(String job, Duration timeout, OutputListener output) throws HostFailure {
+    public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output) throws HostFailure {
       return looking.at(job);
     }
 

@@ -10,6 +10,7 @@ import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import dev.upg.transport.host.Way;
 import java.io.IOException;
 import java.time.Duration;
@@ -101,10 +102,10 @@ final class Dying {
     }
 
     @Override
-    public JobAnswer attach(String job, Duration timeout, OutputListener output)
+    public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
         throws HostFailure, InterruptedException {
       mustLive();
-      return host.attach(job, timeout, output);
+      return host.attach(job, timeout, sudo, output);
     }
 
     @Override

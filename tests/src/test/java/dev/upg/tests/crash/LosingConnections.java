@@ -8,6 +8,7 @@ import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,13 +66,13 @@ final class LosingConnections implements Connector {
     }
 
     @Override
-    public JobAnswer attach(String job, Duration timeout, OutputListener output)
+    public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
         throws HostFailure, InterruptedException {
       if (++questions % 2 == 1) {
         lost.run();
         throw lost();
       }
-      return host.attach(job, timeout, output);
+      return host.attach(job, timeout, sudo, output);
     }
 
     private static HostFailure lost() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.upg.Thorough;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeOptions;
+import dev.upg.practice.PracticeShape;
 import dev.upg.run.clock.Clock;
 import dev.upg.run.event.RunEvent.Outcome;
 import java.io.IOException;
@@ -28,7 +29,7 @@ class DamagedPackageTest {
       """)
   void isSeenBeforeAnythingIsChanged(String database, String playbooks, String title) throws IOException {
     var clock = Clock.leaping();
-    var options = new PracticeOptions(clock, List.of("corrupt-package"));
+    var options = new PracticeOptions(clock, List.of("corrupt-package"), PracticeShape.USUAL);
     try (var cluster = PracticeClusters.of(database).plan(options).start()) {
       for (var playbook : playbooks.split(" ")) {
         var file = Path.of(System.getProperty("upg.root"), "playbooks", database, playbook + ".upg");

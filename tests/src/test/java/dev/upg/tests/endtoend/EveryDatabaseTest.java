@@ -8,6 +8,7 @@ import dev.upg.Gate;
 import dev.upg.practice.ClusterControl;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.practice.PracticeOptions;
+import dev.upg.practice.PracticeShape;
 import dev.upg.practice.PracticeState;
 import dev.upg.run.clock.Clock;
 import dev.upg.tests.check.Programs;
@@ -67,7 +68,7 @@ final class EveryDatabaseTest {
 
     PracticeCluster start() throws IOException {
       var practice = new Rehearsal(playbook().toString(), Map.of()).database();
-      return UpgOverSsh.start(practice.plan(new PracticeOptions(Clock.system(), List.of())));
+      return UpgOverSsh.start(practice.plan(new PracticeOptions(Clock.system(), List.of(), PracticeShape.USUAL)));
     }
 
     @Override

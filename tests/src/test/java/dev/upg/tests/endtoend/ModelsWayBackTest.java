@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.upg.Thorough;
 import dev.upg.cli.Session;
 import dev.upg.practice.PracticeOptions;
+import dev.upg.practice.PracticeShape;
 import dev.upg.run.clock.Clock;
 import dev.upg.tests.check.Programs;
 import dev.upg.tests.crash.Rehearsal;
@@ -44,7 +45,7 @@ final class ModelsWayBackTest {
     var playbook = Programs.ROOT.resolve("playbooks/" + database + "/upgrade.upg");
     var clock = Clock.leaping();
     try (var cluster = new Rehearsal(playbook.toString(), Map.of()).database()
-        .plan(new PracticeOptions(clock, List.of())).start()) {
+        .plan(new PracticeOptions(clock, List.of(), PracticeShape.USUAL)).start()) {
       new WayBack(cluster, playbook, folder, (status, arguments) -> {
         var result = new Session(folder).on(clock).run(arguments.toArray(String[]::new));
         assertEquals(status, result.code(), result::seen);

@@ -38,7 +38,7 @@ final class OpenmldbUpgrade implements AutoCloseable {
   OpenmldbUpgrade(Clock clock, String... faults) throws IOException {
     this.clock = clock;
     cluster = new OpenmldbPractice(OpenmldbLayout.of(PracticeShape.USUAL),
-        new PracticeOptions(clock, List.of(faults)));
+        new PracticeOptions(clock, List.of(faults), PracticeShape.USUAL));
     control = cluster.control();
   }
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.PracticeClusters;
 import dev.upg.practice.PracticeFolders;
 import dev.upg.practice.PracticeOptions;
@@ -31,7 +30,7 @@ final class PatroniPracticeTest {
     var context = new PracticeFolders.Context(folder, name -> Optional.ofNullable(System.getenv(name)),
         System.out::println);
     try (var cluster = PracticeClusters.in(Programs.ROOT.resolve("playbooks/patroni/practice"), context)
-        .plan(new PracticeOptions(Clock.system(), List.of(), PracticeShape.USUAL, CommandWatcher.NONE, true)).start()) {
+        .plan(new PracticeOptions(Clock.system(), List.of(), PracticeShape.USUAL, true)).start()) {
       var control = cluster.control();
       assertTrue(control.server("pg-2").running());
       var patroni = ProcessHandle.allProcesses().filter(process -> isPatroni(process, cluster.homes().get("pg-2")))

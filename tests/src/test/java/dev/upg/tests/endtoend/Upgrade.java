@@ -66,7 +66,7 @@ final class Upgrade implements AutoCloseable {
 
   Upgrade(Path playbook, PracticeShape shape, String... faults) throws IOException {
     this.playbook = playbook;
-    cluster = new PegasusPractice(PegasusLayout.of(shape), new PracticeOptions(clock, List.of(faults)));
+    cluster = new PegasusPractice(PegasusLayout.of(shape), new PracticeOptions(clock, List.of(faults), PracticeShape.USUAL));
     before = cluster.snapshot();
   }
 
@@ -205,7 +205,8 @@ final class Upgrade implements AutoCloseable {
     var waited = new ConcurrentHashMap<String, Duration>();
     var begun = new ConcurrentHashMap<String, Long>();
     var ssh = new MachineConnector(SshOptions.ofUser().withConfigFiles(List.of(cluster.sshConfig())));
-    try (var connector = new FastConnector(StandInSystemd.around(StandInMachine.around(ssh, cluster), cluster))) {
+    try (var connector = new FastConnector(StandInSystemd.around(StandInMachine.around(ssh, cluster), cluster),
+        FastConnector.USUAL)) {
       var running = new AtomicReference<Run>();
       var run = new Run(new Program(bound, Natives.all()),
           new Cluster(connector, Optional::empty, Optional.of(cluster.description()), Optional.empty()), clock,

@@ -6,6 +6,7 @@ import dev.upg.transport.host.Host;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import java.time.Duration;
 import java.util.List;
 
@@ -23,7 +24,7 @@ public record JoblessHost(Answers answers) implements Host {
   }
 
   @Override
-  public JobAnswer attach(String job, Duration timeout, OutputListener output) {
+  public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output) {
     return new JobAnswer.NeverStarted();
   }
 

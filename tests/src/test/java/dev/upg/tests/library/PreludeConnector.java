@@ -8,6 +8,7 @@ import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import dev.upg.transport.host.Way;
 import java.time.Duration;
 import java.util.List;
@@ -36,9 +37,9 @@ public record PreludeConnector(Connector connector, String prelude, String start
     }
 
     @Override
-    public JobAnswer attach(String job, Duration timeout, OutputListener output)
+    public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
         throws HostFailure, InterruptedException {
-      return host.attach(job, timeout, output);
+      return host.attach(job, timeout, sudo, output);
     }
 
     @Override

@@ -16,7 +16,6 @@ import dev.upg.practice.PracticeException;
 import dev.upg.rehearse.Disaster;
 import dev.upg.rehearse.Outage;
 import dev.upg.rehearse.RehearsalListener;
-import dev.upg.rehearse.RehearsalRefused;
 import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.engine.Rehearser;
 import dev.upg.run.journal.Entry;
@@ -204,14 +203,14 @@ final class RehearserTest {
   @Test
   void anUnknownDisasterIsRefused() {
     assertEquals("This playbook has no disaster `kil`",
-        assertThrows(RehearsalRefused.class, () -> toy.run("say \"hi\"", 1, "kil")).getMessage());
+        assertThrows(PracticeException.class, () -> toy.run("say \"hi\"", 1, "kil")).diagnostics().getFirst().title());
   }
 
   @Test
   void aNodeOutsideThePracticeClusterIsRefused() throws IOException {
     toy.describe("variables:\n  ansible_connection: local");
     assertEquals("`kv-1` doesn't point to a practice host",
-        assertThrows(PracticeException.class, () -> toy.run("say \"hi\"", 1)).diagnostic().title());
+        assertThrows(PracticeException.class, () -> toy.run("say \"hi\"", 1)).diagnostics().getFirst().title());
   }
 
   @Test

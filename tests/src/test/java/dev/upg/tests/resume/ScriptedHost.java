@@ -12,6 +12,7 @@ import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.MachineIdentity;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -138,7 +139,7 @@ record ScriptedHost(Cluster cluster, Node node, Invocation invocation, Clock clo
   }
 
   @Override
-  public JobAnswer attach(String job, Duration timeout, OutputListener output) throws HostFailure {
+  public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output) throws HostFailure {
     Job found;
     synchronized (cluster) {
       connect();

@@ -9,6 +9,7 @@ import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.JobAnswer;
 import dev.upg.transport.host.OutputListener;
+import dev.upg.transport.host.SudoLogin;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -33,9 +34,9 @@ record Requests(Connector hosts, EventLines lines) implements Connector {
       }
 
       @Override
-      public JobAnswer attach(String job, Duration timeout, OutputListener output)
+      public JobAnswer attach(String job, Duration timeout, SudoLogin sudo, OutputListener output)
           throws HostFailure, InterruptedException {
-        return host.attach(job, timeout, output);
+        return host.attach(job, timeout, sudo, output);
       }
 
       @Override

@@ -7,6 +7,7 @@ import dev.upg.clusters.dolphindb.model.Mode;
 import dev.upg.clusters.dolphindb.script.Site;
 import dev.upg.clusters.hosted.FaultKind;
 import dev.upg.clusters.hosted.HostedCluster;
+import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeState;
@@ -40,7 +41,7 @@ public final class DolphindbPractice extends HostedCluster {
     try {
       var faults = new DolphindbFaults(active, layout.from());
       model = layout.model(layout.members(), clock.now());
-      var hosts = bringUpHosts(options.watcher(), options.rehearsal());
+      var hosts = bringUpHosts(CommandWatcher.NONE, options.rehearsal());
       place(model.servers().stream().map(member -> placement(member, hosts.host(member.host()))).toList());
       var site = new Site(member -> placements().get(member.name()).home(), clock, faults::licensedVersion);
       processes = serveWith(new ProcessController(model, clock, faults, spool(), site));

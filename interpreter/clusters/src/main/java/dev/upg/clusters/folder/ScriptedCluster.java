@@ -6,6 +6,7 @@ import dev.upg.clusters.host.WorkFolder;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.practice.ClusterControl;
+import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeCluster;
 import dev.upg.practice.PracticeOptions;
@@ -53,7 +54,7 @@ public final class ScriptedCluster implements PracticeCluster {
       if (!options.rehearsal()) {
         folder.context().progress().accept("Starting a practice cluster on this machine…");
       }
-      ssh = parts.keep(new SshHosts(specs, workspace.path(), options.watcher(), options.rehearsal()));
+      ssh = parts.keep(new SshHosts(specs, workspace.path(), CommandWatcher.NONE, options.rehearsal()));
       Files.writeString(inventory(), Topology.inventory(file, specs, ssh));
       hosts = specs.stream().map(spec -> new ScriptHost(spec.name(), ssh.host(spec.name()).folder(), spec.environment(),
           workspace, file.timeout())).toList();

@@ -11,6 +11,7 @@ import dev.upg.clusters.openmldb.model.Role;
 import dev.upg.clusters.openmldb.model.Tablet;
 import dev.upg.clusters.port.ZookeeperPort;
 import dev.upg.clusters.script.ScriptFiles;
+import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeState;
@@ -50,7 +51,7 @@ public final class OpenmldbPractice extends HostedCluster {
       model = layout.model(layout.components(), active, clock.now());
       faults = new OpenmldbFaults(active, layout.from(), model);
       var zookeeper = keep(new ZookeeperPort()).hosts();
-      var hosts = bringUpHosts(options.watcher(), options.rehearsal());
+      var hosts = bringUpHosts(CommandWatcher.NONE, options.rehearsal());
       var site = new Site(zookeeper, OpenmldbLayout.ROOT, ZoneId.systemDefault());
       installation = new Installation(hosts, zookeeper, active);
       place(model.servers().stream().map(this::placement).toList());

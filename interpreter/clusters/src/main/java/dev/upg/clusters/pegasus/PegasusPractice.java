@@ -40,7 +40,7 @@ public final class PegasusPractice extends HostedCluster {
       model = layout.model(zookeeper.hosts(), active, clock.now());
       var faults = new PegasusFaults(model, layout.from(), active);
       var installation = new Installation(layout.metaServers(), zookeeper.hosts());
-      var hosts = bringUpHosts(faults.and(options.watcher()), options.rehearsal());
+      var hosts = bringUpHosts(faults, options.rehearsal());
       place(layout.nodes().stream().map(node -> placement(node, hosts.host(node.name()))).toList());
       processes = serveWith(new ProcessController(model, clock, faults, spool(), this::launch));
       for (var node : layout.nodes()) {

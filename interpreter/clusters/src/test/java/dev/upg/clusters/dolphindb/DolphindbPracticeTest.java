@@ -36,7 +36,7 @@ class DolphindbPracticeTest {
   @BeforeAll
   void start() throws Exception {
     cluster = new DolphindbPractice(DolphindbLayout.of(PracticeShape.USUAL),
-        new PracticeOptions(clock, List.of()));
+        new PracticeOptions(clock, List.of(), PracticeShape.USUAL));
     ports = Files.readAllLines(nodesFile()).stream().skip(1).map(line -> line.split("[:,]"))
         .collect(java.util.stream.Collectors.toMap(words -> words[2], words -> Integer.parseInt(words[1])));
   }

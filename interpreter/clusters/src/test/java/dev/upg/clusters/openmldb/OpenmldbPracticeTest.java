@@ -32,7 +32,7 @@ class OpenmldbPracticeTest {
 
   private void start(String... faults) throws Exception {
     cluster = new OpenmldbPractice(OpenmldbLayout.of(PracticeShape.USUAL),
-        new PracticeOptions(clock, List.of(faults)));
+        new PracticeOptions(clock, List.of(faults), PracticeShape.USUAL));
     client = new PracticeClient(cluster.sshConfig());
     endpoints = Files.readAllLines(cluster.inventory()).stream().filter(line -> line.contains("endpoint="))
         .collect(Collectors.toMap(line -> line.split(" ")[0], line -> line.split("endpoint=")[1]));

@@ -39,7 +39,7 @@ class PegasusPracticeTest {
 
   private void start(PracticeShape shape, String... faults) throws IOException {
     practice = new PegasusPractice(PegasusLayout.of(shape),
-        new PracticeOptions(clock, List.of(faults)));
+        new PracticeOptions(clock, List.of(faults), PracticeShape.USUAL));
     client = new PracticeClient(practice.sshConfig());
   }
 
