@@ -12,16 +12,10 @@ public final class Children {
 
   /** The node itself and all below it, outermost first. */
   public static void walk(Node node, Consumer<Node> each) {
-    new Deep(each).accept(node);
-  }
-
-  /** An object of a class: of a lambda that catches something one would be made for each node, which takes longer than to visit it. */
-  private record Deep(Consumer<Node> visitor) implements Consumer<Node> {
-    @Override
-    public void accept(Node node) {
-      visitor.accept(node);
-      Children.each(node, this);
-    }
+    any(node, part -> {
+      each.accept(part);
+      return false;
+    });
   }
 
   /** Those of this kind among the node and all below it, outermost first. */
@@ -42,6 +36,7 @@ public final class Children {
     return search.found;
   }
 
+  /** An object of a class: of a lambda that catches something one would be made for each node, which takes longer than to visit it. */
   private static final class Search implements Consumer<Node> {
     private final Predicate<Node> like;
     private boolean found;
@@ -60,39 +55,24 @@ public final class Children {
   }
 
   public static void each(Node node, Consumer<Node> each) {
+    var parts = new Parts(each);
     switch (node) {
-      case SourceUnit.Playbook playbook -> {
-        playbook.title().ifPresent(each);
-        playbook.groups().forEach(each);
-        playbook.declarations().forEach(each);
-        playbook.statements().forEach(each);
-      }
-      case SourceUnit.Module module -> {
-        module.environments().forEach(each);
-        module.declarations().forEach(each);
-      }
-      case Declaration declaration -> declaration(declaration, each);
-      case Statement statement -> statement(statement, each);
-      case Expression expression -> expression(expression, each);
-      case Block block -> block.statements().forEach(each);
-      case Parameter parameter -> {
-        each.accept(parameter.type());
-        parameter.defaultValue().ifPresent(each);
-      }
-      case Argument argument -> each.accept(argument.value());
-      case MapEntry entry -> {
-        each.accept(entry.key());
-        each.accept(entry.value());
-      }
-      case Foreach.Batch batch -> batch.sizes().forEach(each);
-      case TemplatePart.Hole hole -> each.accept(hole.expression());
-      case TypeName.Named named -> named.arguments().forEach(each);
-      case TypeName.OptionalOf optional -> each.accept(optional.item());
-      case TypeName.NodeWith with -> with.variables().forEach(each);
-      case TypeName.FunctionOf function -> {
-        function.parameters().forEach(each);
-        each.accept(function.result());
-      }
+      case SourceUnit.Playbook playbook ->
+        parts.add(playbook.title()).add(playbook.groups()).add(playbook.declarations()).add(playbook.statements());
+      case SourceUnit.Module module -> parts.add(module.environments()).add(module.declarations());
+      case Declaration declaration -> declaration(declaration, parts);
+      case Statement statement -> statement(statement, parts);
+      case Expression expression -> expression(expression, parts);
+      case Block block -> parts.add(block.statements());
+      case Parameter parameter -> parts.add(parameter.type()).add(parameter.defaultValue());
+      case Argument argument -> parts.add(argument.value());
+      case MapEntry entry -> parts.add(entry.key()).add(entry.value());
+      case Foreach.Batch batch -> parts.add(batch.sizes());
+      case TemplatePart.Hole hole -> parts.add(hole.expression());
+      case TypeName.Named named -> parts.add(named.arguments());
+      case TypeName.OptionalOf optional -> parts.add(optional.item());
+      case TypeName.NodeWith with -> parts.add(with.variables());
+      case TypeName.FunctionOf function -> parts.add(function.parameters()).add(function.result());
       case TypeName.Literals ignored -> {
       }
       case TemplatePart.Text ignored -> {
@@ -102,131 +82,68 @@ public final class Children {
     }
   }
 
-  private static void declaration(Declaration declaration, Consumer<Node> each) {
+  private static void declaration(Declaration declaration, Parts parts) {
     switch (declaration) {
-      case Declaration.Param param -> {
-        each.accept(param.type());
-        param.defaultValue().ifPresent(each);
-      }
-      case Declaration.ParamSet set -> each.accept(set.type());
+      case Declaration.Param param -> parts.add(param.type()).add(param.defaultValue());
+      case Declaration.ParamSet set -> parts.add(set.type());
       case Declaration.Export ignored -> {
       }
-      case Declaration.Alias alias -> each.accept(alias.type());
-      case Declaration.RecordDeclaration record -> record.fields().forEach(each);
-      case Declaration.Function function -> {
-        function.parameters().forEach(each);
-        function.result().ifPresent(each);
-        function.body().ifPresent(each);
-      }
-      case Declaration.Scope scope -> {
-        scope.parameters().forEach(each);
-        scope.before().forEach(each);
-        scope.reentry().flatMap(Declaration.Reentry::unless).ifPresent(each);
-        scope.enterText().ifPresent(each);
-        each.accept(scope.enter());
-        scope.leaveText().ifPresent(each);
-        each.accept(scope.leave());
-      }
-      case Declaration.Group group -> {
-        optionals(each, group.alias());
-        group.variables().forEach(each);
-        optionals(each, group.discovery());
-      }
+      case Declaration.Alias alias -> parts.add(alias.type());
+      case Declaration.RecordDeclaration record -> parts.add(record.fields());
+      case Declaration.Function function ->
+        parts.add(function.parameters()).add(function.result()).add(function.body());
+      case Declaration.Scope scope ->
+        parts.add(scope.parameters()).add(scope.before()).add(scope.reentry().flatMap(Declaration.Reentry::unless))
+            .add(scope.enterText()).add(scope.enter()).add(scope.leaveText()).add(scope.leave());
+      case Declaration.Group group -> parts.add(group.alias()).add(group.variables()).add(group.discovery());
     }
   }
 
-  private static void statement(Statement statement, Consumer<Node> each) {
+  private static void statement(Statement statement, Parts parts) {
     switch (statement) {
-      case Statement.Let let -> each.accept(let.value());
-      case Statement.Env env -> each.accept(env.variables());
-      case Statement.Evaluate evaluate -> each.accept(evaluate.expression());
-      case Statement.Require require -> {
-        each.accept(require.condition());
-        require.message().ifPresent(each);
-      }
-      case Statement.Ensure ensure -> {
-        each.accept(ensure.condition());
-        ensure.timeout().ifPresent(each);
-        each.accept(ensure.body());
-      }
-      case Statement.Guard guard -> {
-        each.accept(guard.condition());
-        guard.every().ifPresent(each);
-        guard.message().ifPresent(each);
-        each.accept(guard.body());
-      }
-      case Statement.With with -> {
-        with.scopes().forEach(each);
-        each.accept(with.body());
-      }
-      case Statement.Step step -> {
-        each.accept(step.title());
-        each.accept(step.body());
-      }
-      case Statement.Try attempt -> {
-        each.accept(attempt.body());
-        attempt.rescue().ifPresent(rescue -> each.accept(rescue.body()));
-        attempt.always().ifPresent(each);
-      }
-      case Statement.If branch -> {
-        each.accept(branch.condition());
-        each.accept(branch.then());
-        branch.otherwise().ifPresent(each);
-      }
-      case Statement.Fail fail -> each.accept(fail.message());
-      case Statement.Confirm confirm -> each.accept(confirm.message());
-      case Statement.Pause pause -> each.accept(pause.duration());
-      case Statement.Say say -> each.accept(say.message());
-      case Statement.Return back -> back.value().ifPresent(each);
-      case Foreach loop -> {
-        each.accept(loop.items());
-        optionals(each, loop.where(), loop.orderBy(), loop.batch(), loop.parallel(), loop.groupBy(), loop.apartBy(),
-            loop.spreadBy(), loop.stopAfter());
-        each.accept(loop.body());
-      }
+      case Statement.Let let -> parts.add(let.value());
+      case Statement.Env env -> parts.add(env.variables());
+      case Statement.Evaluate evaluate -> parts.add(evaluate.expression());
+      case Statement.Require require -> parts.add(require.condition()).add(require.message());
+      case Statement.Ensure ensure -> parts.add(ensure.condition()).add(ensure.timeout()).add(ensure.body());
+      case Statement.Guard guard ->
+        parts.add(guard.condition()).add(guard.every()).add(guard.message()).add(guard.body());
+      case Statement.With with -> parts.add(with.scopes()).add(with.body());
+      case Statement.Step step -> parts.add(step.title()).add(step.body());
+      case Statement.Try attempt ->
+        parts.add(attempt.body()).add(attempt.rescue().map(Statement.Rescue::body)).add(attempt.always());
+      case Statement.If branch -> parts.add(branch.condition()).add(branch.then()).add(branch.otherwise());
+      case Statement.Fail fail -> parts.add(fail.message());
+      case Statement.Confirm confirm -> parts.add(confirm.message());
+      case Statement.Pause pause -> parts.add(pause.duration());
+      case Statement.Say say -> parts.add(say.message());
+      case Statement.Return back -> parts.add(back.value());
+      case Foreach loop ->
+        parts.add(loop.items()).add(loop.where()).add(loop.orderBy()).add(loop.batch()).add(loop.parallel())
+            .add(loop.groupBy()).add(loop.apartBy()).add(loop.spreadBy()).add(loop.stopAfter()).add(loop.body());
       case WaitUntil wait -> {
-        each.accept(wait.condition());
-        optionals(each, wait.times(), wait.every(), wait.timeout(), wait.text());
-        wait.repeating().ifPresent(repeating -> {
-          repeating.every().ifPresent(each);
-          each.accept(repeating.body());
-        });
-        wait.otherwise().ifPresent(each);
+        parts.add(wait.condition()).add(wait.times()).add(wait.every()).add(wait.timeout()).add(wait.text());
+        wait.repeating().ifPresent(repeating -> parts.add(repeating.every()).add(repeating.body()));
+        parts.add(wait.otherwise());
       }
     }
   }
 
-  private static void expression(Expression expression, Consumer<Node> each) {
+  private static void expression(Expression expression, Parts parts) {
     switch (expression) {
-      case Expression.Template template -> template.parts().forEach(each);
-      case Expression.Member member -> each.accept(member.target());
-      case Expression.Call call -> {
-        each.accept(call.callee());
-        call.arguments().forEach(each);
-      }
-      case Expression.Index index -> {
-        each.accept(index.target());
-        each.accept(index.index());
-      }
-      case Expression.Unary unary -> each.accept(unary.operand());
-      case Expression.Binary binary -> {
-        each.accept(binary.left());
-        each.accept(binary.right());
-      }
-      case Expression.Conditional conditional -> {
-        each.accept(conditional.condition());
-        each.accept(conditional.then());
-        each.accept(conditional.otherwise());
-      }
-      case Expression.ListLiteral list -> list.items().forEach(each);
-      case Expression.MapLiteral map -> map.entries().forEach(each);
-      case Expression.Lambda lambda -> each.accept(lambda.body());
-      case Expression.RemoteCommand command -> {
-        each.accept(command.node());
-        optionals(each, command.user(), command.directory(), command.environment(), command.stdin(), command.timeout(),
-            command.accept());
-        each.accept(command.command());
-      }
+      case Expression.Template template -> parts.add(template.parts());
+      case Expression.Member member -> parts.add(member.target());
+      case Expression.Call call -> parts.add(call.callee()).add(call.arguments());
+      case Expression.Index index -> parts.add(index.target()).add(index.index());
+      case Expression.Unary unary -> parts.add(unary.operand());
+      case Expression.Binary binary -> parts.add(binary.left()).add(binary.right());
+      case Expression.Conditional choice -> parts.add(choice.condition()).add(choice.then()).add(choice.otherwise());
+      case Expression.ListLiteral list -> parts.add(list.items());
+      case Expression.MapLiteral map -> parts.add(map.entries());
+      case Expression.Lambda lambda -> parts.add(lambda.body());
+      case Expression.RemoteCommand command ->
+        parts.add(command.node()).add(command.user()).add(command.directory()).add(command.environment())
+            .add(command.stdin()).add(command.timeout()).add(command.accept()).add(command.command());
       case Expression.Scalar ignored -> {
       }
       case Expression.NameUse ignored -> {
@@ -234,10 +151,21 @@ public final class Children {
     }
   }
 
-  @SafeVarargs
-  private static void optionals(Consumer<Node> each, Optional<? extends Node>... nodes) {
-    for (var node : nodes) {
+  /** Passes on the nodes of a record component, whether it holds one, at most one, or a list. */
+  private record Parts(Consumer<Node> each) {
+    Parts add(Node node) {
+      each.accept(node);
+      return this;
+    }
+
+    Parts add(Optional<? extends Node> node) {
       node.ifPresent(each);
+      return this;
+    }
+
+    Parts add(List<? extends Node> nodes) {
+      nodes.forEach(each);
+      return this;
     }
   }
 }
