@@ -217,7 +217,7 @@ final class Brackets {
       var token = tokens.get(index);
       boolean ends = firstInLine.contains(token) && Words.BEGINNING.contains(token.getType())
           || token.getType() == LBRACE && beginsBlock(index);
-      while (ends && open.endsInParenthesis() && type(next(index)) != COLON) {
+      while (ends && open.endsInParenthesis() && type(following.after(index)) != COLON) {
         reportUnclosed();
       }
     }
@@ -235,17 +235,14 @@ final class Brackets {
           true;
         default -> false;
       };
-      int next = next(index);
-      return behindValue && !(previous.getType() == NODE && (type(next(next)) == COLON || isType(output.size() - 1)));
+      boolean hasVariable = type(following.after(following.after(index))) == COLON;
+      return behindValue && !(previous.getType() == NODE && (hasVariable || endsInType()));
     }
 
-    /** Whether the token, by what stands before it, is the name of a type. */
-    private boolean isType(int index) {
-      int before = index - 1;
-      while (before >= 0 && !Following.isCode(output.get(before))) {
-        before--;
-      }
-      int type = before < 0 ? Token.EOF : output.get(before).getType();
+    /** Whether the last token, by what stands before it, is the name of a type. */
+    private boolean endsInType() {
+      int type = output.reversed().stream().filter(Following::isCode).skip(1).findFirst().map(Token::getType)
+          .orElse(Token.EOF);
       return type == COLON || type == ARROW || type == LESS;
     }
 
@@ -265,15 +262,12 @@ final class Brackets {
           return;
         }
         closersToFind--;
-        var unclosed = open.getLast();
         int before = reports.size();
         reportUnclosed();
         if (reports.size() > before) {
-          reports
-              .add(reports.removeLast().related(spans.of(token),
-                  "the indentation suggests that the block ends before this line"));
+          reports.add(reports.removeLast().related(spans.of(token),
+              "the indentation suggests that the block ends before this line"));
         }
-        muted.add(spans.of(unclosed));
       }
     }
 
@@ -371,10 +365,6 @@ final class Brackets {
   /** How deep the line of a token begins. */
   private int indentation(Token token) {
     return indentations.getOrDefault(token.getLine(), 0);
-  }
-
-  private int next(int index) {
-    return following.after(index);
   }
 
   private int type(int index) {

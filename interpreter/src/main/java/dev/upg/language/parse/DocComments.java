@@ -23,8 +23,7 @@ final class DocComments {
         var span = spans.of(token);
         boolean isBehind = last != null && span.file().line(spans.after(last).start()) == span.line();
         (isBehind ? trailing : ownLines).put(span.line(), text(span));
-      } else if (token.getChannel() == Token.DEFAULT_CHANNEL && token.getType() != UpgLexer.NEWLINE
-          && token.getStopIndex() >= token.getStartIndex()) {
+      } else if (Following.isCode(token) && token.getStopIndex() >= token.getStartIndex()) {
         last = token;
       }
     }

@@ -1,11 +1,10 @@
 package dev.upg.language.parse;
 
-import org.antlr.v4.runtime.Token;
-import org.antlr.v4.runtime.WritableToken;
-
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Set;
+import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.WritableToken;
 
 import static dev.upg.grammar.UpgLexer.*;
 
@@ -37,12 +36,15 @@ final class Newlines {
   private final int[] previous;
   /** For each opening bracket, the one that closes it. */
   private final int[] closing;
+  /** For each token, whether the innermost bracket around it is not a brace: no statement can end there. */
+  private final boolean[] inBrackets;
 
   private Newlines(List<Token> tokens) {
     this.tokens = tokens;
     this.following = new Following(tokens);
     this.previous = new int[tokens.size()];
     this.closing = new int[tokens.size()];
+    this.inBrackets = new boolean[tokens.size()];
     var open = new ArrayDeque<Integer>();
     int last = -1;
     for (int i = 0; i < previous.length; i++) {
@@ -51,6 +53,7 @@ final class Newlines {
       } else if (Brackets.depth(type(i)) < 0 && !open.isEmpty()) {
         closing[open.pop()] = i;
       }
+      inBrackets[i] = !open.isEmpty() && type(open.peek()) != LBRACE;
       previous[i] = last;
       last = tokens.get(i).getChannel() == Token.DEFAULT_CHANNEL ? i : last;
     }
@@ -61,36 +64,20 @@ final class Newlines {
   }
 
   private void hide() {
-    var brackets = new ArrayDeque<Integer>();
-    int previous = -1;
+    int last = -1;
     for (int i = 0; i < tokens.size(); i++) {
-      var token = tokens.get(i);
-      if (token.getChannel() != Token.DEFAULT_CHANNEL) {
-        continue;
+      int next = following.after(i);
+      if (type(i) == NEWLINE && (inBrackets[i] || last < 0 || goesOn(next) || staysOpen(last) && !begins(next))) {
+        ((WritableToken) tokens.get(i)).setChannel(Token.HIDDEN_CHANNEL);
+      } else if (tokens.get(i).getChannel() == Token.DEFAULT_CHANNEL) {
+        last = i;
       }
-      int type = token.getType();
-      if (type == NEWLINE) {
-        boolean inBracket = !brackets.isEmpty() && brackets.peek() != LBRACE;
-        int next = following.after(i);
-        if (inBracket || previous < 0 || goesOn(next) || staysOpen(previous) && !begins(next)) {
-          ((WritableToken) token).setChannel(Token.HIDDEN_CHANNEL);
-        } else {
-          previous = i;
-        }
-        continue;
-      }
-      if (Brackets.depth(type) > 0) {
-        brackets.push(type);
-      } else if (Brackets.depth(type) < 0 && !brackets.isEmpty()) {
-        brackets.pop();
-      }
-      previous = i;
     }
   }
 
   /** Whether a statement can't end with this token. */
   private boolean staysOpen(int index) {
-    int type = tokens.get(index).getType();
+    int type = type(index);
     int before = previous[index];
     boolean isName = before >= 0 && (type(before) == DOT || type(before) == OPTIONAL_DOT);
     return type == NEWLINE || type == LBRACE || type == SEMICOLON
@@ -107,7 +94,7 @@ final class Newlines {
 
   /** Whether no statement can begin with this token. */
   private boolean goesOn(int index) {
-    int type = tokens.get(index).getType();
+    int type = type(index);
     if (type == Token.EOF || GOING_ON.contains(type)) {
       return true;
     }

@@ -174,27 +174,24 @@ public final class Parser {
     private List<Syntax> parts(ParserRuleContext context) {
       var parts = new ArrayList<Syntax>();
       for (int i = 0; i < context.getChildCount(); i++) {
-        part(context.getChild(i)).ifPresent(parts::add);
+        parts.addAll(part(context.getChild(i)));
       }
       return parts;
     }
 
-    private Optional<Syntax> part(ParseTree tree) {
+    /** One part, or none for the end of a line. */
+    private List<Syntax> part(ParseTree tree) {
       if (tree instanceof TerminalNode leaf) {
-        return leaf.getSymbol().getType() == UpgLexer.NEWLINE
-            ? Optional.empty()
-            : Optional.of(new Syntax("", List.of(), spans.of(leaf.getSymbol())));
+        var token = leaf.getSymbol();
+        return token.getType() == UpgLexer.NEWLINE ? List.of() : List.of(new Syntax("", List.of(), spans.of(token)));
       }
       var context = (ParserRuleContext) tree;
+      var rule = UpgParser.ruleNames[context.getRuleIndex()];
       if (context instanceof UpgParser.TemplateContext) {
-        return Optional.of(new Syntax("template", List.of(), spans.of(context)));
+        return List.of(new Syntax(rule, List.of(), spans.of(context)));
       }
       var parts = parts(context);
-      return parts.size() == 1
-          ? Optional.of(parts.getFirst())
-          : parts.isEmpty()
-              ? Optional.empty()
-              : Optional.of(new Syntax(UpgParser.ruleNames[context.getRuleIndex()], parts, spans.of(context)));
+      return parts.size() > 1 ? List.of(new Syntax(rule, parts, spans.of(context))) : parts;
     }
   }
 

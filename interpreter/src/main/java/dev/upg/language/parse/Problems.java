@@ -2,10 +2,9 @@ package dev.upg.language.parse;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
+import dev.upg.language.diagnostic.Label;
 import dev.upg.language.source.Span;
-
-import java.util.HashSet;
-import java.util.Set;
+import java.util.BitSet;
 import java.util.TreeMap;
 
 /**
@@ -14,7 +13,7 @@ import java.util.TreeMap;
  */
 final class Problems {
   private Diagnostics found = new Diagnostics();
-  private final Set<Integer> linesWithCause = new HashSet<>();
+  private final BitSet linesWithCause = new BitSet();
   /** Regions that don't overlap: where each begins, and where it ends. */
   private final TreeMap<Integer, Integer> muted = new TreeMap<>();
   private boolean isClosed;
@@ -28,7 +27,8 @@ final class Problems {
     if (isClosed) {
       return;
     }
-    diagnostic.at().ifPresent(label -> mark(label.span()));
+    diagnostic.at().map(Label::span)
+        .ifPresent(span -> linesWithCause.set(span.line(), span.file().line(span.end()) + 1));
     found.add(diagnostic);
   }
 
@@ -47,7 +47,7 @@ final class Problems {
 
   /** Whether no cause is known for the line of a diagnostic. */
   boolean isNew(Diagnostic diagnostic) {
-    return !linesWithCause.contains(diagnostic.at().orElseThrow().span().line());
+    return !linesWithCause.get(diagnostic.at().orElseThrow().span().line());
   }
 
   /** Something that doesn't fit the grammar; dropped where it may come from a cause. */
@@ -68,12 +68,6 @@ final class Problems {
       muted.remove(known.getKey());
     }
     muted.put(start, end);
-  }
-
-  private void mark(Span span) {
-    for (int line = span.line(); line <= span.file().line(span.end()); line++) {
-      linesWithCause.add(line);
-    }
   }
 
   private boolean isMuted(int place) {

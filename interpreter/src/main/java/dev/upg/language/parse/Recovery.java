@@ -32,17 +32,10 @@ final class Recovery extends DefaultErrorStrategy {
 
   Recovery(List<Token> tokens, SyntaxErrors errors) {
     this.errors = errors;
-    this.depths = depths(tokens);
-  }
-
-  private static int[] depths(List<Token> tokens) {
-    int[] depths = new int[tokens.size()];
-    int depth = 0;
-    for (int i = 0; i < depths.length; i++) {
-      depth += Brackets.depth(tokens.get(i).getType());
-      depths[i] = depth;
+    this.depths = tokens.stream().mapToInt(token -> Brackets.depth(token.getType())).toArray();
+    for (int i = 1; i < depths.length; i++) {
+      depths[i] += depths[i - 1];
     }
-    return depths;
   }
 
   @Override

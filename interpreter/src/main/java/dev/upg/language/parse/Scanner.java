@@ -37,8 +37,7 @@ final class Scanner {
   private final List<Diagnostic> found = new ArrayList<>();
   private final Map<Integer, List<Label>> lookalikes = new TreeMap<>();
   /** Bad characters side by side are reported once. */
-  private Token firstBad;
-  private Token lastBad;
+  private Span badCharacters;
 
   Scanner(Spans spans, Problems problems, StringLexer lexer) {
     this.spans = spans;
@@ -86,45 +85,55 @@ final class Scanner {
   }
 
   private void accept(CommonToken token) {
-    if (token.getType() != UpgLexer.BAD_CHARACTER) {
+    int type = token.getType();
+    var meant = type == UpgLexer.BAD_CHARACTER || type == UpgLexer.FOREIGN_OPERATOR
+        ? Lookalikes.of(spans.text(token))
+        : Optional.<Integer>empty();
+    if (type != UpgLexer.BAD_CHARACTER || meant.isPresent()) {
       reportBadCharacters();
     }
+    if (meant.isPresent()) {
+      lookalike(token, meant.get());
+    } else if (type == UpgLexer.FOREIGN_STRING) {
+      foreignString(token);
+    } else {
+      repair(token);
+      tokens.add(token);
+    }
+  }
+
+  /** Reports a token that is wrong by itself, and turns it into one that the grammar accepts or doesn't see. */
+  private void repair(CommonToken token) {
     switch (token.getType()) {
-      case UpgLexer.BAD_CHARACTER -> badCharacter(token);
-      case UpgLexer.FOREIGN_OPERATOR -> lookalike(token, Lookalikes.of(spans.text(token)).orElseThrow());
+      case UpgLexer.BAD_CHARACTER -> {
+        badCharacters = badCharacters == null ? spans.of(token) : badCharacters.to(spans.of(token));
+        token.setChannel(Token.HIDDEN_CHANNEL);
+      }
       case UpgLexer.FOREIGN_COMMENT -> {
         var sign = spans.text(token).substring(0, 2);
-        found.add(Diagnostic.error(Code.BAD_CHARACTER, "`" + sign + "` doesn't start a comment", spans.of(token),
-            "comments start with `#`").help("Start each line of the comment with `#`."));
+        found.add(badCharacter("`" + sign + "` doesn't start a comment", spans.of(token), "comments start with `#`")
+            .help("Start each line of the comment with `#`."));
         token.setChannel(UpgLexer.COMMENTS);
-        tokens.add(token);
       }
       case UpgLexer.FOREIGN_COMMAND -> {
-        found.add(Diagnostic
-            .error(Code.BAD_CHARACTER, "Backticks don't run commands", spans.of(token),
-                "a command needs a node to run on")
+        found.add(badCharacter("Backticks don't run commands", spans.of(token), "a command needs a node to run on")
             .help(
                 "Use `probe node \"…\"` for a read-only command, or `remote node \"…\"` for one that makes changes."));
         token.setType(UpgLexer.NONE);
-        tokens.add(token);
-      }
-      case UpgLexer.FOREIGN_STRING -> foreignString(token);
-      case UpgLexer.NAME -> {
-        if (goesOnBehindBlock(token)) {
-          foreignClause(token);
-        }
-        tokens.add(token);
       }
       case UpgLexer.BAD_NUMBER, UpgLexer.DOTTED_NUMBER -> {
         found.add(BadNumbers.diagnostic(spans.of(token)));
         token.setType(UpgLexer.NONE);
-        tokens.add(token);
       }
-      case UpgLexer.BAD_ESCAPE -> {
-        badEscape(token);
-        tokens.add(token);
+      case UpgLexer.BAD_ESCAPE -> found.add(Diagnostic
+          .error(Code.BAD_ESCAPE, "Unknown escape sequence `" + spans.text(token) + "`", spans.of(token),
+              "unknown escape")
+          .help("Write `\\\\` for a backslash. The other escapes are `\\n`, `\\t`, `\\\"` and `\\$`."));
+      default -> {
+        if (token.getType() == UpgLexer.NAME && goesOnBehindBlock(token)) {
+          foreignClause(token);
+        }
       }
-      default -> tokens.add(token);
     }
   }
 
@@ -149,17 +158,8 @@ final class Scanner {
         "write `" + TokenNames.literal(token.getType()) + "`"));
   }
 
-  private void badCharacter(CommonToken token) {
-    var meant = Lookalikes.of(spans.text(token));
-    if (meant.isPresent()) {
-      reportBadCharacters();
-      lookalike(token, meant.get());
-      return;
-    }
-    firstBad = firstBad == null ? token : firstBad;
-    lastBad = token;
-    token.setChannel(Token.HIDDEN_CHANNEL);
-    tokens.add(token);
+  private static Diagnostic badCharacter(String title, Span at, String label) {
+    return Diagnostic.error(Code.BAD_CHARACTER, title, at, label);
   }
 
   /** {@code list<>}. */
@@ -190,8 +190,7 @@ final class Scanner {
   /** Those of one line are one mistake, such as a keyboard still switched to Chinese. */
   private void lookalikes(List<Label> ofLine) {
     var first = ofLine.getFirst();
-    var diagnostic = Diagnostic.error(Code.BAD_CHARACTER, "Unknown operator `" + first.span().text() + "`",
-        first.span(), first.text());
+    var diagnostic = badCharacter("Unknown operator `" + first.span().text() + "`", first.span(), first.text());
     for (var other : ofLine.subList(1, Math.min(ofLine.size(), MOST_OF_A_LINE))) {
       diagnostic = diagnostic.related(other.span(), other.text());
     }
@@ -200,7 +199,7 @@ final class Scanner {
 
   private void foreignString(CommonToken token) {
     var span = spans.of(token);
-    found.add(Diagnostic.error(Code.BAD_CHARACTER, "Use double quotes for strings", span,
+    found.add(badCharacter("Use double quotes for strings", span,
         "found " + (span.text().startsWith("'") ? "single" : "typographic") + " quotes")
         .help("Use `\"` at both ends."));
     tokens.add(part(token, UpgLexer.STRING_START, token.getStartIndex(), token.getStartIndex()));
@@ -218,33 +217,18 @@ final class Scanner {
     return token;
   }
 
-  private void badEscape(Token token) {
-    var span = spans.of(token);
-    found.add(Diagnostic
-        .error(Code.BAD_ESCAPE, "Unknown escape sequence `" + span.text() + "`", span, "unknown escape")
-        .help("Write `\\\\` for a backslash. The other escapes are `\\n`, `\\t`, `\\\"` and `\\$`."));
-  }
-
   private void reportBadCharacters() {
-    if (firstBad == null) {
-      return;
+    if (badCharacters != null) {
+      found.add(space(badCharacters).orElseGet(() -> stray(badCharacters)));
+      badCharacters = null;
     }
-    var span = spans.of(firstBad, lastBad);
-    firstBad = null;
-    var space = space(span);
-    found.add(space.map(name -> Diagnostic
-        .error(Code.BAD_CHARACTER, "The file contains " + name, span, "not a regular space")
-        .help(
-            name.startsWith("a zero-width") ? "Delete this invisible character." : "Replace it with a regular space."))
-        .orElseGet(() -> stray(span)));
   }
 
   /** Signs that mean something in a shell. */
   private static Diagnostic stray(Span span) {
     var next = span.file().text().substring(span.end());
     var before = span.file().text().substring(0, span.start()).stripTrailing();
-    var error = Diagnostic.error(Code.BAD_CHARACTER, "Unexpected " + shown(span), span,
-        "not valid here");
+    var error = badCharacter("Unexpected " + shown(span), span, "not valid here");
     return switch (span.text()) {
       case "$" -> error.help(next.startsWith("(")
           ? "To get a command's output, write `(probe node \"command\").stdout.trim()`."
@@ -261,9 +245,11 @@ final class Scanner {
     };
   }
 
-  private static Optional<String> space(Span span) {
+  private static Optional<Diagnostic> space(Span span) {
     return Lookalikes.space(span.text().codePointAt(0))
-        .filter(name -> span.text().codePoints().allMatch(c -> Lookalikes.space(c).isPresent()));
+        .filter(name -> span.text().codePoints().allMatch(c -> Lookalikes.space(c).isPresent()))
+        .map(name -> badCharacter("The file contains " + name, span, "not a regular space").help(
+            name.startsWith("a zero-width") ? "Delete this invisible character." : "Replace it with a regular space."));
   }
 
   private static String shown(Span span) {
@@ -281,25 +267,23 @@ final class Scanner {
     }
     var start = spans.of(unclosed.start());
     if (isRaw(unclosed)) {
-      return Diagnostic
-          .error(Code.UNCLOSED_STRING, "Unterminated string", start, "no closing `\"\"\"`")
+      return unterminated(start, "no closing `\"\"\"`")
           .help("Add the closing `\"\"\"`. If this is the closing one, an earlier `\"\"\"` is missing.");
     }
     var line = start.file().lineText(start.line());
     if (line.matches(".*[^\\\\](\\\\\\\\)*\\\\\\h*")) {
-      return Diagnostic
-          .error(Code.UNCLOSED_STRING, "Unterminated string", start,
-              line.endsWith("\\") ? "continued with `\\`, but not closed" : "a space follows the `\\`")
-          .help("End each of its lines with `\\`, and the last one with `\"`.");
+      var label = line.endsWith("\\") ? "continued with `\\`, but not closed" : "a space follows the `\\`";
+      return unterminated(start, label).help("End each of its lines with `\\`, and the last one with `\"`.");
     }
-    boolean atEnd = line.substring(start.end() - start.file().lineStart(start.line()))
-        .isBlank();
+    boolean atEnd = line.substring(start.end() - start.file().lineStart(start.line())).isBlank();
     return atEnd
-        ? Diagnostic
-            .error(Code.UNCLOSED_STRING, "Missing `\"` on this line", start, "unmatched `\"`")
+        ? Diagnostic.error(Code.UNCLOSED_STRING, "Missing `\"` on this line", start, "unmatched `\"`")
             .help("Add the opening `\"`, or remove this one.")
-        : Diagnostic
-            .error(Code.UNCLOSED_STRING, "Unterminated string", start, "no closing `\"` on this line")
+        : unterminated(start, "no closing `\"` on this line")
             .help("Add the closing `\"`. For a multi-line string, use `\"\"\"`.");
+  }
+
+  private static Diagnostic unterminated(Span start, String label) {
+    return Diagnostic.error(Code.UNCLOSED_STRING, "Unterminated string", start, label);
   }
 }

@@ -6,7 +6,6 @@ import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.FileErrors;
 import dev.upg.language.source.OtherEncoding;
 import dev.upg.language.source.SourceFile;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -16,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Reads program files. */
 public final class SourceReader {
@@ -61,10 +61,7 @@ public final class SourceReader {
           : Optional.of(new SourceFile(path.toString(), text));
     } catch (CharacterCodingException e) {
       // The decoder stops in front of what it can't read.
-      int line = 1;
-      for (int i = 0; i < buffer.position(); i++) {
-        line += bytes[i] == '\n' ? 1 : 0;
-      }
+      long line = 1 + IntStream.range(0, buffer.position()).filter(i -> bytes[i] == '\n').count();
       return refuse(diagnostics, path, "is not valid UTF-8",
           "See line " + line + ". " + OtherEncoding.help(path.toString(), bytes));
     }

@@ -89,13 +89,9 @@ final class StringLexer extends UpgLexer {
     return waiting.remove();
   }
 
+  /** The index of the outermost open string, or the number of openers if there is none. */
   private int firstString() {
-    for (int i = 0; i < openers.size(); i++) {
-      if (openers.get(i).getType() == STRING_START || openers.get(i).getType() == RAW_START) {
-        return i;
-      }
-    }
-    return openers.size();
+    return (int) openers.stream().takeWhile(opener -> !TokenNames.STRINGS.contains(opener.getType())).count();
   }
 
   private Token removeOpener() {

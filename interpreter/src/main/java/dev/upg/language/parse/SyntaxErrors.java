@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Finds the words for a token that the grammar doesn't allow where it stands. */
-final class SyntaxErrors {
+record SyntaxErrors(Spans spans, Problems problems) {
   /** What stands in lists of lines. */
   static final Set<Integer> PARTS = Set.of(UpgParser.RULE_item, UpgParser.RULE_declaration, UpgParser.RULE_statement,
       UpgParser.RULE_scopeMember, UpgParser.RULE_field, UpgParser.RULE_group, UpgParser.RULE_groupMember);
@@ -37,14 +37,6 @@ final class SyntaxErrors {
 
   /** {@code tries = tries + 1}. */
   private static final Pattern COUNTING = Pattern.compile("([\\p{L}_][\\p{L}\\p{N}_]*)\\s*=\\s*\\1\\s*[-+*/]");
-
-  private final Spans spans;
-  private final Problems problems;
-
-  SyntaxErrors(Spans spans, Problems problems) {
-    this.spans = spans;
-    this.problems = problems;
-  }
 
   void report(Parser parser, Token wrong) {
     var part = lastPart(parser.getContext());

@@ -117,12 +117,10 @@ final class TokenNames {
 
   private static String join(List<String> names) {
     var distinct = names.stream().distinct().toList();
-    if (distinct.isEmpty()) {
-      return "something else";
-    }
-    if (distinct.size() == 1) {
-      return distinct.getFirst();
-    }
-    return String.join(", ", distinct.subList(0, distinct.size() - 1)) + " or " + distinct.getLast();
+    return switch (distinct.size()) {
+      case 0 -> "something else";
+      case 1 -> distinct.getFirst();
+      default -> String.join(", ", distinct.subList(0, distinct.size() - 1)) + " or " + distinct.getLast();
+    };
   }
 }
