@@ -1,8 +1,8 @@
 package dev.upg.language.format;
 
 import dev.upg.language.diagnostic.Cells;
+import dev.upg.language.format.Layout.Line;
 import dev.upg.language.format.Run.Kind;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -76,7 +76,6 @@ final class Alignment {
   private static List<String> aligned(List<Line> lines) {
     int column = lines.stream().mapToInt(line -> Cells.width(line.code())).filter(width -> width <= WIDE).max()
         .orElse(0);
-    return lines.stream().map(line -> line.code()
-        + " ".repeat(Math.max(0, column - Cells.width(line.code())) + 2) + line.comment()).toList();
+    return lines.stream().map(line -> Cells.pad(line.code(), column) + "  " + line.comment()).toList();
   }
 }

@@ -53,18 +53,14 @@ public final class Formatter {
     }
   }
 
-  private static List<String> words(Syntax root) {
-    var words = new ArrayList<String>();
-    collect(root, words);
-    return words;
-  }
-
   /** Commas and semicolons may come and go; what they separate can't be something else without the other words. */
-  private static void collect(Syntax syntax, List<String> words) {
+  private static List<String> words(Syntax syntax) {
+    var words = new ArrayList<String>();
     if (syntax.isWord() && !syntax.is(",") && !syntax.is(";")) {
       words.add(Words.text(syntax));
     }
-    syntax.parts().forEach(part -> collect(part, words));
+    syntax.parts().forEach(part -> words.addAll(words(part)));
+    return words;
   }
 
   private static List<String> comments(Syntax.File file) {

@@ -12,24 +12,25 @@ final class Layout {
   /** A place where a line may end: before a part of a run, which lies so deep in others. */
   record Place(Run run, int part, int depth, int column) {}
 
+  /**
+   * @param comment what stands behind the code; empty when nothing does
+   * @param places where it may end
+   */
+  record Line(String code, String comment, List<Place> places) {}
+
   private final List<Line> lines = new ArrayList<>();
-  private final List<List<Place>> places = new ArrayList<>();
   private List<Place> here = new ArrayList<>();
   private final StringBuilder line = new StringBuilder();
   private String comment = "";
 
   Layout(Run file) {
+    remarks(file, 0, 0);
     print(file, 0, 0);
     end();
   }
 
   List<Line> lines() {
     return lines;
-  }
-
-  /** The places where line {@code line}, from 0, may end. */
-  List<Place> places(int line) {
-    return places.get(line);
   }
 
   private void print(Piece piece, int indentation, int depth) {
@@ -43,14 +44,12 @@ final class Layout {
     // What goes on in further lines is indented as a whole, so that its first part can't be taken for the next line.
     boolean isOpen = (run.kind == Run.Kind.CHAIN || run.kind == Run.Kind.BRANCHES) && run.isBroken();
     for (int i = 0; i < run.parts.size(); i++) {
-      if (i == 0) {
-        remarks(run, 0, indentation);
-      } else if (run.gaps.get(i).isBroken) {
+      if (run.gaps.get(i).isBroken) {
         isOpen |= run.kind != Run.Kind.FILE;
         end();
         remarks(run, i, isOpen ? indentation + INDENTATION : indentation);
         line.append(" ".repeat(isOpen && !run.isEnd(i) ? indentation + INDENTATION : indentation));
-      } else {
+      } else if (i > 0) {
         space(run, i, depth);
       }
       print(part(run, i), isOpen && !run.isEnd(i) ? indentation + INDENTATION : indentation, depth + 1);
@@ -75,21 +74,16 @@ final class Layout {
   /** The comments above a part, and the empty lines around them. */
   private void remarks(Run run, int part, int indentation) {
     var word = run.parts.get(part).first();
-    if (part == 0 && run.kind != Run.Kind.FILE) {
-      return;
-    }
     boolean mayBeBlank = run.keepsBlankLines() && part > (run.kind == Run.Kind.FILE ? 0 : 1);
     for (var remark : word.above) {
-      blank(mayBeBlank && remark.afterBlank());
+      if (mayBeBlank && remark.afterBlank()) {
+        end();
+      }
       line.append(" ".repeat(indentation)).append(remark.text());
       end();
       mayBeBlank = run.keepsBlankLines();
     }
-    blank(mayBeBlank && word.afterBlank && !run.isEnd(part) && !word.text.isEmpty());
-  }
-
-  private void blank(boolean isWanted) {
-    if (isWanted) {
+    if (mayBeBlank && word.afterBlank && !run.isEnd(part) && !word.text.isEmpty()) {
       end();
     }
   }
@@ -105,8 +99,7 @@ final class Layout {
   }
 
   private void end() {
-    lines.add(new Line(line.toString(), comment));
-    places.add(here);
+    lines.add(new Line(line.toString(), comment, here));
     line.setLength(0);
     comment = "";
     here = new ArrayList<>();

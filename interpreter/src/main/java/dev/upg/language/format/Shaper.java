@@ -197,12 +197,8 @@ final class Shaper {
         || switch (of.rule()) {
           case "signed" -> true;
           case "declaration" -> after.rule().equals("parameters") || after.rule().equals("typeVariables");
-          case "type", "typeVariables" -> isAngle(before, after);
+          case "type", "typeVariables" -> before.is("<") || after.is("<") || after.is(">");
           default -> false;
         };
-  }
-
-  private static boolean isAngle(Syntax before, Syntax after) {
-    return before.is("<") || after.is("<") || after.is(">");
   }
 }

@@ -31,8 +31,4 @@ final class Word implements Piece {
   public Word last() {
     return this;
   }
-
-  boolean isLong() {
-    return text.indexOf('\n') >= 0;
-  }
 }

@@ -123,10 +123,9 @@ final class Words {
       var span = spans.get(i);
       for (; next < comments.size() && comments.get(next).start() < span.end(); next++) {
         var comment = comments.get(next);
-        if (comment.start() > span.start()) {
-          continue;
+        if (comment.start() <= span.start()) {
+          end = place(comment, i, end);
         }
-        end = place(comment, i, end);
       }
       int lines = lines(span.file().text(), end, span.start());
       words.get(i).onNewLine = lines > 0;

@@ -17,18 +17,17 @@ final class Wrapping {
     boolean isDone;
     do {
       setBreaks(file);
-      var layout = new Layout(file);
       isDone = true;
-      for (int i = 0; i < layout.lines().size(); i++) {
-        if (isTooLong(layout.lines().get(i))) {
-          isDone &= !wrap(layout.places(i));
+      for (var line : new Layout(file).lines()) {
+        if (isTooLong(line)) {
+          isDone &= !wrap(line.places());
         }
       }
     } while (!isDone);
   }
 
   /** What a `# upg: …` behind a line says counts for all of that line, so that it isn't broken. */
-  private static boolean isTooLong(Line line) {
+  private static boolean isTooLong(Layout.Line line) {
     return Cells.width(line.code()) > LIMIT && !line.comment().startsWith("# upg:");
   }
 
@@ -72,7 +71,7 @@ final class Wrapping {
   /** Ends lines where the author, a comment or something inside wants it. Returns whether the piece takes several. */
   private static boolean setBreaks(Piece piece) {
     if (!(piece instanceof Run run)) {
-      return ((Word) piece).isLong();
+      return piece.first().text.contains("\n");
     }
     boolean isLong = false;
     for (var part : run.parts) {
