@@ -1,12 +1,10 @@
 package dev.upg.language.diagnostic;
 
 import dev.upg.language.source.Span;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,16 +46,16 @@ public record Diagnostic(Severity severity, Code code, String title, Optional<La
   }
 
   public Diagnostic related(Span span, String text) {
-    return new Diagnostic(severity, code, title, at, plus(related, new Label(span, text)), notes);
+    return new Diagnostic(severity, code, title, at, plus(related, List.of(new Label(span, text))), notes);
   }
 
   public Diagnostic with(Note note) {
-    return new Diagnostic(severity, code, title, at, related, plus(notes, note));
+    return withNotes(List.of(note));
   }
 
   /** Adds notes after those that it has. */
   public Diagnostic withNotes(List<Note> more) {
-    return new Diagnostic(severity, code, title, at, related, Stream.concat(notes.stream(), more.stream()).toList());
+    return new Diagnostic(severity, code, title, at, related, plus(notes, more));
   }
 
   /** Adds something that the reader can do now. */
@@ -69,9 +67,7 @@ public record Diagnostic(Severity severity, Code code, String title, Optional<La
     return with(new Note("note", text));
   }
 
-  private static <T> List<T> plus(List<T> list, T item) {
-    var result = new ArrayList<>(list);
-    result.add(item);
-    return result;
+  private static <T> List<T> plus(List<T> list, List<T> more) {
+    return Stream.concat(list.stream(), more.stream()).toList();
   }
 }

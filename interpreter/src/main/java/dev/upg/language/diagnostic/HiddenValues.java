@@ -28,14 +28,12 @@ final class HiddenValues {
     }
     hidden.set(0, line.length());
     var host = HOST.matcher(line);
+    var key = KEY.matcher(line);
     if (host.lookingAt()) {
       hidden.clear(0, host.end());
       showNames(line, host.end(), hidden);
-    } else {
-      var key = KEY.matcher(line);
-      if (key.lookingAt()) {
-        hidden.clear(0, key.end());
-      }
+    } else if (key.lookingAt()) {
+      hidden.clear(0, key.end());
     }
     showSpaces(line, hidden);
     return hidden;

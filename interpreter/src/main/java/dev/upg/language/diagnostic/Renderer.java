@@ -2,14 +2,13 @@ package dev.upg.language.diagnostic;
 
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
-
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Diagnostics as text. Colour only adds; without it the same text is stable and can be compared. Control characters of
@@ -40,8 +39,7 @@ public record Renderer(boolean colour) {
     diagnostic.related().forEach(label -> labels.add(new Mark(label, false)));
     int gutter = labels.stream().mapToInt(mark -> String.valueOf(mark.line()).length()).max().orElse(1);
     var text = new StringBuilder(head(diagnostic, word)).append('\n');
-    var files = new LinkedHashMap<SourceFile, List<Mark>>();
-    labels.forEach(mark -> files.computeIfAbsent(mark.file(), file -> new ArrayList<>()).add(mark));
+    var files = labels.stream().collect(Collectors.groupingBy(Mark::file, LinkedHashMap::new, Collectors.toList()));
     boolean first = true;
     for (var marks : files.values()) {
       if (!first) {
@@ -76,17 +74,13 @@ public record Renderer(boolean colour) {
 
   private void lines(StringBuilder text, List<Mark> marks, int gutter, Severity severity) {
     empty(text, gutter);
-    var byLine = new TreeMap<Integer, List<Mark>>();
-    marks.forEach(mark -> byLine.computeIfAbsent(mark.line(), line -> new ArrayList<>()).add(mark));
-    int before = -1;
-    for (Map.Entry<Integer, List<Mark>> entry : byLine.entrySet()) {
-      int number = entry.getKey();
-      if (before > 0 && number > before + 1) {
+    var byLine = marks.stream().collect(Collectors.groupingBy(Mark::line, TreeMap::new, Collectors.toList()));
+    byLine.forEach((number, ofLine) -> {
+      if (number > byLine.firstKey() && !byLine.containsKey(number - 1)) {
         text.append(paint(BLUE, "...")).append('\n');
       }
-      line(text, number, entry.getValue(), gutter, severity);
-      before = number;
-    }
+      line(text, number, ofLine, gutter, severity);
+    });
   }
 
   private void line(StringBuilder text, int number, List<Mark> marks, int gutter, Severity severity) {

@@ -1,5 +1,6 @@
 package dev.upg.language.diagnostic;
 
+import java.util.Arrays;
 import java.util.BitSet;
 
 /** A line of source as it is printed, with the column at which each of its characters stands. */
@@ -21,9 +22,7 @@ record ShownLine(String text, int[] columns) {
       int codePoint = line.codePointAt(i);
       var shown = !hidden.get(i) ? Cells.shown(codePoint, column) : i > 0 && hidden.get(i - 1) ? "" : CUT;
       int next = i + Character.charCount(codePoint);
-      for (int j = i; j < next; j++) {
-        columns[j] = column;
-      }
+      Arrays.fill(columns, i, next, column);
       cells.append(shown);
       column += Cells.width(shown);
       i = next;
@@ -41,21 +40,15 @@ record ShownLine(String text, int[] columns) {
     var text = new StringBuilder(from > 0 ? CUT : "");
     int column = 0;
     int firstColumn = -1;
-    for (int i = 0; i < cells.length();) {
-      int codePoint = cells.codePointAt(i);
+    for (int codePoint : cells.codePoints().toArray()) {
       if (column >= from && column < to) {
         firstColumn = firstColumn < 0 ? column : firstColumn;
         text.appendCodePoint(codePoint);
       }
       column += Cells.width(codePoint);
-      i += Character.charCount(codePoint);
     }
     int shift = Math.max(0, firstColumn) - (from > 0 ? 1 : 0);
-    int end = to - shift;
-    int[] shifted = new int[columns.length];
-    for (int i = 0; i < columns.length; i++) {
-      shifted[i] = Math.clamp(columns[i] - shift, 0, end);
-    }
+    int[] shifted = Arrays.stream(columns).map(at -> Math.clamp(at - shift, 0, to - shift)).toArray();
     return new ShownLine(column > to ? text.append(CUT).toString() : text.toString(), shifted);
   }
 

@@ -1,11 +1,11 @@
 package dev.upg.language.diagnostic;
 
-import org.apache.commons.text.similarity.LevenshteinDistance;
-
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /** "Did you mean": the known name nearest to one that isn't known. */
 public final class Spelling {
@@ -27,15 +27,9 @@ public final class Spelling {
 
   /** Whether two letters beside each other have changed places, the most common slip of all. */
   private static boolean isSwapped(String name, String known) {
-    if (name.length() != known.length()) {
-      return false;
-    }
-    int at = 0;
-    while (at < name.length() - 1 && name.charAt(at) == known.charAt(at)) {
-      at++;
-    }
-    return at < name.length() - 1 && name.charAt(at) == known.charAt(at + 1) && name.charAt(at + 1) == known.charAt(at)
-        && name.substring(at + 2).equals(known.substring(at + 2));
+    int at = Arrays.mismatch(name.toCharArray(), known.toCharArray());
+    return at >= 0 && at < name.length() - 1
+        && known.equals(name.substring(0, at) + name.charAt(at + 1) + name.charAt(at) + name.substring(at + 2));
   }
 
   /** A label: {@code did you mean `x`?}, or {@code otherwise} when nothing is near. */

@@ -6,36 +6,28 @@ import java.util.regex.Pattern;
 
 /** The type that something of this name mostly has: for the examples in messages, so that they can be taken as they are. */
 public final class UsualType {
-  private static final Map<String, Pattern> NAMES = Map.of("node", names("node|server|host|leader|first|last"),
-      "list<node>", names("nodes|servers|hosts|group|replicas"), "path",
-      names(".*(home|path|dir|directory|folder|file|archive|package|tarball)"), "version",
-      names("(.*_)?version|from|to"), "duration", names(".*(timeout|delay|interval|wait|pause|limit_time)"), "int",
-      names(".*(port|count|number|retries|size|index)|n|i"), "bool",
-      names("(is|has|with|force|skip|dry)(_.*)?|enabled|on"),
-      "secret", names(".*(password|passwd|secret|token)"));
+  private static final Map<String, String> NAMES = Map.of("node", "node|server|host|leader|first|last",
+      "list<node>", "nodes|servers|hosts|group|replicas",
+      "path", ".*(home|path|dir|directory|folder|file|archive|package|tarball)",
+      "version", "(.*_)?version|from|to", "duration", ".*(timeout|delay|interval|wait|pause|limit_time)",
+      "int", ".*(port|count|number|retries|size|index)|n|i", "bool", "(is|has|with|force|skip|dry)(_.*)?|enabled|on",
+      "secret", ".*(password|passwd|secret|token)");
 
-  private static final Map<String, Pattern> VALUES = Map.of("version", names("version\\("), "bool",
-      names("(true|false)\\b"), "duration", names("[\\d.]+(ms|s|m|h|d)\\b"), "size", names("[\\d.]+([kKMGT]i?)?B\\b"),
-      "percent",
-      names("[\\d.]+%"), "float", names("\\d+\\.\\d+\\s"), "int", names("\\d+\\s"));
+  private static final Map<String, String> VALUES = Map.of("version", "version\\(", "bool", "(true|false)\\b",
+      "duration", "[\\d.]+(ms|s|m|h|d)\\b", "size", "[\\d.]+([kKMGT]i?)?B\\b", "percent", "[\\d.]+%",
+      "float", "\\d+\\.\\d+\\s", "int", "\\d+\\s");
 
   private UsualType() {}
-
-  private static Pattern names(String form) {
-    return Pattern.compile(form);
-  }
 
   /** {@code path} for {@code home}; {@code string} for a name that tells nothing. */
   public static String of(String name) {
     var plain = name.toLowerCase(Locale.ROOT);
-    return NAMES.entrySet().stream().filter(entry -> entry.getValue().matcher(plain).matches()).map(Map.Entry::getKey)
-        .sorted().findFirst().orElse("string");
+    return NAMES.keySet().stream().filter(type -> plain.matches(NAMES.get(type))).sorted().findFirst().orElse("string");
   }
 
   /** By the value that it begins with, as written; by the name where that may be several things. */
   public static String ofValue(String name, String value) {
-    return VALUES.entrySet().stream().filter(entry -> entry.getValue().matcher(value).lookingAt())
-        .map(Map.Entry::getKey)
+    return VALUES.keySet().stream().filter(type -> Pattern.compile(VALUES.get(type)).matcher(value).lookingAt())
         .findFirst().orElseGet(() -> value.startsWith("\"") && of(name).equals("path") ? "path" : "string");
   }
 }

@@ -6,6 +6,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -16,6 +17,7 @@ public final class OtherEncoding {
   private static final String WESTERN = "WINDOWS-1252";
   private static final List<String> CHINESE_FIRST = List.of("GB18030", "BIG5", WESTERN);
   private static final List<String> WESTERN_FIRST = List.of(WESTERN, "GB18030");
+  private static final Pattern BEYOND_ASCII = Pattern.compile("\\P{ASCII}+");
 
   /** Fewer bytes say nothing about where the zeros are. */
   private static final int LEAST = 8;
@@ -72,19 +74,9 @@ public final class OtherEncoding {
 
   /** Chinese characters have two bytes, mostly both beyond ASCII; in Western texts such bytes stand alone between letters. */
   private static boolean hasPairs(byte[] bytes) {
-    int alone = 0;
-    int joined = 0;
-    int length = 0;
-    for (int i = 0; i <= bytes.length; i++) {
-      if (i < bytes.length && bytes[i] < 0) {
-        length++;
-      } else {
-        alone += length == 1 ? 1 : 0;
-        joined += length > 1 ? 1 : 0;
-        length = 0;
-      }
-    }
-    return joined >= alone;
+    var runs = BEYOND_ASCII.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).results()
+        .collect(Collectors.partitioningBy(run -> run.end() - run.start() > 1, Collectors.counting()));
+    return runs.get(true) >= runs.get(false);
   }
 
   private static boolean isText(byte[] bytes, Charset encoding) {
