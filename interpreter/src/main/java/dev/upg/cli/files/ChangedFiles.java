@@ -26,7 +26,7 @@ final class ChangedFiles {
   private static final Pattern USE = Pattern.compile("(?m)^\\s*use\\s+\"([^\"$\\\\]+)\"");
 
   private final Path directory;
-  private final String option;
+  private final Git git;
   /** Whether a missing import counts as changed, even if git doesn't say so. */
   private final boolean countsMissing;
   private final Set<Path> changed = new HashSet<>();
@@ -34,14 +34,14 @@ final class ChangedFiles {
 
   private ChangedFiles(Path directory, String option, boolean countsMissing) {
     this.directory = directory;
-    this.option = option;
+    this.git = new Git(directory, option, "Install git, or list the files to check.");
     this.countsMissing = countsMissing;
   }
 
   static ChangedFiles since(String revision, Path directory) throws IOException, Refusal {
     var files = new ChangedFiles(directory, "`--changed-since`", true);
     var top = Path.of(files.git("rev-parse", "--show-toplevel").strip());
-    if (files.run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}").code() != 0) {
+    if (files.git.run("rev-parse", "--verify", "--quiet", "--end-of-options", revision + "^{commit}").code() != 0) {
       throw new Refusal("Unknown git revision `" + revision
           + "`\nIn CI, fetch it first (`git fetch origin main`) or check out the full history.");
     }
@@ -53,7 +53,7 @@ final class ChangedFiles {
   /** The other files in the directory that use one of these, or a file whose change is staged. */
   static Set<Path> importers(Set<Path> named, Path directory) throws IOException, Refusal {
     var files = new ChangedFiles(directory, "`--with-importers`", false);
-    var top = files.run("rev-parse", "--show-toplevel");
+    var top = files.git.run("rev-parse", "--show-toplevel");
     if (top.code() == 0) {
       files.addDifferences(Path.of(top.text().strip()), "--cached");
     }
@@ -123,14 +123,10 @@ final class ChangedFiles {
   }
 
   private String git(String... arguments) throws IOException, Refusal {
-    var answer = run(arguments);
+    var answer = git.run(arguments);
     if (answer.code() != 0) {
       throw new Refusal("git can't list the changed files: " + answer.err().strip());
     }
     return answer.text();
-  }
-
-  private Git.Answer run(String... arguments) throws IOException, Refusal {
-    return new Git(directory, option, "Install git, or list the files to check.").run(arguments);
   }
 }

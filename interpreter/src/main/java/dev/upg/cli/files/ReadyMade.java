@@ -15,13 +15,11 @@ import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.SourceUnit;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A playbook that comes with upg. They are files in the package or the checkout, because their practice clusters are scripts.
@@ -128,7 +126,7 @@ public record ReadyMade(String name, Path file) {
 
   /** By name, without those marked {@code @internal}. */
   public static List<ReadyMade> listed() {
-    return directory().stream().flatMap(ReadyMade::entries).flatMap(ReadyMade::entries)
+    return directory().stream().flatMap(SourceFiles::entries).flatMap(SourceFiles::entries)
         .map(file -> file.subpath(file.getNameCount() - 2, file.getNameCount()).toString())
         .filter(path -> path.endsWith(SUFFIX)).map(path -> path.substring(0, path.length() - SUFFIX.length())).sorted()
         .flatMap(name -> named(name).stream()).filter(one -> one.doc().filter(Docs::isListed).isPresent()).toList();
@@ -149,29 +147,17 @@ public record ReadyMade(String name, Path file) {
     return file.resolveSibling(INVENTORY);
   }
 
-  private static Stream<Path> entries(Path directory) {
-    try (var entries = Files.list(directory)) {
-      return entries.toList().stream();
-    } catch (IOException notADirectory) {
-      return Stream.empty();
-    }
-  }
-
   /** Found from upg's own code, which is in {@code lib/upg} of a package, or below {@code interpreter/target} of a checkout. */
   public static Optional<Path> directory() {
-    try {
-      // A class that comes from a package's startup cache has no code source, but still has its resource.
-      var own = ReadyMade.class.getResource("ReadyMade.class").toString();
-      var code = Path.of(new URI(own.replaceFirst("^jar:", "")));
-      for (var folder = code; folder != null; folder = folder.getParent()) {
-        if (folder.endsWith("lib/upg") || folder.endsWith("interpreter/target")) {
-          return Optional
-              .of(folder.resolve(folder.endsWith("upg") ? "../../share/upg/playbooks" : "../../playbooks").normalize());
-        }
+    // A class that comes from a package's startup cache has no code source, but still has its resource.
+    var own = ReadyMade.class.getResource("ReadyMade.class").toString();
+    var code = Path.of(URI.create(own.replaceFirst("^jar:", "")));
+    for (var folder = code; folder != null; folder = folder.getParent()) {
+      if (folder.endsWith("lib/upg") || folder.endsWith("interpreter/target")) {
+        return Optional
+            .of(folder.resolve(folder.endsWith("upg") ? "../../share/upg/playbooks" : "../../playbooks").normalize());
       }
-      return Optional.empty();
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
     }
+    return Optional.empty();
   }
 }

@@ -58,12 +58,18 @@ public final class SourceFiles {
 
   /** The name of the file beside a missing one that was probably meant: without its ending, or misspelled. */
   static Optional<String> near(Path path) {
-    try (var beside = Files.list(path.toAbsolutePath().getParent())) {
-      var names = beside.filter(Files::isRegularFile).map(one -> one.getFileName().toString()).toList();
-      var name = path.getFileName().toString();
-      return names.contains(name + SUFFIX) ? Optional.of(name + SUFFIX) : Spelling.nearest(name, names);
-    } catch (IOException e) {
-      return Optional.empty();
+    var names = entries(path.toAbsolutePath().getParent()).filter(Files::isRegularFile)
+        .map(one -> one.getFileName().toString()).toList();
+    var name = path.getFileName().toString();
+    return names.contains(name + SUFFIX) ? Optional.of(name + SUFFIX) : Spelling.nearest(name, names);
+  }
+
+  /** None if it is no readable directory. */
+  static Stream<Path> entries(Path directory) {
+    try (var entries = Files.list(directory)) {
+      return entries.toList().stream();
+    } catch (IOException notADirectory) {
+      return Stream.empty();
     }
   }
 
@@ -71,10 +77,9 @@ public final class SourceFiles {
     if (!Files.isDirectory(path.toAbsolutePath().getParent())) {
       return unreadable(file, "no such directory");
     }
-    var near = near(path);
-    var error = Diagnostic.error(Code.UNREADABLE_FILE, "File `" + file + "` not found");
-    return near.map(found -> error.help("Did you mean `" + file.resolveSibling(found) + "`?"))
-        .orElseGet(() -> error.help("Check the path; it is relative to the current directory."));
+    return Diagnostic.error(Code.UNREADABLE_FILE, "File `" + file + "` not found")
+        .help(near(path).map(found -> "Did you mean `" + file.resolveSibling(found) + "`?")
+            .orElse("Check the path; it is relative to the current directory."));
   }
 
   private static Diagnostic unreadable(Path file, String why) {

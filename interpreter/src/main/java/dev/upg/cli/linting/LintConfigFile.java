@@ -39,6 +39,8 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 /** Reads {@code .upg-lint.yml}, and tells each mistake where it stands. */
 public record LintConfigFile(SourceFile file, Diagnostics diagnostics) {
   private static final Set<Code> KNOWN = Rules.ALL.stream().map(Rule::code).collect(Collectors.toSet());
+  private static final List<String> SETTINGS = List.of("profile", "strict", "stop-run", "max-warnings", "rules",
+      "paths", "commands");
 
   /** @return usable only when {@code diagnostics} has no errors after */
   public static LintConfig read(Path path, Path directory, Diagnostics diagnostics) {
@@ -49,11 +51,7 @@ public record LintConfigFile(SourceFile file, Diagnostics diagnostics) {
 
   private LintConfig config(Path folder) {
     try {
-      var root = YamlDocument.compose(file.text()).orElse(null);
-      if (root == null) {
-        return LintConfig.NONE;
-      }
-      var all = mapping(root, List.of("profile", "strict", "stop-run", "max-warnings", "rules", "paths", "commands"));
+      var all = YamlDocument.compose(file.text()).map(root -> mapping(root, SETTINGS)).orElse(Map.of());
       return new LintConfig(folder, Optional.ofNullable(all.get("profile")).flatMap(this::profile),
           isTrue(all, "strict"),
           isTrue(all, "stop-run"),
@@ -130,23 +128,17 @@ public record LintConfigFile(SourceFile file, Diagnostics diagnostics) {
         report("Unknown rule `" + written + "`", entry.getKeyNode(),
             Spelling.label(written, KNOWN.stream().map(Code::word).toList(), "not a lint rule"),
             "`upg lint --rules` lists them.");
-      } else {
-        severity(entry.getValueNode()).ifPresent(severity -> rules.put(rule.get(), severity));
+        continue;
+      }
+      var severity = entry.getValueNode();
+      switch (text(severity)) {
+        case "error" -> rules.put(rule.get(), Optional.of(Severity.ERROR));
+        case "warning" -> rules.put(rule.get(), Optional.of(Severity.WARNING));
+        case "off" -> rules.put(rule.get(), Optional.empty());
+        default -> report("Unknown severity `" + text(severity) + "`", severity, "expected error, warning or off", "");
       }
     }
     return rules;
-  }
-
-  private Optional<Optional<Severity>> severity(Node node) {
-    return switch (text(node)) {
-      case "error" -> Optional.of(Optional.of(Severity.ERROR));
-      case "warning" -> Optional.of(Optional.of(Severity.WARNING));
-      case "off" -> Optional.of(Optional.empty());
-      default -> {
-        report("Unknown severity `" + text(node) + "`", node, "expected error, warning or off", "");
-        yield Optional.empty();
-      }
-    };
   }
 
   private Optional<Profile> profile(Node node) {

@@ -12,6 +12,7 @@ import dev.upg.lint.Finding;
 import dev.upg.show.view.UnifiedDiff;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Mends what has one right answer, again and again until there is nothing left to mend. */
 public final class LintFixes {
@@ -20,7 +21,8 @@ public final class LintFixes {
   private final Environment environment;
   private final Linting linting;
   private int mended;
-  private int files;
+
+  private record Change(Path path, String before, String after) {}
 
   public LintFixes(Environment environment, Linting linting) {
     this.environment = environment;
@@ -30,42 +32,35 @@ public final class LintFixes {
   /** Writes the mended files, and says whether all could be written. */
   public boolean write(List<Path> paths) {
     boolean all = true;
+    int files = 0;
     for (var path : paths) {
-      var before = text(path);
       int sofar = mended;
-      var after = before == null ? null : mend(before, path);
-      if (after != null && !after.equals(before.text())) {
-        if (Replacement.write(path, after, environment)) {
-          files++;
-        } else {
-          all = false;
-          mended = sofar;
-        }
+      var change = change(path);
+      if (change.isPresent() && Replacement.write(path, change.get().after, environment)) {
+        files++;
+      } else if (change.isPresent()) {
+        all = false;
+        mended = sofar;
       }
     }
     if (files > 0) {
-      environment.err().println("upg: fixed " + mended + (mended == 1 ? " problem" : " problems") + " in " + files
-          + (files == 1 ? " file" : " files"));
+      environment.err()
+          .println("upg: fixed " + LintResults.plural(mended, "problem") + " in " + LintResults.plural(files, "file"));
     }
     return all;
   }
 
   /** Prints what would be written, and says whether there is anything. */
   public boolean print(List<Path> paths) {
-    for (var path : paths) {
-      var before = text(path);
-      var after = before == null ? null : mend(before, path);
-      if (after != null && !after.equals(before.text())) {
-        environment.out().print(UnifiedDiff.of(path.toString(), before.text(), after));
-        files++;
-      }
-    }
-    return files > 0;
+    var changes = paths.stream().flatMap(path -> change(path).stream()).toList();
+    changes.forEach(one -> environment.out().print(UnifiedDiff.of(one.path.toString(), one.before, one.after)));
+    return !changes.isEmpty();
   }
 
-  /** A file that can't be read is told by lint itself. */
-  private SourceFile text(Path path) {
-    return SourceFiles.read(path, environment.directory(), new Diagnostics()).orElse(null);
+  /** Empty if there is nothing to fix. A file that can't be read is reported by lint itself. */
+  private Optional<Change> change(Path path) {
+    return SourceFiles.read(path, environment.directory(), new Diagnostics())
+        .map(file -> new Change(path, file.text(), mend(file, path))).filter(one -> !one.after.equals(one.before));
   }
 
   public String mend(SourceFile file, Path path) {

@@ -80,7 +80,7 @@ public final class LintResults {
     return found.keySet().stream().filter(diagnostic -> diagnostic.severity() == severity).count();
   }
 
-  private static String plural(long count, String word) {
+  static String plural(long count, String word) {
     return count + " " + word + (count == 1 ? "" : "s");
   }
 }

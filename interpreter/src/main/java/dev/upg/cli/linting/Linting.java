@@ -149,11 +149,9 @@ public final class Linting {
         .flatMap(window -> checkWindow(window, program, bound)).map(Finding::new).ifPresent(more::add));
     var subject = new Subject(compilation.module().get(), compilation.program(), bound.map(Linting::hosts)
         .orElse(Map.of()), more);
-    return linter.lint(subject, settings).stream().filter(finding -> isHere(finding, compilation)).toList();
-  }
-
-  private static boolean isHere(Finding finding, Compilation compilation) {
-    return finding.diagnostic().at().filter(label -> !compilation.isHere(label.span())).isEmpty();
+    return linter.lint(subject, settings).stream()
+        .filter(finding -> finding.diagnostic().at().map(label -> compilation.isHere(label.span())).orElse(true))
+        .toList();
   }
 
   /** Empty without an inventory, and where that doesn't fit. */

@@ -67,7 +67,7 @@ final class ArgumentChecker {
     lambdas.forEach(this::checkLambda);
     ordered();
     Constants.arguments(function, placed, context);
-    ConstantChecker.called(function, call, context);
+    refuseInDefault();
     context.module().resolve(call, new Resolution(Optional.of(function), placed, signature.kind().effect()));
     return Types.substitute(signature.result(), bindings);
   }
@@ -90,6 +90,16 @@ final class ArgumentChecker {
     if (!Types.isOrdered(type) && !(type instanceof Type.Variable)) {
       context.report(atCallee(Code.BAD_OPERANDS, name() + " needs values that can be sorted",
           TypeErrors.a(type) + " can't be sorted").help("Use numbers, strings, versions, durations or sizes."));
+    }
+  }
+
+  /** A default can't call a function of the playbook itself. */
+  private void refuseInDefault() {
+    if (context.allowed().reason() == Allowed.Reason.DEFAULT && function.module().name().isEmpty()
+        && function.signature().kind() != Signature.Kind.RECORD) {
+      context.report(atCallee(Code.NOT_A_VALUE, "A default value can't call `" + function.signature().name() + "`",
+          "this function could read playbook parameters, which aren't set yet")
+          .help("Use a literal value, or move the function into a module."));
     }
   }
 

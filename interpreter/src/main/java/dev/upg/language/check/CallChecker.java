@@ -27,10 +27,6 @@ final class CallChecker {
 
   private CallChecker() {}
 
-  static Type type(Expression.Call call, Context context) {
-    return type(call, false, context);
-  }
-
   /** @param scopeWanted true in {@code with}, the only place of a scope */
   static Type type(Expression.Call call, boolean scopeWanted, Context context) {
     return switch (call.callee()) {
@@ -89,7 +85,7 @@ final class CallChecker {
       }
       return callFunction(call, function.get(), Optional.empty(), scopeWanted, context);
     }
-    if (member.target() instanceof Expression.NameUse use && context.module().isMissing(use.name())
+    if (member.target() instanceof Expression.NameUse use && context.module().missing().contains(use.name())
         && context.variables().find(use.name()).isEmpty()) {
       return arguments(call, context);
     }
@@ -257,13 +253,9 @@ final class CallChecker {
         TypeErrors.capitalA(receiver) + " has no function `" + name.text() + "`", name.span(),
         plain.map(call -> "did you mean `" + call + "`?")
             .orElseGet(() -> Spelling.label(name.text(), known, "unknown function")));
-    if (plain.isPresent()) {
-      return error;
-    }
-    return NameErrors.otherMethod(name.text()).map(error::help)
-        .or(() -> owner
-            .map(module -> error.help("Run `upg doc " + module.name() + "` to list the available functions.")))
-        .orElse(error);
+    var help = NameErrors.otherMethod(name.text())
+        .or(() -> owner.map(module -> "Run `upg doc " + module.name() + "` to list the available functions."));
+    return plain.isPresent() ? error : help.map(error::help).orElse(error);
   }
 
   /** A function of the file or of a used module that was called like a method of a type that isn't its module's. */

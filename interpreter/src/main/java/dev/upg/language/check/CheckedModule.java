@@ -89,7 +89,7 @@ public final class CheckedModule {
 
   /** The module that stands before a dot. Reports it if it isn't imported. */
   Optional<CheckedModule> used(Name prefix, Diagnostics diagnostics) {
-    if (!uses.containsKey(prefix.text()) && !isMissing(prefix.text())) {
+    if (!uses.containsKey(prefix.text()) && !missing.contains(prefix.text())) {
       diagnostics.add(Diagnostic.error(Code.UNKNOWN_MODULE, "Module `" + prefix.text() + "` is not imported",
           prefix.span(), Spelling.label(prefix.text(), uses.keySet(), "no `use` for this module"))
           .help("Add `use " + prefix.text() + "` at the top of the file."));
@@ -97,13 +97,9 @@ public final class CheckedModule {
     return Optional.ofNullable(uses.get(prefix.text()));
   }
 
-  /** Notes a {@code use} that failed: it was told where it stands, and isn't again wherever its name is used. */
-  void missing(String name) {
-    missing.add(name);
-  }
-
-  boolean isMissing(String name) {
-    return missing.contains(name);
+  /** The names of each {@code use} that failed: it was reported where it stands, and isn't again wherever its name is used. */
+  Set<String> missing() {
+    return missing;
   }
 
   /** Functions, scopes and records, in the order declared. */
@@ -286,13 +282,9 @@ public final class CheckedModule {
     return Optional.ofNullable(checked(name, () -> nameTypes.get(name)));
   }
 
-  /** Notes a name for what a command without `accept` gives back. */
-  void neverFailed(Span name) {
-    neverFailed.add(name);
-  }
-
-  boolean isNeverFailed(Span name) {
-    return neverFailed.contains(name);
+  /** The declarations of the variables that hold the result of a command without {@code accept}. */
+  Set<Span> neverFailed() {
+    return neverFailed;
   }
 
   Map<ModuleCache<?, ?>, Map<?, ?>> caches() {

@@ -128,7 +128,7 @@ public final class CheckedProgram {
             || node instanceof Expression.Call call && module.resolution(call).effect() == Effect.ACTION);
   }
 
-  /** @see ModuleSource#hasOtherLibrary */
+  /** Whether its library is that of another version of upg, as a run or a plan has pinned it. */
   public boolean hasOtherLibrary() {
     return hasOtherLibrary;
   }

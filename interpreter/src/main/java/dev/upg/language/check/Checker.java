@@ -34,8 +34,8 @@ public final class Checker {
 
   /** @return the program, when there are no errors */
   public static Optional<CheckedProgram> program(SourceUnit.Playbook unit, ModuleSource modules,
-      Diagnostics diagnostics) {
-    return program(unit, DeclarationChecker.declare(unit, modules, diagnostics));
+      boolean hasOtherLibrary, Diagnostics diagnostics) {
+    return program(unit, DeclarationChecker.declare(unit, modules, diagnostics), hasOtherLibrary);
   }
 
   /** Checks a file that may have errors, and keeps what an editor needs to know about it. */
@@ -44,14 +44,15 @@ public final class Checker {
     var inspection = new Inspection(declarations.module(), modules);
     declarations.module().recordInto(inspection);
     if (unit instanceof SourceUnit.Playbook playbook) {
-      program(playbook, declarations);
+      program(playbook, declarations, false);
     } else {
       declarations.bodies(Variables.none());
     }
     return inspection;
   }
 
-  private static Optional<CheckedProgram> program(SourceUnit.Playbook unit, DeclarationChecker declarations) {
+  private static Optional<CheckedProgram> program(SourceUnit.Playbook unit, DeclarationChecker declarations,
+      boolean hasOtherLibrary) {
     var top = declarations.context(Variables.none(), Allowed.anything(unit.span()));
     var parameters = new ParameterChecker(unit, top);
     var groups = new LinkedHashMap<String, CheckedProgram.Group>();
@@ -69,7 +70,6 @@ public final class Checker {
     }
     return top.diagnostics().hasErrors()
         ? Optional.empty()
-        : Optional.of(new CheckedProgram(top.module(), parameters.all(), parameters.sets(), groups,
-            top.modules().hasOtherLibrary()));
+        : Optional.of(new CheckedProgram(top.module(), parameters.all(), parameters.sets(), groups, hasOtherLibrary));
   }
 }

@@ -51,8 +51,8 @@ final class CommandChecker {
 
   private static void user(Expression user, Context context) {
     if (user instanceof Expression.NameUse use && context.variables().find(use.name()).isEmpty()) {
-      context.report(Diagnostic.error(Code.UNKNOWN_NAME, "`" + use.name() + "` is not defined", use.span(),
-          "not defined here").help("Put the user name in quotes: `as \"" + use.name() + "\"`."));
+      context.report(NameErrors.undefined(use, NameErrors.UNKNOWN)
+          .help("Put the user name in quotes: `as \"" + use.name() + "\"`."));
     } else {
       ExpressionChecker.look(user, new Type.OptionalOf(Simple.STRING), "the user after `as`", context);
     }

@@ -142,7 +142,7 @@ final class DeclarationChecker {
                   .filter(other -> other.text().equals(name.text())).findFirst().orElseThrow();
               diagnostics.add(twice(name, first));
             }
-          }, () -> module.missing(name.text()));
+          }, () -> module.missing().add(name.text()));
     }
   }
 
@@ -234,7 +234,7 @@ final class DeclarationChecker {
         new Allowed(function.signature().kind().effect(), described, span, Allowed.Reason.FUNCTION));
     for (var parameter : function.parameters()) {
       var type = typeOf(function.signature(), parameter);
-      ConstantChecker.check(parameter.name(), parameter.defaultValue(), type, context);
+      ParameterChecker.checkDefault(parameter.name(), parameter.defaultValue(), type, context);
       if (function.signature().kind() != Kind.RECORD) {
         StatementChecker.notDeclared(parameter.name(), context.with(globals));
         context.declare(parameter.name(), type);

@@ -12,18 +12,8 @@ final class ExitCodes {
     return command instanceof Expression.RemoteCommand written && written.accept().isEmpty();
   }
 
-  static void check(Expression.Binary binary, Context context) {
-    switch (binary.operator()) {
-      case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, IN, NOT_IN -> {
-        check(binary.left(), context);
-        check(binary.right(), context);
-      }
-      case AND, OR, ADD, SUBTRACT, MULTIPLY, DIVIDE, MATCHES, OR_ELSE -> {
-      }
-    }
-  }
-
-  private static void check(Expression side, Context context) {
+  /** Checks one side of a comparison. */
+  static void check(Expression side, Context context) {
     if (side instanceof Expression.Member(var span, var target, var name, var optional) && name.text().equals("code")
         && (isAlwaysZero(target) || isName(target, context))) {
       context.report(Diagnostic.warning(Code.CODE_ALWAYS_ZERO, "Without `accept`, `.code` is always 0", name.span(),
@@ -35,6 +25,6 @@ final class ExitCodes {
   /** Whether {@code let} has named such a command. */
   private static boolean isName(Expression target, Context context) {
     return target instanceof Expression.NameUse use && context.variables().find(use.name())
-        .filter(variable -> context.module().isNeverFailed(variable.declared())).isPresent();
+        .filter(variable -> context.module().neverFailed().contains(variable.declared())).isPresent();
   }
 }

@@ -17,9 +17,9 @@ final class Exports {
   static void declare(CheckedModule module, Diagnostics diagnostics) {
     for (var declaration : module.unit().declarations()) {
       if (declaration instanceof Declaration.Export export) {
-        source(export, module, diagnostics).flatMap(source -> target(export, source, diagnostics))
-            .ifPresent(
-                target -> module.exports().putIfAbsent(export.name().text(), new CheckedModule.Export(target, export)));
+        var source = export.module().isEmpty() ? Optional.of(module) : module.used(export.module().get(), diagnostics);
+        source.flatMap(found -> target(export, found, diagnostics)).ifPresent(
+            target -> module.exports().putIfAbsent(export.name().text(), new CheckedModule.Export(target, export)));
         if (export.doc().lines().anyMatch(line -> line.startsWith("@") && !line.equals(Docs.INTERNAL))) {
           diagnostics.add(Diagnostic
               .error(Code.MISPLACED, "A re-export can have no mark but `@internal`", export.name().span(),
@@ -28,11 +28,6 @@ final class Exports {
         }
       }
     }
-  }
-
-  private static Optional<CheckedModule> source(Declaration.Export export, CheckedModule module,
-      Diagnostics diagnostics) {
-    return export.module().isEmpty() ? Optional.of(module) : module.used(export.module().get(), diagnostics);
   }
 
   private static Optional<CheckedFunction> target(Declaration.Export export, CheckedModule source,

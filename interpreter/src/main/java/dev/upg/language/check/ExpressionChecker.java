@@ -3,6 +3,7 @@ package dev.upg.language.check;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.TemplatePart;
 import dev.upg.language.type.Signature;
 import dev.upg.language.type.Type;
@@ -64,14 +65,17 @@ final class ExpressionChecker {
       case Expression.Template template -> template(template, wanted, context);
       case Expression.NameUse name -> name(name, wanted, context);
       case Expression.Member member -> MemberChecker.member(member, context);
-      case Expression.Call call -> CallChecker.type(call, context);
+      case Expression.Call call -> CallChecker.type(call, false, context);
       case Expression.Index index -> MemberChecker.index(index, context);
       case Expression.Unary unary -> unary(unary, context);
       case Expression.Binary binary -> binary(binary, wanted, context);
       case Expression.Conditional conditional -> conditional(conditional, wanted, context);
       case Expression.ListLiteral list -> list(list, wanted, context);
       case Expression.MapLiteral map -> map(map, wanted, context);
-      case Expression.Lambda lambda -> lambda(lambda, context);
+      case Expression.Lambda lambda -> context.refuse(Diagnostic
+          .error(Code.NOT_A_VALUE, "A lambda can only be used as an argument", lambda.span(),
+              "not passed to a function")
+          .help("Declare a function: `fun name(…) -> … { return … }`."));
       case Expression.RemoteCommand command -> CommandChecker.type(command, context);
     };
   }
@@ -127,7 +131,7 @@ final class ExpressionChecker {
       context.report(Diagnostic.error(Code.NOT_A_VALUE, "`" + use.name() + "` is a module, not a value", use.span(),
           "expected a value").help(
               "Call one of its functions: `" + use.name() + ".f(…)`. Run `upg doc " + use.name() + "` to list them."));
-    } else if (context.module().isMissing(use.name())) {
+    } else if (context.module().missing().contains(use.name())) {
       return Simple.UNKNOWN;
     } else if (context.module().function(use.name()).isPresent()) {
       var kind = context.module().function(use.name()).get().signature().kind() == Signature.Kind.RECORD
@@ -164,53 +168,51 @@ final class ExpressionChecker {
   }
 
   private static Type binary(Expression.Binary binary, Type wanted, Context context) {
-    var left = value(binary.left(), binary.operator() == Expression.BinaryOperator.OR_ELSE
-        ? Types.optional(wanted)
-        : Simple.UNKNOWN, context);
-    Map<String, Type> facts = switch (binary.operator()) {
+    var operator = binary.operator();
+    var left = value(binary.left(), operator == BinaryOperator.OR_ELSE ? Types.optional(wanted) : Simple.UNKNOWN,
+        context);
+    Map<String, Type> facts = switch (operator) {
       case AND -> Narrowing.of(binary.left(), context).whenTrue();
       case OR -> Narrowing.of(binary.left(), context).whenFalse();
       default -> Map.of();
     };
-    var right = value(binary.right(), hint(binary.operator(), left, wanted), context.knowing(facts));
-    ExitCodes.check(binary, context);
-    if (isComparison(binary.operator())) {
-      var compared = right instanceof Type.ListOf(var item) && isSearch(binary.operator()) ? item : right;
+    var right = value(binary.right(), hint(operator, left, wanted), context.knowing(facts));
+    if (Operators.isComparison(operator)) {
+      ExitCodes.check(binary.left(), context);
+      ExitCodes.check(binary.right(), context);
+    }
+    if (isSearch(operator) || operator == BinaryOperator.EQUAL || operator == BinaryOperator.NOT_EQUAL) {
+      var compared = right instanceof Type.ListOf(var item) && isSearch(operator) ? item : right;
       if (!Words.compared(binary, Words.asWord(binary.left(), left, compared), compared, context)) {
         return Simple.UNKNOWN;
       }
     }
-    if (binary.operator() == Expression.BinaryOperator.ADD && (left == Simple.SECRET || right == Simple.SECRET)) {
+    if (operator == BinaryOperator.ADD && (left == Simple.SECRET || right == Simple.SECRET)) {
       context.module().secretPart(binary, left == Simple.SECRET ? binary.left() : binary.right());
     }
-    if (binary.operator() == Expression.BinaryOperator.OR_ELSE && !(left instanceof Type.OptionalOf)
+    if (operator == BinaryOperator.OR_ELSE && !(left instanceof Type.OptionalOf)
         && Narrowing.path(binary.left()).flatMap(context.variables()::narrowed).isPresent()) {
       context.report(Diagnostic.warning(Code.BAD_OPERANDS, "Unnecessary `??`", binary.left().span(),
           "a condition above already rules out `none`").help("Remove `?? …`."));
       return left;
     }
-    if (binary.operator() == Expression.BinaryOperator.MATCHES) {
+    if (operator == BinaryOperator.MATCHES) {
       Constants.regex(binary.right(), context);
     }
     return Operators.type(binary, left, right, context);
   }
 
   /** A literal on the right may be one of the union on the left: {@code level == "steady"}. */
-  private static Type hint(Expression.BinaryOperator operator, Type left, Type wanted) {
-    if (operator == Expression.BinaryOperator.OR_ELSE && wanted != Simple.UNKNOWN) {
+  private static Type hint(BinaryOperator operator, Type left, Type wanted) {
+    if (operator == BinaryOperator.OR_ELSE && wanted != Simple.UNKNOWN) {
       return wanted;
     }
     return Words.of(left).<Type>map(union -> isSearch(operator) ? new Type.ListOf(union) : union)
         .orElse(Simple.UNKNOWN);
   }
 
-  private static boolean isSearch(Expression.BinaryOperator operator) {
-    return operator == Expression.BinaryOperator.IN || operator == Expression.BinaryOperator.NOT_IN;
-  }
-
-  private static boolean isComparison(Expression.BinaryOperator operator) {
-    return isSearch(operator) || operator == Expression.BinaryOperator.EQUAL
-        || operator == Expression.BinaryOperator.NOT_EQUAL;
+  private static boolean isSearch(BinaryOperator operator) {
+    return operator == BinaryOperator.IN || operator == BinaryOperator.NOT_IN;
   }
 
   private static Type conditional(Expression.Conditional conditional, Type wanted, Context context) {
@@ -219,11 +221,10 @@ final class ExpressionChecker {
     var then = type(conditional.then(), wanted, context.knowing(facts.whenTrue()));
     var otherwise = type(conditional.otherwise(), wanted, context.knowing(facts.whenFalse()));
     boolean half = then == Simple.NOTHING ^ otherwise == Simple.NOTHING;
-    return Types.common(then, otherwise).filter(common -> !half).orElseGet(() -> {
-      return context.refuse(Diagnostic.error(Code.NO_COMMON_TYPE, "The branches of this `if` have different types",
-          conditional.otherwise().span(), "this is " + TypeErrors.a(otherwise))
-          .related(conditional.then().span(), "this is " + TypeErrors.a(then)));
-    });
+    return Types.common(then, otherwise).filter(common -> !half).orElseGet(() -> context.refuse(Diagnostic
+        .error(Code.NO_COMMON_TYPE, "The branches of this `if` have different types", conditional.otherwise().span(),
+            "this is " + TypeErrors.a(otherwise))
+        .related(conditional.then().span(), "this is " + TypeErrors.a(then))));
   }
 
   private static Type list(Expression.ListLiteral list, Type wanted, Context context) {
@@ -287,11 +288,6 @@ final class ExpressionChecker {
       value = values.get();
     }
     return new Type.MapOf(key, value);
-  }
-
-  private static Type lambda(Expression.Lambda lambda, Context context) {
-    return context.refuse(Diagnostic.error(Code.NOT_A_VALUE, "A lambda can only be used as an argument", lambda.span(),
-        "not passed to a function").help("Declare a function: `fun name(…) -> … { return … }`."));
   }
 
   /** The type of a lambda that is an argument; its body may do what the call's place may do. */

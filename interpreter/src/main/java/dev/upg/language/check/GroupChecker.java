@@ -26,7 +26,7 @@ final class GroupChecker {
     for (var variable : group.variables()) {
       var name = variable.name().text();
       var type = context.types().resolve(variable.type());
-      ConstantChecker.check(variable.name(), variable.defaultValue(), type, context);
+      ParameterChecker.checkDefault(variable.name(), variable.defaultValue(), type, context);
       var first = own.putIfAbsent(name, variable.name());
       if (name.equals("name") || name.equals("host")) {
         context.report(Diagnostic.error(Code.ALREADY_DECLARED, "`" + name + "` is already declared",

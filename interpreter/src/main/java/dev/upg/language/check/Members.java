@@ -93,7 +93,7 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
           diagnostics.add(Diagnostic
               .error(Code.BAD_MEMBER, "`" + target(name) + "` doesn't fit `" + template.name() + "`",
                   declared(name).span(),
-                  "expected " + TypeErrors.a(wanted) + ", found " + TypeErrors.a(found.get()))
+                  TypeErrors.expected(wanted, found.get()))
               .related(member.name().span(), "required here"));
         }
         binding.aliases().put(name,

@@ -17,11 +17,6 @@ public interface ModuleSource {
   /** Whether the files checked are the library's own: only they declare what is written in Java. */
   boolean isLibrary();
 
-  /** Whether the library is that of another version of upg, as a run or a plan has pinned it. */
-  default boolean hasOtherLibrary() {
-    return false;
-  }
-
   /** A module of the library whose functions are methods of the built-in types; see {@link BuiltInModules}. */
   CheckedModule builtIn(String name);
 

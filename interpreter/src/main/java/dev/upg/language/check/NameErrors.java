@@ -51,7 +51,7 @@ final class NameErrors {
       "Use the group name.", "play_hosts", "Use the group name.", "item",
       "Use the `foreach` variable.");
   private static final Pattern LOOP = Pattern.compile("\\bforeach\\s+\\S+\\s+in\\s+$");
-  private static final String UNKNOWN = "not defined here";
+  static final String UNKNOWN = "not defined here";
   private static final Set<String> VALUES = Set.of("true", "false", "none");
 
   private NameErrors() {}
@@ -82,31 +82,32 @@ final class NameErrors {
         .related(name.span(), "declared here").help("To make it public, remove the leading `_`.");
   }
 
+  static Diagnostic undefined(Expression.NameUse use, String label) {
+    return Diagnostic.error(Code.UNKNOWN_NAME, "`" + use.name() + "` is not defined", use.span(), label);
+  }
+
   static Diagnostic unknown(Expression.NameUse use, Context context) {
     if (context.module().aliases().containsKey(use.name())) {
       return aliasAsValue(use.span());
     }
-    var title = "`" + use.name() + "` is not defined";
     var value = OTHER_VALUES.get(use.name());
     if (value != null) {
-      return Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "upg calls it `" + value + "`");
+      return undefined(use, "upg calls it `" + value + "`");
     }
     if (context.allowed().reason() == Allowed.Reason.DEFAULT) {
-      return Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "a default value can't refer to other names")
-          .help("Use a literal value.");
+      return undefined(use, "a default value can't refer to other names").help("Use a literal value.");
     }
     var let = topLevelLet(use.name(), context);
     if (let.isPresent()) {
-      var error = Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "not defined here")
-          .related(let.get().name().span(), "only available after this line");
+      var error = undefined(use, UNKNOWN).related(let.get().name().span(), "only available after this line");
       return context.result().isPresent() || context.allowed().reason() == Allowed.Reason.FUNCTION
           ? error.help(
               "A function can read the playbook's parameters and groups, but not its `let` values. Pass the value as an argument.")
           : error;
     }
     if (context.modules().libraryModules().contains(use.name())) {
-      context.module().missing(use.name());
-      return Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "this library module is not imported")
+      context.module().missing().add(use.name());
+      return undefined(use, "this library module is not imported")
           .help("Add `use " + use.name() + "` at the top of the file.");
     }
     var set = context.module().unit().declarations().stream().filter(Declaration.ParamSet.class::isInstance)
@@ -114,14 +115,12 @@ final class NameErrors {
             .filter(variable -> MemberChecker.fields(variable.type()).containsKey(use.name())).isPresent())
         .findFirst();
     if (set.isPresent()) {
-      return Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(), "this parameter belongs to a set")
-          .help("Write `" + set.get() + "." + use.name() + "`.");
+      return undefined(use, "this parameter belongs to a set").help("Write `" + set.get() + "." + use.name() + "`.");
     }
     var known = new TreeSet<>(context.variables().names());
     known.addAll(context.module().uses().keySet());
     known.addAll(VALUES);
-    var error = Diagnostic.error(Code.UNKNOWN_NAME, title, use.span(),
-        Spelling.label(use.name(), known, UNKNOWN));
+    var error = undefined(use, Spelling.label(use.name(), known, UNKNOWN));
     return ANSIBLE.containsKey(use.name())
         ? error.help(ANSIBLE.get(use.name()))
         : isOfNodes(use.name(), context)
@@ -139,8 +138,7 @@ final class NameErrors {
         || !error.related().isEmpty() || !error.at().orElseThrow().text().equals(UNKNOWN);
     return isExplained
         ? error
-        : Diagnostic.error(Code.UNKNOWN_NAME, error.title(), use.span(), UNKNOWN)
-            .help("If you meant a string, add quotes: `\"" + use.name() + "\"`.");
+        : undefined(use, UNKNOWN).help("If you meant a string, add quotes: `\"" + use.name() + "\"`.");
   }
 
   private static boolean hasNoGroups(Context context) {

@@ -3,6 +3,7 @@ package dev.upg.language.check;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.Binary;
 import dev.upg.language.type.Type;
+import dev.upg.language.type.Types;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -51,10 +52,10 @@ final class Narrowing {
   }
 
   private static Facts differsFromNone(Binary binary, Context context) {
-    var asked = binary.right() instanceof Expression.NoneLiteral
-        ? Optional.of(binary.left())
-        : binary.left() instanceof Expression.NoneLiteral ? Optional.of(binary.right()) : Optional.<Expression>empty();
-    return asked.map(value -> new Facts(present(value, context), Map.of())).orElse(Facts.NONE);
+    var other = binary.right() instanceof Expression.NoneLiteral ? binary.left() : binary.right();
+    boolean isTest = binary.left() instanceof Expression.NoneLiteral
+        || binary.right() instanceof Expression.NoneLiteral;
+    return isTest ? new Facts(present(other, context), Map.of()) : Facts.NONE;
   }
 
   /** What follows if a value is not {@code none}: if {@code a?.b} isn't, neither is {@code a}. */
@@ -83,8 +84,7 @@ final class Narrowing {
       case Expression.NameUse(var span, var name) -> context.variables().find(name).map(Variables.Variable::type);
       case Expression.Member(var span, var target, var name, var optional) -> path(expression)
           .flatMap(context.variables()::narrowed)
-          .or(() -> type(target, context)
-              .map(type -> optional && type instanceof Type.OptionalOf(var item) ? item : type)
+          .or(() -> type(target, context).map(type -> optional ? Types.present(type) : type)
               .map(MemberChecker::fields).map(fields -> fields.get(name.text())));
       case Expression ignored -> Optional.empty();
     };

@@ -33,12 +33,10 @@ final class NodeParameters {
   /** The same where the node is handed on to a function that wants more; empty when it doesn't come from a parameter. */
   static Optional<Diagnostic> tooGeneral(Expression node, Type wanted, Type actual, String purpose, Context context) {
     var missing = TypeErrors.missing(wanted, actual);
-    return missing.isEmpty()
-        ? Optional.empty()
-        : parameter(node, context).map(parameter -> Diagnostic
-            .error(Code.MISSING_VARIABLE, "Missing node variable for " + purpose, node.span(),
-                "expected " + TypeErrors.a(wanted) + ", found " + TypeErrors.a(actual))
-            .help(fix(parameter, missing)));
+    return parameter(node, context).filter(any -> !missing.isEmpty()).map(parameter -> Diagnostic
+        .error(Code.MISSING_VARIABLE, "Missing node variable for " + purpose, node.span(),
+            TypeErrors.expected(wanted, actual))
+        .help(fix(parameter, missing)));
   }
 
   private static Optional<Parameter> parameter(Expression node, Context context) {
@@ -51,18 +49,15 @@ final class NodeParameters {
 
   private static String fix(Parameter parameter, List<String> missing) {
     var written = parameter.type().span().text();
-    return NODE.matcher(written).find()
-        ? "Write `" + with(parameter, missing) + "`."
-        : "Add `" + String.join("; ", missing) + "` to the type `" + written.replaceAll("^list<|[>?]", "") + "`.";
-  }
-
-  /** The parameter as it would have to be declared. */
-  private static String with(Parameter parameter, List<String> missing) {
-    var type = NODE.matcher(parameter.type().span().text()).replaceFirst(found -> {
-      var known = found.group(2) == null ? "" : found.group(2).strip() + "; ";
-      return "node { " + known.replace("$", "\\$") + String.join("; ", missing) + " }";
-    });
-    return parameter.name().text() + ": " + type;
+    var variables = String.join("; ", missing);
+    var node = NODE.matcher(written);
+    if (!node.find()) {
+      return "Add `" + variables + "` to the type `" + written.replaceAll("^list<|[>?]", "") + "`.";
+    }
+    var known = node.group(2) == null ? "" : node.group(2).strip() + "; ";
+    var type = written.substring(0, node.start()) + "node { " + known + variables + " }"
+        + written.substring(node.end());
+    return "Write `" + parameter.name().text() + ": " + type + "`.";
   }
 
   /** As a group of the playbook declares it. */

@@ -2,6 +2,7 @@ package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
+import dev.upg.language.source.Lines;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.Binary;
 import dev.upg.language.tree.Expression.BinaryOperator;
@@ -33,7 +34,11 @@ final class Operators {
       return Simple.UNKNOWN;
     }
     if (left == Simple.NEVER || right == Simple.NEVER && binary.operator() != BinaryOperator.OR_ELSE) {
-      return isTest(binary) ? Simple.BOOL : Simple.NEVER;
+      return switch (binary.operator()) {
+        case AND, OR, EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, IN, NOT_IN, MATCHES ->
+          Simple.BOOL;
+        case ADD, SUBTRACT, MULTIPLY, DIVIDE, OR_ELSE -> Simple.NEVER;
+      };
     }
     if (binary.operator() == BinaryOperator.DIVIDE && isZero(binary.right())) {
       context.report(Diagnostic.warning(Code.BAD_OPERANDS, "Division by zero", binary.right().span(),
@@ -81,10 +86,10 @@ final class Operators {
     return number(left) && number(right) ? Optional.of(left) : Types.common(left, right);
   }
 
-  private static boolean isTest(Binary binary) {
-    return switch (binary.operator()) {
-      case AND, OR, EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, IN, NOT_IN, MATCHES -> true;
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE, OR_ELSE -> false;
+  static boolean isComparison(BinaryOperator operator) {
+    return switch (operator) {
+      case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL, IN, NOT_IN -> true;
+      case AND, OR, MATCHES, ADD, SUBTRACT, MULTIPLY, DIVIDE, OR_ELSE -> false;
     };
   }
 
@@ -147,27 +152,25 @@ final class Operators {
           side.span(), "this is " + TypeErrors.a(left instanceof Type.OptionalOf ? left : right))
           .help(TypeErrors.askFirst(side));
     }
+    var both = TypeErrors.a(left) + " and " + TypeErrors.a(right);
+    var sides = TypeErrors.a(left) + " on the left, " + TypeErrors.a(right) + " on the right";
     return switch (binary.operator()) {
       case OR_ELSE -> left instanceof Type.OptionalOf(var item)
           ? Diagnostic.error(Code.NO_COMMON_TYPE, "The default value has the wrong type", binary.right().span(),
-              "expected " + TypeErrors.a(item) + ", found " + TypeErrors.a(right))
-              .related(binary.left().span(), "this is " + TypeErrors.a(left))
+              TypeErrors.expected(item, right)).related(binary.left().span(), "this is " + TypeErrors.a(left))
           : Diagnostic.error(Code.BAD_OPERANDS, "Unnecessary `??`", binary.left().span(),
               "this is " + TypeErrors.a(left) + ", which is never `none`").help("Remove `?? …`.");
-      case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> helped(Diagnostic
-          .error(Code.BAD_OPERANDS, TypeErrors.capitalA(left) + " and " + TypeErrors.a(right) + " can't be compared",
-              binary.span(),
-              Types.common(left, right).isPresent()
-                  ? "values of this type can't be ordered"
-                  : TypeErrors.a(left) + " on the left, " + TypeErrors.a(right) + " on the right"),
-          binary, left, right);
-      default -> helped(Diagnostic.error(Code.BAD_OPERANDS,
-          "Can't apply `" + symbol + "` to " + TypeErrors.a(left) + " and " + TypeErrors.a(right), binary.span(),
-          TypeErrors.a(left) + " on the left, " + TypeErrors.a(right) + " on the right"), binary, left, right);
+      case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER,
+          GREATER_OR_EQUAL ->
+        helped(Lines.sentence(both) + " can't be compared",
+            Types.common(left, right).isPresent() ? "values of this type can't be ordered" : sides, binary, left,
+            right);
+      default -> helped("Can't apply `" + symbol + "` to " + both, sides, binary, left, right);
     };
   }
 
-  private static Diagnostic helped(Diagnostic diagnostic, Binary binary, Type left, Type right) {
+  private static Diagnostic helped(String title, String label, Binary binary, Type left, Type right) {
+    var diagnostic = Diagnostic.error(Code.BAD_OPERANDS, title, binary.span(), label);
     if (left == Simple.DURATION && right == Simple.INT || left == Simple.INT && right == Simple.DURATION) {
       return diagnostic.help("Add a unit: `30s`, `5m`, `500ms`.");
     }

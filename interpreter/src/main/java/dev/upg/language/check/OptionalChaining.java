@@ -13,15 +13,12 @@ final class OptionalChaining {
 
   /** The type in which the member is looked up. */
   static Type receiver(Expression.Member member, Type target, Context context) {
-    if (!member.optional() || Types.isOpen(target) || target == Type.Simple.NONE) {
-      return target;
+    if (member.optional() && !(target instanceof Type.OptionalOf) && !Types.isOpen(target)
+        && target != Type.Simple.NONE) {
+      context.report(Diagnostic.warning(Code.BAD_OPERANDS, "Unnecessary `?.`", member.target().span(),
+          "this is " + TypeErrors.a(target) + ", which is never `none`").help("Use `.` instead."));
     }
-    if (target instanceof Type.OptionalOf(var item)) {
-      return item;
-    }
-    context.report(Diagnostic.warning(Code.BAD_OPERANDS, "Unnecessary `?.`", member.target().span(),
-        "this is " + TypeErrors.a(target) + ", which is never `none`").help("Use `.` instead."));
-    return target;
+    return member.optional() ? Types.present(target) : target;
   }
 
   static Type result(Expression.Member member, Type target, Type ofMember) {

@@ -3,9 +3,11 @@ package dev.upg.language.check;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Declaration;
+import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Name;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.TypeName;
+import dev.upg.language.type.Effect;
 import dev.upg.language.type.Type;
 import dev.upg.language.type.Types;
 
@@ -37,9 +39,16 @@ final class ParameterChecker {
     var name = param.name();
     var type = context.types().resolve(param.type());
     requirePassable(type, param.type(), "this type");
-    ConstantChecker.check(name, param.defaultValue(), type, context);
+    checkDefault(name, param.defaultValue(), type, context);
     own.putIfAbsent(name.text(), new CheckedProgram.Parameter(name.text(), type, param.defaultValue(), param.doc(),
         name.span(), Optional.empty()));
+  }
+
+  /** Checks the default of any parameter or variable: it is computed before anything is known. */
+  static void checkDefault(Name name, Optional<Expression> defaultValue, Type wanted, Context context) {
+    var purpose = "the default value of `" + name.text() + "`";
+    defaultValue.ifPresent(value -> ExpressionChecker.require(value, wanted, purpose,
+        context.with(Variables.none()).with(new Allowed(Effect.PURE, purpose, value.span(), Allowed.Reason.DEFAULT))));
   }
 
   private void expand(Declaration.ParamSet set) {
@@ -70,7 +79,7 @@ final class ParameterChecker {
       context.report(Diagnostic
           .error(Code.WRONG_TYPE, "The parameter `" + name + "` doesn't fit `" + record.qualifiedName() + "`",
               parameter.span(),
-              "expected " + TypeErrors.a(type) + ", found " + TypeErrors.a(parameter.type()))
+              TypeErrors.expected(type, parameter.type()))
           .related(field.span(), "this field takes its value"));
     }
   }

@@ -15,7 +15,7 @@ final class RecordCopies {
   private RecordCopies() {}
 
   static Type check(Expression.Call call, Expression.Member callee, CheckedFunction record, Context context) {
-    if (callee.optional() || !isPath(callee.target())) {
+    if (callee.optional() || Narrowing.path(callee.target()).isEmpty()) {
       return CallChecker.refuse(call, context, Diagnostic
           .error(Code.NOT_A_VALUE, "`with` copies only a variable or a field", callee.target().span(),
               callee.optional() ? "may be `none`" : "this would be evaluated for each field")
@@ -40,10 +40,5 @@ final class RecordCopies {
     var type = ArgumentChecker.check(complete, record, Optional.empty(), context);
     context.module().resolve(call, Objects.requireNonNull(context.module().resolutions().remove(complete)));
     return type;
-  }
-
-  private static boolean isPath(Expression value) {
-    return value instanceof Expression.NameUse
-        || (value instanceof Expression.Member member && isPath(member.target()));
   }
 }

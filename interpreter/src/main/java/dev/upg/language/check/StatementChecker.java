@@ -104,7 +104,7 @@ final class StatementChecker {
               .help("Remove `let " + let.name().text() + " =`."));
     }
     if (ExitCodes.isAlwaysZero(let.value())) {
-      context.module().neverFailed(let.name().span());
+      context.module().neverFailed().add(let.name().span());
     }
     context.declare(let.name(), type == Simple.NOTHING ? Simple.UNKNOWN : type);
   }

@@ -50,6 +50,11 @@ final class TypeErrors {
     return Lines.sentence(a(type));
   }
 
+  /** The label of a value that doesn't fit. */
+  static String expected(Type wanted, Type actual) {
+    return "expected " + a(wanted) + ", found " + a(actual);
+  }
+
   /** What to do about a value that may be {@code none}. */
   static String askFirst(Expression expression) {
     if (expression instanceof Expression.Call call && call.arguments().isEmpty()
@@ -74,7 +79,7 @@ final class TypeErrors {
       return Diagnostic.error(Code.WRONG_TYPE, "Wrong lambda type for " + purpose, span,
           "expected a `" + wanted + "`, found a `" + actual + "`");
     }
-    var label = "expected " + a(wanted) + ", found " + a(actual);
+    var label = expected(wanted, actual);
     long number = expression instanceof Expression.IntLiteral literal ? literal.value() : 30;
     if (wanted == Simple.DURATION && (actual == Simple.INT || actual == Simple.FLOAT)) {
       return Diagnostic.error(Code.MISSING_UNIT, "Missing time unit for " + purpose, span, label)
@@ -154,10 +159,7 @@ final class TypeErrors {
       return Diagnostic.error(Code.MISSING_VARIABLE, "Missing node variable for " + purpose, span, label)
           .help("Add " + Names.quoted(missing) + " to the group in the `inventory` block.");
     }
-    return wanted instanceof Type.ListOf(var inner) && actual instanceof Type.ListOf(var given)
-        && inner instanceof Type.NodeWith && given instanceof Type.NodeWith
-            ? wrongType(expression, inner, given, purpose)
-            : error;
+    return error;
   }
 
   /** The variables that one kind of node has and another one lacks: {@code home: path}. */

@@ -96,7 +96,7 @@ public final class Compiler {
       var modules = modules(file, path, known);
       return switch (unit.get()) {
         case SourceUnit.Playbook playbook -> {
-          var program = Checker.program(playbook, modules, diagnostics);
+          var program = Checker.program(playbook, modules, library.hasOtherLibrary(), diagnostics);
           yield new Compilation(unit, program, program.map(CheckedProgram::module), diagnostics.sorted(),
               Optional.empty());
         }
@@ -111,8 +111,13 @@ public final class Compiler {
 
   /** A file of the library's own folder is a part of a module, not one by itself. */
   private Optional<Compilation> part(SourceFile file, Path path) {
-    return libraryFolder(file, path).flatMap(folder -> folder.check(file, path))
-        .map(checked -> compilation(file, checked));
+    return libraryFolder(file, path).flatMap(folder -> folder.check(file, path)).map(checked -> {
+      var errors = checked.found().stream().filter(one -> one.severity() != Severity.WARNING).toList();
+      var here = checked.found().stream()
+          .filter(one -> one.at().filter(label -> label.span().file() == file).isPresent()).toList();
+      return new Compilation(Optional.empty(), Optional.empty(), checked.module().filter(any -> errors.isEmpty()),
+          here.isEmpty() ? errors : here, Optional.of(file));
+    });
   }
 
   private Optional<LibraryFolder> libraryFolder(SourceFile file, Path path) {
@@ -124,13 +129,5 @@ public final class Compiler {
       }
     }
     return Optional.empty();
-  }
-
-  private static Compilation compilation(SourceFile file, LibraryFolder.Checked checked) {
-    var errors = checked.found().stream().filter(one -> one.severity() != Severity.WARNING).toList();
-    var here = checked.found().stream()
-        .filter(one -> one.at().filter(label -> label.span().file() == file).isPresent()).toList();
-    return new Compilation(Optional.empty(), Optional.empty(), checked.module().filter(any -> errors.isEmpty()),
-        here.isEmpty() ? errors : here, Optional.of(file));
   }
 }

@@ -182,11 +182,6 @@ final class UserModules implements ModuleSource {
   }
 
   @Override
-  public boolean hasOtherLibrary() {
-    return library.hasOtherLibrary();
-  }
-
-  @Override
   public boolean isLibrary() {
     return false;
   }

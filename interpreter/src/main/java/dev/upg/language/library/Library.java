@@ -33,10 +33,15 @@ import java.util.stream.Stream;
 /**
  * The standard library: {@code .upg} files on the class path, each module read when first used, and what is in a function when
  * somebody asks for it. Its mistakes are bugs of upg: a test checks every module whole. Threads may share it.
+ *
+ * <p>Only its modules may have several files: what one declares all see, and each {@code use} counts for all. {@code x.f()} finds {@code f} in the module that
+ * declares the type of {@code x}, so everything that can be asked of a cluster is in one module, and that is too long for one file.
  */
 public final class Library implements ModuleSource {
   /** The names of its files start with this. */
   public static final String PREFIX = "stdlib/";
+  /** Lists the files: a line for each module, the file with its name first. */
+  static final String LIST = "modules.txt";
   private static final String FOLDER = "/upg/";
 
   /** The files of each module, the one with its name first. */
@@ -50,7 +55,20 @@ public final class Library implements ModuleSource {
   }
 
   public static Library standard() {
-    return new Library(Parts.listed(Resources.text(FOLDER + Parts.LIST)), Map.of());
+    return new Library(modulePaths(Resources.text(FOLDER + LIST)), Map.of());
+  }
+
+  /** The files of each module, relative to the folder of the list. */
+  static Map<String, List<String>> modulePaths(String list) {
+    var paths = new LinkedHashMap<String, List<String>>();
+    for (var line : list.split("\\R")) {
+      if (!line.isBlank()) {
+        var files = List.of(line.split(" "));
+        var file = files.getFirst().substring(files.getFirst().lastIndexOf('/') + 1);
+        paths.put(file.substring(0, file.length() - ".upg".length()), files);
+      }
+    }
+    return paths;
   }
 
   /**
@@ -98,7 +116,7 @@ public final class Library implements ModuleSource {
     return true;
   }
 
-  @Override
+  /** Whether it is that of another version of upg, as a run or a plan has pinned it. */
   public boolean hasOtherLibrary() {
     return texts.entrySet().stream().anyMatch(
         file -> !Resources.find(FOLDER + file.getKey().substring(PREFIX.length()))
@@ -112,17 +130,14 @@ public final class Library implements ModuleSource {
 
   /** A module by name. */
   public synchronized CheckedModule load(String name) {
-    var known = loaded.get(name);
-    if (known != null) {
-      return known;
-    }
-    var files = paths.get(name);
-    if (files == null) {
+    if (!paths.containsKey(name)) {
       throw new IllegalArgumentException("no module " + name);
     }
-    var module = outline(files);
-    loaded.put(name, module);
-    return module;
+    // Not `computeIfAbsent`: a module loads those that it uses.
+    if (!loaded.containsKey(name)) {
+      loaded.put(name, outline(paths.get(name)));
+    }
+    return loaded.get(name);
   }
 
   private CheckedModule outline(List<String> files) {
@@ -207,7 +222,7 @@ public final class Library implements ModuleSource {
 
   /** The text of every file, including the list of modules, by the name that messages use. */
   public Map<String, String> files() {
-    return Stream.concat(Stream.of(Parts.LIST), paths.values().stream().flatMap(List::stream)).map(this::source)
+    return Stream.concat(Stream.of(LIST), paths.values().stream().flatMap(List::stream)).map(this::source)
         .collect(Collectors.toMap(SourceFile::name, SourceFile::text));
   }
 

@@ -59,13 +59,13 @@ public final class LibraryFolder implements ModuleSource {
     this.known = known;
     this.knownAs = knownAs;
     this.built = built;
-    var list = SourceReader.read(folder.resolve(Parts.LIST), new Diagnostics());
-    this.paths = Parts.listed(list.map(SourceFile::text).orElse(""));
+    var list = SourceReader.read(folder.resolve(Library.LIST), new Diagnostics());
+    this.paths = Library.modulePaths(list.map(SourceFile::text).orElse(""));
   }
 
   /** Whether a folder is the library's. */
   public static boolean isOne(Path folder) {
-    return Files.isRegularFile(folder.resolve(Parts.LIST));
+    return Files.isRegularFile(folder.resolve(Library.LIST));
   }
 
   /** The module that a file is a part of, with this text in its place; empty for a file that isn't listed. */
@@ -133,7 +133,7 @@ public final class LibraryFolder implements ModuleSource {
     }
     diagnostics
         .add(Diagnostic.error(Code.UNKNOWN_MODULE, "This file belongs to the module `" + name + "`", part.name().span(),
-            "according to `" + Parts.LIST + "`").help("Write `module " + name + "`, or list the file elsewhere."));
+            "according to `" + Library.LIST + "`").help("Write `module " + name + "`, or list the file elsewhere."));
     return false;
   }
 
@@ -154,12 +154,10 @@ public final class LibraryFolder implements ModuleSource {
   }
 
   private Checked load(String name) {
-    var known = checked.get(name);
-    if (known == null) {
-      known = check(name, "", null);
-      checked.put(name, known);
+    if (!checked.containsKey(name)) {
+      checked.put(name, check(name, "", null));
     }
-    return known;
+    return checked.get(name);
   }
 
   @Override

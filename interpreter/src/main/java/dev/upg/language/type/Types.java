@@ -58,11 +58,8 @@ public final class Types {
     if (accepts(b, a)) {
       return Optional.of(b);
     }
-    if (a == Simple.NONE) {
-      return Optional.of(new OptionalOf(b));
-    }
-    if (b == Simple.NONE) {
-      return Optional.of(new OptionalOf(a));
+    if (a == Simple.NONE || b == Simple.NONE) {
+      return Optional.of(new OptionalOf(a == Simple.NONE ? b : a));
     }
     if (a instanceof Literals(var some) && b instanceof Literals(var others)) {
       var all = new TreeSet<>(some);

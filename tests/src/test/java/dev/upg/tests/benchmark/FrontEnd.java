@@ -114,7 +114,7 @@ final class FrontEnd {
     var unit = Parser.parse(new SourceFile("long.upg", text), diagnostics);
     long parsed = CLOCK.getCurrentThreadCpuTime();
     boolean isRight = unit.isPresent() && unit.get() instanceof SourceUnit.Playbook playbook
-        && Checker.program(playbook, library, diagnostics).isPresent();
+        && Checker.program(playbook, library, false, diagnostics).isPresent();
     long checked = CLOCK.getCurrentThreadCpuTime();
     if (!isRight) {
       var renderer = new Renderer(false);
