@@ -74,8 +74,8 @@ final class CallChecker {
     var module = module(member.target(), context);
     if (module.isPresent()) {
       if (member.optional()) {
-        context.report(Diagnostic.error(Code.BAD_OPERANDS, "`?.` can't be used on a module", member.target().span(),
-            "a module is never `none`").help("Use `.` instead."));
+        context.error(Code.BAD_OPERANDS, "`?.` can't be used on a module", member.target().span(),
+            "a module is never `none`", "Use `.` instead.");
       }
       var function = module.get().function(member.name().text());
       if (function.isEmpty()) {
@@ -155,14 +155,14 @@ final class CallChecker {
 
   private static Type callValue(Expression.Call call, Type.FunctionOf function, Context context) {
     if (call.arguments().size() != function.parameters().size()) {
-      context.report(Diagnostic.error(Code.WRONG_ARGUMENT_COUNT,
+      context.error(Code.WRONG_ARGUMENT_COUNT,
           "`" + call.callee().span().text() + "` takes " + count(function.parameters().size()) + ", not "
               + call.arguments().size(),
-          call.span(), "its type is `" + function + "`"));
+          call.span(), "its type is `" + function + "`");
     }
     call.arguments().stream().flatMap(argument -> argument.name().stream())
-        .forEach(name -> context.report(Diagnostic.error(Code.UNKNOWN_ARGUMENT,
-            "A lambda can't take named arguments", name.span(), "remove the name")));
+        .forEach(name -> context.error(Code.UNKNOWN_ARGUMENT, "A lambda can't take named arguments", name.span(),
+            "remove the name"));
     for (int i = 0; i < call.arguments().size(); i++) {
       ExpressionChecker.require(call.arguments().get(i).value(),
           i < function.parameters().size() ? function.parameters().get(i) : Simple.UNKNOWN, "the argument", context);
@@ -182,11 +182,10 @@ final class CallChecker {
     PositionCalls.check(call, function, context);
     boolean isScope = signature.kind() == Signature.Kind.SCOPE;
     if (isScope && !scopeWanted) {
-      context.report(Diagnostic
-          .error(Code.NOT_A_SCOPE,
-              "The scope `" + function.qualifiedName() + "` can only be used in a `with` statement", call.span(),
-              "needs a block, after which it restores what it changed")
-          .help("Write `with " + call.span().text().lines().findFirst().orElse("") + " { … }`."));
+      context.error(Code.NOT_A_SCOPE,
+          "The scope `" + function.qualifiedName() + "` can only be used in a `with` statement", call.span(),
+          "needs a block, after which it restores what it changed",
+          "Write `with " + call.span().text().lines().findFirst().orElse("") + " { … }`.");
       ArgumentChecker.check(call, function, receiver, context);
       return Simple.UNKNOWN;
     }
@@ -219,8 +218,8 @@ final class CallChecker {
   /** A call of a value, or of a method of one, that has an error already or never exists. */
   private static Type ofOpenType(Expression.Call call, Expression value, Type type, Context context) {
     if (type == Simple.NEVER) {
-      context.report(Diagnostic.error(Code.WRONG_TYPE, "This value can never exist", value.span(),
-          "it comes from an empty list or map").help("Remove this code, or add items to the list or map."));
+      context.error(Code.WRONG_TYPE, "This value can never exist", value.span(), "it comes from an empty list or map",
+          "Remove this code, or add items to the list or map.");
     }
     return arguments(call, context);
   }

@@ -2,7 +2,6 @@ package dev.upg.language.check;
 
 import dev.upg.language.command.CommandText;
 import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
@@ -42,9 +41,8 @@ final class CommandChecker {
     Children.walk(env, node -> {
       if (node instanceof Expression.NameUse use && context.variables().find(use.name())
           .filter(found -> found.type() instanceof Type.FunctionOf).isPresent()) {
-        context
-            .report(Diagnostic.error(Code.LOOK_IN_PURE, "An `env` statement can't use a lambda parameter", use.span(),
-                "this may probe the cluster").help(EffectErrors.ENV_HELP));
+        context.error(Code.LOOK_IN_PURE, "An `env` statement can't use a lambda parameter", use.span(),
+            "this may probe the cluster", EffectErrors.ENV_HELP);
       }
     });
   }
@@ -99,8 +97,7 @@ final class CommandChecker {
     boolean negative = accept instanceof Expression.Unary(var span, var operator, var operand)
         && operator == Expression.UnaryOperator.NEGATE && operand instanceof Expression.IntLiteral;
     if (negative || accept instanceof Expression.IntLiteral(var span, var number) && number > 255) {
-      context.report(Diagnostic.error(Code.WRONG_TYPE, "Invalid exit code", accept.span(),
-          "expected a number from 0 to 255"));
+      context.error(Code.WRONG_TYPE, "Invalid exit code", accept.span(), "expected a number from 0 to 255");
     }
   }
 
@@ -117,7 +114,7 @@ final class CommandChecker {
       }
     }
     if (template.constant().filter(String::isBlank).isPresent()) {
-      context.report(Diagnostic.error(Code.WRONG_TYPE, "The command is empty", template.span(), "nothing to run"));
+      context.error(Code.WRONG_TYPE, "The command is empty", template.span(), "nothing to run");
     }
   }
 
@@ -126,9 +123,8 @@ final class CommandChecker {
     TypeErrors.notShown(hole.expression(), type).ifPresent(context::report);
     word(hole, type, type instanceof Type.ListOf(var item) ? item : type, context);
     if (!hole.raw() && isQuoted) {
-      context.report(Diagnostic.error(Code.QUOTED_HOLE, "This value is quoted twice",
-          hole.span(), "upg already quotes this for the shell")
-          .help("Remove the quotes around `" + hole.span().text() + "`."));
+      context.error(Code.QUOTED_HOLE, "This value is quoted twice", hole.span(),
+          "upg already quotes this for the shell", "Remove the quotes around `" + hole.span().text() + "`.");
     }
   }
 
@@ -145,9 +141,8 @@ final class CommandChecker {
       default -> "";
     };
     if (!help.isEmpty()) {
-      context
-          .report(Diagnostic.error(Code.WRONG_TYPE, TypeErrors.capitalA(type) + " can't be used as a command argument",
-              hole.expression().span(), "this is " + TypeErrors.a(type)).help(help));
+      context.error(Code.WRONG_TYPE, TypeErrors.capitalA(type) + " can't be used as a command argument",
+          hole.expression().span(), "this is " + TypeErrors.a(type), help);
     }
   }
 

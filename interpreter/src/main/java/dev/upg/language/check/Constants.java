@@ -1,7 +1,6 @@
 package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.value.Version;
 
@@ -28,8 +27,8 @@ final class Constants {
 
   private static void version(Expression text, Context context) {
     if (text.constant().filter(written -> !Version.isValid(written)).isPresent()) {
-      context.report(Diagnostic.error(Code.BAD_CONSTANT, "Invalid version", text.span(),
-          "expected numbers separated by dots, such as `2.5.0` or `2.00.8.12-rc1`"));
+      context.error(Code.BAD_CONSTANT, "Invalid version", text.span(),
+          "expected numbers separated by dots, such as `2.5.0` or `2.00.8.12-rc1`");
     }
   }
 
@@ -38,17 +37,17 @@ final class Constants {
       try {
         Pattern.compile(written);
       } catch (PatternSyntaxException e) {
-        context.report(Diagnostic.error(Code.BAD_CONSTANT, "Invalid regular expression", text.span(),
-            e.getDescription().toLowerCase(java.util.Locale.ROOT)).help(
-                "Escape special characters with `\\`. This is easiest in triple quotes: `\"\"\"a\\(b\"\"\"`."));
+        context.error(Code.BAD_CONSTANT, "Invalid regular expression", text.span(),
+            e.getDescription().toLowerCase(java.util.Locale.ROOT),
+            "Escape special characters with `\\`. This is easiest in triple quotes: `\"\"\"a\\(b\"\"\"`.");
       }
     });
   }
 
   static void variable(Expression text, Context context) {
     if (text.constant().filter(name -> !VARIABLE.matcher(name).matches()).isPresent()) {
-      context.report(Diagnostic.error(Code.BAD_CONSTANT, "Invalid environment variable name",
-          text.span(), "expected ASCII letters, digits and `_`, not starting with a digit"));
+      context.error(Code.BAD_CONSTANT, "Invalid environment variable name", text.span(),
+          "expected ASCII letters, digits and `_`, not starting with a digit");
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.upg.language.check;
 
+import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.Span;
@@ -55,6 +56,14 @@ record Context(CheckedModule module, ModuleSource modules, TypeResolver types, D
 
   void report(Diagnostic diagnostic) {
     diagnostics.add(diagnostic);
+  }
+
+  void error(Code code, String title, Span at, String label) {
+    report(Diagnostic.error(code, title, at, label));
+  }
+
+  void error(Code code, String title, Span at, String label, String help) {
+    report(Diagnostic.error(code, title, at, label).help(help));
   }
 
   /** Reports an expression that has no type, and returns the one that causes no further errors. */

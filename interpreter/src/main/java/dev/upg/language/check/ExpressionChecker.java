@@ -85,8 +85,7 @@ final class ExpressionChecker {
     var type = type(expression, wanted, context);
     if (type == Simple.NOTHING) {
       if (!isRefused(expression, type, context)) {
-        context.report(
-            Diagnostic.error(Code.WRONG_TYPE, "This expression returns no value", expression.span(), "no value"));
+        context.error(Code.WRONG_TYPE, "This expression returns no value", expression.span(), "no value");
       }
       return Simple.UNKNOWN;
     }
@@ -105,8 +104,8 @@ final class ExpressionChecker {
           TypeErrors.notShown(hole.expression(), type).ifPresent(context::report);
         }
         if (hole.raw()) {
-          context.report(Diagnostic.error(Code.MISPLACED, "`raw` can only be used in a command", hole.span(),
-              "nothing is quoted here").help("Remove `raw`."));
+          context.error(Code.MISPLACED, "`raw` can only be used in a command", hole.span(), "nothing is quoted here",
+              "Remove `raw`.");
         }
       }
     }
@@ -128,19 +127,18 @@ final class ExpressionChecker {
       return variable.get().type();
     }
     if (context.module().uses().containsKey(use.name())) {
-      context.report(Diagnostic.error(Code.NOT_A_VALUE, "`" + use.name() + "` is a module, not a value", use.span(),
-          "expected a value").help(
-              "Call one of its functions: `" + use.name() + ".f(…)`. Run `upg doc " + use.name() + "` to list them."));
+      context.error(Code.NOT_A_VALUE, "`" + use.name() + "` is a module, not a value", use.span(), "expected a value",
+          "Call one of its functions: `" + use.name() + ".f(…)`. Run `upg doc " + use.name() + "` to list them.");
     } else if (context.module().missing().contains(use.name())) {
       return Simple.UNKNOWN;
     } else if (context.module().function(use.name()).isPresent()) {
       var kind = context.module().function(use.name()).get().signature().kind() == Signature.Kind.RECORD
           ? "record"
           : "function";
-      context.report(Diagnostic.error(Code.NOT_A_VALUE, "`" + use.name() + "` is a " + kind + ", not a value",
-          use.span(), wanted instanceof Type.FunctionOf(var parameters, var result) && parameters.size() == 1
+      context.error(Code.NOT_A_VALUE, "`" + use.name() + "` is a " + kind + ", not a value", use.span(),
+          wanted instanceof Type.FunctionOf(var parameters, var result) && parameters.size() == 1
               ? "write `x -> " + use.name() + "(x)`"
-              : "call it: `" + use.name() + "(…)`"));
+              : "call it: `" + use.name() + "(…)`");
     } else {
       context.report(wanted == Simple.STRING
           ? NameErrors.unknownText(use, context)
@@ -158,9 +156,8 @@ final class ExpressionChecker {
       case NEGATE -> {
         var type = type(unary.operand(), context);
         if (type != Simple.INT && type != Simple.FLOAT && !Types.isOpen(type)) {
-          context.report(
-              Diagnostic.error(Code.BAD_OPERANDS, "Can't apply `-` to " + TypeErrors.a(type), unary.operand().span(),
-                  "expected a number"));
+          context.error(Code.BAD_OPERANDS, "Can't apply `-` to " + TypeErrors.a(type), unary.operand().span(),
+              "expected a number");
         }
         yield type;
       }
@@ -299,10 +296,10 @@ final class ExpressionChecker {
       inner.declare(name, i < parameters.size() ? parameters.get(i) : Simple.UNKNOWN);
     }
     if (lambda.parameters().size() != parameters.size()) {
-      context.report(Diagnostic.error(Code.WRONG_ARGUMENT_COUNT,
+      context.error(Code.WRONG_ARGUMENT_COUNT,
           "This lambda is called with " + parameters.size() + (parameters.size() == 1 ? " argument" : " arguments")
               + ", but takes " + lambda.parameters().size(),
-          lambda.span(), "called with " + parameters.stream().map(TypeErrors::a).collect(Collectors.joining(" and "))));
+          lambda.span(), "called with " + parameters.stream().map(TypeErrors::a).collect(Collectors.joining(" and ")));
     }
     var body = value(lambda.body(), result, inner);
     if (!Types.accepts(result, body)) {

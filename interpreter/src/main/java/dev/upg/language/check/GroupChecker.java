@@ -1,7 +1,6 @@
 package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Name;
@@ -29,10 +28,10 @@ final class GroupChecker {
       ParameterChecker.checkDefault(variable.name(), variable.defaultValue(), type, context);
       var first = own.putIfAbsent(name, variable.name());
       if (name.equals("name") || name.equals("host")) {
-        context.report(Diagnostic.error(Code.ALREADY_DECLARED, "`" + name + "` is already declared",
-            variable.name().span(), "built into every node").help(
-                "Remove it. To read the inventory variable `" + name + "`, rename it: `my_" + name + ": "
-                    + variable.type().span().text() + " from \"" + name + "\"`."));
+        context.error(Code.ALREADY_DECLARED, "`" + name + "` is already declared", variable.name().span(),
+            "built into every node",
+            "Remove it. To read the inventory variable `" + name + "`, rename it: `my_" + name + ": "
+                + variable.type().span().text() + " from \"" + name + "\"`.");
       } else if (first != null) {
         context.report(DeclarationChecker.twice(variable.name(), first));
       } else {
@@ -48,8 +47,8 @@ final class GroupChecker {
       return node.variables();
     }
     if (type != Type.Simple.UNKNOWN) {
-      context.report(Diagnostic.error(Code.WRONG_TYPE, "A group needs a node type", alias.span(),
-          "this is " + TypeErrors.a(type)).help("Declare one: `type Server = node { home: path }`."));
+      context.error(Code.WRONG_TYPE, "A group needs a node type", alias.span(), "this is " + TypeErrors.a(type),
+          "Declare one: `type Server = node { home: path }`.");
     }
     return Map.of();
   }
@@ -63,8 +62,8 @@ final class GroupChecker {
         ExpressionChecker.lambda(lambda, List.of(new Type.NodeWith(variables)), FOUND,
             context.with(context.allowed().lambda("discover", lambda.span())));
       } else {
-        context.report(Diagnostic.error(Code.WRONG_TYPE, "`discover` needs a lambda", function.span(), "not a lambda")
-            .help("Write `discover node -> " + function.span().text().replaceFirst("\\(.*", "") + "(node)`."));
+        context.error(Code.WRONG_TYPE, "`discover` needs a lambda", function.span(), "not a lambda",
+            "Write `discover node -> " + function.span().text().replaceFirst("\\(.*", "") + "(node)`.");
       }
     });
   }

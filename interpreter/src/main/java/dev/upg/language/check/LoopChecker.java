@@ -30,10 +30,9 @@ final class LoopChecker {
     loop.parallel().ifPresent(limit -> size(limit, "parallel", "limit", context));
     loop.groupBy().ifPresent(key -> key(key, inner.condition("`group by`", key.span()), "group by node.rack"));
     loop.apartBy().ifPresent(shares -> apartBy(shares, inner));
-    loop.batch().filter(batch -> loop.hasSlots()).ifPresent(batch -> context.report(Diagnostic
-        .error(Code.BAD_BATCH, "`batch` can't be combined with `parallel`, `group by` or `apart by`", batch.span(),
-            "a batch waits for all of its items")
-        .help("Set the most items at once with `parallel` only.")));
+    loop.batch().filter(batch -> loop.hasSlots()).ifPresent(batch -> context.error(Code.BAD_BATCH,
+        "`batch` can't be combined with `parallel`, `group by` or `apart by`", batch.span(),
+        "a batch waits for all of its items", "Set the most items at once with `parallel` only."));
     loop.spreadBy().ifPresent(key -> spreadBy(key, loop, inner));
     loop.stopAfter().ifPresent(count -> stopAfter(count, loop, item, context));
     inner.variables().narrow(Map.of(PositionCalls.variable(loop), Simple.INT));
@@ -53,15 +52,15 @@ final class LoopChecker {
   private static void orderBy(Expression key, Context inner) {
     var type = ExpressionChecker.type(key, inner.condition("`order by`", key.span()));
     if (!Types.isOrdered(type)) {
-      inner.report(Diagnostic.error(Code.BAD_OPERANDS, TypeErrors.capitalA(type) + " can't be sorted", key.span(),
-          "expected a number, string, version, duration or size"));
+      inner.error(Code.BAD_OPERANDS, TypeErrors.capitalA(type) + " can't be sorted", key.span(),
+          "expected a number, string, version, duration or size");
     }
   }
 
   private static void batch(Foreach.Batch batch, Context context) {
     if (batch.sizes().isEmpty()) {
-      context.report(Diagnostic.error(Code.BAD_BATCH, "The list of batch sizes is empty", batch.span(),
-          "expected at least one size").help("Write `batch 2` or `batch [1, 25%]`."));
+      context.error(Code.BAD_BATCH, "The list of batch sizes is empty", batch.span(), "expected at least one size",
+          "Write `batch 2` or `batch [1, 25%]`.");
     }
     batch.sizes().forEach(size -> size(size, "batch", "batch size", context));
   }
@@ -71,17 +70,16 @@ final class LoopChecker {
     boolean isSerial = loop.batch().isEmpty() && loop.parallel().isEmpty();
     key(key, isSerial ? inner : inner.condition("`spread by`", key.span()), "spread by node.zone");
     if (isSerial) {
-      inner.report(Diagnostic
-          .error(Code.BAD_BATCH, "`spread by` needs a `batch`", key.span(), "this loop already runs one item at a time")
-          .help("Add a batch size: `batch 3 spread by …`."));
+      inner.error(Code.BAD_BATCH, "`spread by` needs a `batch`", key.span(),
+          "this loop already runs one item at a time", "Add a batch size: `batch 3 spread by …`.");
     }
   }
 
   private static void key(Expression key, Context place, String example) {
     var type = ExpressionChecker.type(key, place);
     if (!isComparable(type)) {
-      place.report(Diagnostic.error(Code.BAD_OPERANDS, TypeErrors.capitalA(type) + " can't be compared", key.span(),
-          "expected a value to group the items by").help("Use a node variable, as in `" + example + "`."));
+      place.error(Code.BAD_OPERANDS, TypeErrors.capitalA(type) + " can't be compared", key.span(),
+          "expected a value to group the items by", "Use a node variable, as in `" + example + "`.");
     }
   }
 
@@ -92,17 +90,16 @@ final class LoopChecker {
   private static void apartBy(Expression shares, Context inner) {
     var type = ExpressionChecker.type(shares, inner.condition("`apart by`", shares.span()));
     if (type instanceof Type.ListOf(var element) ? !isComparable(element) : !Types.isOpen(type)) {
-      inner.report(Diagnostic.error(Code.BAD_OPERANDS, "`apart by` needs a list of values that can be compared",
-          shares.span(), "this is " + TypeErrors.a(type))
-          .help("List what the item holds, such as its partitions. For a single value, use `spread by`."));
+      inner.error(Code.BAD_OPERANDS, "`apart by` needs a list of values that can be compared", shares.span(),
+          "this is " + TypeErrors.a(type),
+          "List what the item holds, such as its partitions. For a single value, use `spread by`.");
     }
   }
 
   private static void stopAfter(Expression count, Foreach loop, Type item, Context context) {
     ExpressionChecker.look(count, Simple.INT, "the failure limit", context);
     if (count instanceof Expression.IntLiteral(var span, var number) && number < 1) {
-      context.report(Diagnostic.error(Code.BAD_FAILURE_LIMIT, "The failure limit must be at least 1", span,
-          "expected 1 or more"));
+      context.error(Code.BAD_FAILURE_LIMIT, "The failure limit must be at least 1", span, "expected 1 or more");
     }
     if (count instanceof Expression.IntLiteral(var span, var number)) {
       largest(loop).filter(most -> most < number && loop.apartBy().isEmpty())
@@ -134,17 +131,16 @@ final class LoopChecker {
   private static void size(Expression size, String clause, String name, Context context) {
     var type = ExpressionChecker.type(size, context.condition("the " + name, size.span()));
     if (type != Simple.INT && type != Simple.PERCENT && !Types.isOpen(type)) {
-      context.report(Diagnostic.error(Code.BAD_BATCH, "A " + name + " must be an integer or a percentage", size.span(),
-          "this is " + TypeErrors.a(type)).help("Write `" + clause + " 2` or `" + clause + " 25%`."));
+      context.error(Code.BAD_BATCH, "A " + name + " must be an integer or a percentage", size.span(),
+          "this is " + TypeErrors.a(type), "Write `" + clause + " 2` or `" + clause + " 25%`.");
     }
     boolean zero = size instanceof Expression.IntLiteral(var span, var value) && value < 1
         || size instanceof Expression.Unary
         || size instanceof Expression.PercentLiteral(var s, var share)
             && (share.signum() <= 0 || share.compareTo(java.math.BigDecimal.valueOf(100)) > 0);
     if (zero) {
-      context.report(Diagnostic.error(Code.BAD_BATCH,
-          Lines.sentence(name) + " out of range", size.span(),
-          "expected 1 or more, or a percentage above 0% and up to 100%"));
+      context.error(Code.BAD_BATCH, Lines.sentence(name) + " out of range", size.span(),
+          "expected 1 or more, or a percentage above 0% and up to 100%");
     }
   }
 }

@@ -71,10 +71,9 @@ final class MemberChecker {
     return switch (ExpressionChecker.type(index.target(), context)) {
       case Type.ListOf(var item) when item instanceof Type.NodeWith
           && index.index() instanceof Expression.Template name -> {
-        context.report(Diagnostic.error(Code.WRONG_TYPE, "A group can't be indexed by node name", name.span(),
-            "expected a position, starting at 0").help(
-                "Write `" + index.target().span().text() + ".where(node -> node.name == " + name.span().text()
-                    + ")[0]`."));
+        context.error(Code.WRONG_TYPE, "A group can't be indexed by node name", name.span(),
+            "expected a position, starting at 0",
+            "Write `" + index.target().span().text() + ".where(node -> node.name == " + name.span().text() + ")[0]`.");
         yield item;
       }
       case Type.ListOf(var item) -> {

@@ -43,9 +43,9 @@ final class OptionalChaining {
     if (!member.optional() || !changes && signature.result() != Type.Simple.NOTHING) {
       return true;
     }
-    context.report(Diagnostic.error(Code.MAY_BE_NONE, "`?.` could silently skip `" + signature.name() + "`",
-        member.name().span(), changes ? "this makes changes" : "this returns no value")
-        .help("Check for `none` with `if` or `require` first, then call it with `.`."));
+    context.error(Code.MAY_BE_NONE, "`?.` could silently skip `" + signature.name() + "`", member.name().span(),
+        changes ? "this makes changes" : "this returns no value",
+        "Check for `none` with `if` or `require` first, then call it with `.`.");
     return false;
   }
 }

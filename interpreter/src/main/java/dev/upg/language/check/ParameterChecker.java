@@ -60,10 +60,9 @@ final class ParameterChecker {
     if (record.isPresent()) {
       record.get().signature().parameters().forEach(field -> add(field.name(), field.type(), record.get(), set));
     } else if (type != Type.Simple.UNKNOWN) {
-      context.report(Diagnostic
-          .error(Code.WRONG_TYPE, "A set of parameters must be a record", set.type().span(),
-              "this is " + TypeErrors.a(type))
-          .help("For a single parameter, write `param " + set.name().text() + ": " + set.type().span().text() + "`."));
+      context.error(Code.WRONG_TYPE, "A set of parameters must be a record", set.type().span(),
+          "this is " + TypeErrors.a(type),
+          "For a single parameter, write `param " + set.name().text() + ": " + set.type().span().text() + "`.");
     }
   }
 
@@ -86,11 +85,9 @@ final class ParameterChecker {
 
   private void requirePassable(Type type, TypeName at, String what) {
     if (Types.holds(type, part -> part instanceof Type.NodeWith || part == Type.Simple.JSON)) {
-      context.report(Diagnostic
-          .error(Code.WRONG_TYPE, "A parameter can't be " + TypeErrors.a(type), at.span(),
-              what + " can't be passed to a run")
-          .help(
-              "Get nodes from a group in the `inventory` block. Pass JSON as a `string` and read it with `json.parse`."));
+      context.error(Code.WRONG_TYPE, "A parameter can't be " + TypeErrors.a(type), at.span(),
+          what + " can't be passed to a run",
+          "Get nodes from a group in the `inventory` block. Pass JSON as a `string` and read it with `json.parse`.");
     }
   }
 

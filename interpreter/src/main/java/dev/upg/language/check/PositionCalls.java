@@ -1,7 +1,6 @@
 package dev.upg.language.check;
 
 import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
@@ -35,8 +34,8 @@ public final class PositionCalls {
 
   static void check(Expression.Call call, CheckedFunction function, Context context) {
     if (variable(call, function).filter(name -> context.variables().narrowed(name).isEmpty()).isPresent()) {
-      context.report(Diagnostic.error(Code.WRONG_TYPE, "`position` needs the variable of a `foreach`", call.span(),
-          "only available in the block of that loop").help("Write `foreach node in … { say \"${position(node)}\" }`."));
+      context.error(Code.WRONG_TYPE, "`position` needs the variable of a `foreach`", call.span(),
+          "only available in the block of that loop", "Write `foreach node in … { say \"${position(node)}\" }`.");
     }
   }
 }

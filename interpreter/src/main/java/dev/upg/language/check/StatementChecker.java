@@ -99,9 +99,8 @@ final class StatementChecker {
     notDeclared(let.name(), context);
     var type = ExpressionChecker.type(let.value(), context);
     if (type == Simple.NOTHING) {
-      context
-          .report(Diagnostic.error(Code.WRONG_TYPE, "This call returns no value", let.value().span(), "no value")
-              .help("Remove `let " + let.name().text() + " =`."));
+      context.error(Code.WRONG_TYPE, "This call returns no value", let.value().span(), "no value",
+          "Remove `let " + let.name().text() + " =`.");
     }
     if (ExitCodes.isAlwaysZero(let.value())) {
       context.module().neverFailed().add(let.name().span());
@@ -121,9 +120,9 @@ final class StatementChecker {
     var type = ExpressionChecker.type(evaluate.expression(), context);
     if (type != Simple.NOTHING && !Types.isOpen(type) && !(evaluate.expression() instanceof Expression.RemoteCommand)
         && context.module().effect(evaluate.expression()) != Effect.ACTION) {
-      context.report(Diagnostic.error(Code.RESULT_UNUSED, "This value is not used", evaluate.span(),
-          "this is " + TypeErrors.a(type) + ", and computing it changes nothing")
-          .help("Store it with `let`, check it with `require`, or remove it."));
+      context.error(Code.RESULT_UNUSED, "This value is not used", evaluate.span(),
+          "this is " + TypeErrors.a(type) + ", and computing it changes nothing",
+          "Store it with `let`, check it with `require`, or remove it.");
     }
   }
 
@@ -133,13 +132,12 @@ final class StatementChecker {
         CallChecker.type(call, true, context);
       } else if (scope instanceof Expression.NameUse use && context.variables().find(use.name()).isEmpty()
           && context.module().function(use.name()).isPresent()) {
-        context.report(Diagnostic.error(Code.NOT_A_SCOPE, "The scope after `with` needs parentheses", scope.span(),
-            "expected a call").help("Write `with " + use.name() + "(…) { … }`."));
+        context.error(Code.NOT_A_SCOPE, "The scope after `with` needs parentheses", scope.span(), "expected a call",
+            "Write `with " + use.name() + "(…) { … }`.");
       } else {
         ExpressionChecker.type(scope, context);
-        context.report(
-            Diagnostic.error(Code.NOT_A_SCOPE, "`with` needs a scope", scope.span(), "expected a call to a scope")
-                .help("Write it as a call: `with cluster.meta_level(\"steady\") { … }`."));
+        context.error(Code.NOT_A_SCOPE, "`with` needs a scope", scope.span(), "expected a call to a scope",
+            "Write it as a call: `with cluster.meta_level(\"steady\") { … }`.");
       }
     }
     block(with.body(), context);
@@ -158,24 +156,22 @@ final class StatementChecker {
 
   private static void giveBack(Statement.Return back, Context context) {
     if (context.result().isEmpty()) {
-      context.report(Diagnostic.error(Code.OUTSIDE_FUNCTION, "`return` is only allowed in a function", back.span(),
-          "nothing to return from"));
+      context.error(Code.OUTSIDE_FUNCTION, "`return` is only allowed in a function", back.span(),
+          "nothing to return from");
       back.value().ifPresent(value -> ExpressionChecker.type(value, context));
       return;
     }
     var wanted = context.result().get();
     if (back.value().isPresent()) {
       if (wanted == Simple.NOTHING) {
-        context.report(Diagnostic.error(Code.WRONG_TYPE, "This function has no return type",
-            back.value().get().span(), "unexpected return value")
-            .help("Add a return type after the parameters, such as `-> int`."));
+        context.error(Code.WRONG_TYPE, "This function has no return type", back.value().get().span(),
+            "unexpected return value", "Add a return type after the parameters, such as `-> int`.");
       } else {
         ExpressionChecker.require(back.value().get(), wanted, "the return value", context);
       }
     } else if (wanted != Simple.NOTHING) {
-      context.report(
-          Diagnostic.error(Code.WRONG_TYPE, "Expected " + TypeErrors.a(wanted) + " for the return value",
-              back.span(), "no value"));
+      context.error(Code.WRONG_TYPE, "Expected " + TypeErrors.a(wanted) + " for the return value", back.span(),
+          "no value");
     }
   }
 

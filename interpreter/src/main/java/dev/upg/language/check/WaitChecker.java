@@ -23,14 +23,13 @@ final class WaitChecker {
     wait.times().ifPresent(times -> {
       ExpressionChecker.require(times, Simple.INT, "the number of consecutive checks", context);
       if (times instanceof Expression.IntLiteral(var span, var count) && count < 1) {
-        context.report(
-            Diagnostic.error(Code.UNBOUNDED_WAIT, "A wait must check at least once", span, "expected 1 or more"));
+        context.error(Code.UNBOUNDED_WAIT, "A wait must check at least once", span, "expected 1 or more");
       }
     });
     wait.every().ifPresent(every -> duration(every, "the check interval", context));
     wait.timeout().ifPresentOrElse(timeout -> duration(timeout, "the timeout", context),
-        () -> context.report(Diagnostic.error(Code.UNBOUNDED_WAIT, "This wait has no timeout", wait.condition().span(),
-            "may never become true").help("Add a timeout: `wait until … timeout 5m`.")));
+        () -> context.error(Code.UNBOUNDED_WAIT, "This wait has no timeout", wait.condition().span(),
+            "may never become true", "Add a timeout: `wait until … timeout 5m`."));
     compare(wait.every(), wait.timeout(), context);
     often(wait, context);
     wait.text().ifPresent(text -> text(text, wait.repeatedCalls().keySet(), context));
@@ -57,10 +56,8 @@ final class WaitChecker {
     if (node instanceof Expression.RemoteCommand
         || node instanceof Expression.Call call && context.module().called(call)
             .filter(function -> function.signature().kind().effect() == Effect.PROBE).isPresent()) {
-      context.report(Diagnostic
-          .error(Code.LOOK_IN_PURE, "The text after `as` can't probe a node", node.span(), "this probes")
-          .help(
-              "Store the value with `let` first. In a wait, you can also repeat a call exactly as the condition has it."));
+      context.error(Code.LOOK_IN_PURE, "The text after `as` can't probe a node", node.span(), "this probes",
+          "Store the value with `let` first. In a wait, you can also repeat a call exactly as the condition has it.");
     } else {
       Children.each(node, child -> refuseProbes(child, repeated, context));
     }
@@ -69,8 +66,8 @@ final class WaitChecker {
   static void duration(Expression expression, String purpose, Context context) {
     ExpressionChecker.look(expression, Simple.DURATION, purpose, context);
     if (constant(Optional.of(expression)).filter(Duration::isZero).isPresent()) {
-      context.report(Diagnostic.error(Code.UNBOUNDED_WAIT, "This duration can't be zero", expression.span(),
-          purpose + " must be greater than zero"));
+      context.error(Code.UNBOUNDED_WAIT, "This duration can't be zero", expression.span(),
+          purpose + " must be greater than zero");
     }
   }
 
