@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Compiles files and looks at them by the rules. */
 public final class Linting {
@@ -68,35 +69,30 @@ public final class Linting {
     this.linter = new Linter(Rules.ALL, today, LibraryFacts.read(Resources.text("/lint/library.txt")));
   }
 
-  /** A file, and what it was found to be. */
-  private record Read(Path path, Optional<Compilation> compilation, List<Diagnostic> unreadable) {}
-
   /** What there is to tell of each file, in the order given; several are looked at at once. */
   public Map<Path, List<Finding>> lint(List<Path> files) {
-    var read = new HashMap<Path, Read>();
-    var ofShell = new HashMap<Path, List<Finding>>();
+    var shellcheck = Shellcheck.find(environment);
     // It wants the texts of all files. Without it none is kept for longer than it is looked at.
-    Shellcheck.find(environment).ifPresent(program -> {
-      Targets.sideBySide(files, this::read).forEach(one -> read.put(one.path, one));
-      ofShell.putAll(shellcheck(files.stream().map(read::get).toList(), program));
-    });
-    var results = new LinkedHashMap<Path, List<Finding>>();
-    Targets.sideBySide(files, file -> Map.entry(file,
-        look(read.containsKey(file) ? read.get(file) : read(file), ofShell.getOrDefault(file, List.of()))))
+    var compiled = byFile(shellcheck.isPresent() ? files : List.of(), this::compile);
+    var ofShell = shellcheck.map(program -> shellcheck(compiled, program)).orElse(Map.of());
+    return byFile(files, file -> look(compiled.containsKey(file) ? compiled.get(file) : compile(file), file,
+        ofShell.getOrDefault(file, List.of())));
+  }
+
+  private static <R> Map<Path, R> byFile(List<Path> files, Function<Path, R> work) {
+    var results = new LinkedHashMap<Path, R>();
+    Targets.sideBySide(files, file -> Map.entry(file, work.apply(file)))
         .forEach(entry -> results.put(entry.getKey(), entry.getValue()));
     return results;
   }
 
-  private Read read(Path file) {
+  /** A file that can't be read has nothing but that error. */
+  private Compilation compile(Path file) {
     var diagnostics = new Diagnostics();
-    var source = Targets.read(file, environment, diagnostics);
-    return new Read(file, source.map(text -> compiler.apply(text, ReadyMade.locate(file, environment))),
-        diagnostics.sorted());
-  }
-
-  private List<Finding> look(Read one, List<Finding> ofShell) {
-    return one.compilation.map(compilation -> look(compilation, one.path, ofShell))
-        .orElseGet(() -> one.unreadable.stream().map(Finding::new).toList());
+    return Targets.read(file, environment, diagnostics)
+        .map(text -> compiler.apply(text, ReadyMade.locate(file, environment)))
+        .orElseGet(() -> new Compilation(Optional.empty(), Optional.empty(), Optional.empty(), diagnostics.sorted(),
+            Optional.empty()));
   }
 
   /** All findings for a text that is already compiled. */
@@ -109,9 +105,8 @@ public final class Linting {
   }
 
   private List<Finding> shellcheck(Compilation compilation, Path file) {
-    var read = List.of(new Read(file, Optional.of(compilation), List.of()));
-    return Shellcheck.find(environment)
-        .map(program -> shellcheck(read, program).get(file)).orElse(List.of());
+    return Shellcheck.find(environment).map(program -> shellcheck(Map.of(file, compilation), program).get(file))
+        .orElse(List.of());
   }
 
   /** The same of one text that lies in no file yet. */
@@ -171,12 +166,12 @@ public final class Linting {
     return hosts;
   }
 
-  private Map<Path, List<Finding>> shellcheck(List<Read> all, Path program) {
+  private Map<Path, List<Finding>> shellcheck(Map<Path, Compilation> all, Path program) {
     var checker = new Shellcheck(program, environment, shellRemarks);
-    all.stream().filter(one -> one.compilation.flatMap(Compilation::module).isPresent())
-        .filter(one -> !config.settings(environment.resolve(one.path), profile).chosen()
-            .getOrDefault(Code.SHELLCHECK, Optional.of(Severity.WARNING)).isEmpty())
-        .forEach(one -> checker.add(one.path, one.compilation.orElseThrow()));
+    all.keySet().stream().filter(file -> all.get(file).module().isPresent())
+        .filter(file -> config.settings(environment.resolve(file), profile).chosen()
+            .getOrDefault(Code.SHELLCHECK, Optional.of(Severity.WARNING)).isPresent())
+        .forEach(file -> checker.add(file, all.get(file)));
     return checker.findings();
   }
 

@@ -5,6 +5,7 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.source.Span;
+import dev.upg.language.tree.Argument;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Name;
 import dev.upg.language.type.Effect;
@@ -13,9 +14,11 @@ import dev.upg.language.type.Type;
 import dev.upg.language.type.Type.Simple;
 import dev.upg.language.type.Types;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -97,7 +100,7 @@ final class CallChecker {
     var owner = owner(receiver, context);
     if (receiver instanceof Type.RecordOf record && owner.isPresent() && !scopeWanted
         && member.name().text().equals("with")) {
-      return RecordCopies.check(call, member, owner.get().function(record.name()).orElseThrow(), context);
+      return copy(call, member, owner.get().function(record.name()).orElseThrow(), context);
     }
     var function = method(member, owner);
     if (function.isEmpty()) {
@@ -108,6 +111,35 @@ final class CallChecker {
     return OptionalChaining.mayCall(member, function.get(), context)
         ? OptionalChaining.result(member, target, result)
         : Simple.UNKNOWN;
+  }
+
+  /** Resolves {@code value.with(field: …)} to the record's constructor, with the other fields read from the value. */
+  private static Type copy(Expression.Call call, Expression.Member callee, CheckedFunction record, Context context) {
+    if (callee.optional() || Narrowing.path(callee.target()).isEmpty()) {
+      return refuse(call, context, Diagnostic
+          .error(Code.NOT_A_VALUE, "`with` copies only a variable or a field", callee.target().span(),
+              callee.optional() ? "may be `none`" : "this would be evaluated for each field")
+          .help(
+              "Assign the record with `let` first" + (callee.optional() ? ", and check that it isn't `none`." : ".")));
+    }
+    var unnamed = call.arguments().stream().filter(argument -> argument.name().isEmpty()).findFirst();
+    if (unnamed.isPresent()) {
+      return refuse(call, context,
+          Diagnostic.error(Code.UNKNOWN_ARGUMENT, "`with` needs the name of each field", unnamed.get().span(),
+              "write `field: value`"));
+    }
+    var arguments = new ArrayList<>(call.arguments());
+    for (var field : record.signature().parameters()) {
+      if (call.arguments().stream().noneMatch(argument -> argument.name().orElseThrow().text().equals(field.name()))) {
+        var name = new Name(callee.name().span(), field.name());
+        arguments.add(new Argument(callee.span(), Optional.of(name),
+            new Expression.Member(callee.span(), callee.target(), name, false)));
+      }
+    }
+    var complete = new Expression.Call(call.span(), callee, arguments);
+    var type = ArgumentChecker.check(complete, record, Optional.empty(), context);
+    context.module().resolve(call, Objects.requireNonNull(context.module().resolutions().remove(complete)));
+    return type;
   }
 
   /** The module whose functions are the methods of a type. */
@@ -210,7 +242,7 @@ final class CallChecker {
   }
 
   /** Reports why a call isn't understood. */
-  static Type refuse(Expression.Call call, Context context, Diagnostic why) {
+  private static Type refuse(Expression.Call call, Context context, Diagnostic why) {
     context.report(why);
     return arguments(call, context);
   }

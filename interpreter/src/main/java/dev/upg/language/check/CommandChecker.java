@@ -2,6 +2,7 @@ package dev.upg.language.check;
 
 import dev.upg.language.command.CommandText;
 import dev.upg.language.diagnostic.Code;
+import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Statement;
@@ -72,10 +73,9 @@ final class CommandChecker {
       }
     } else {
       var type = ExpressionChecker.type(environment, context);
-      if (!Types.accepts(new Type.MapOf(Simple.STRING, Simple.SECRET), type)
-          && !Types.accepts(new Type.MapOf(Simple.STRING, Simple.STRING), type)) {
-        context.report(TypeErrors.wrongType(environment, new Type.MapOf(Simple.STRING, Simple.STRING), type,
-            "the variables after `env`"));
+      var texts = new Type.MapOf(Simple.STRING, Simple.STRING);
+      if (!Types.accepts(new Type.MapOf(Simple.STRING, Simple.SECRET), type) && !Types.accepts(texts, type)) {
+        context.report(TypeErrors.wrongType(environment, texts, type, "the variables after `env`"));
       }
     }
   }
@@ -99,6 +99,26 @@ final class CommandChecker {
     if (negative || accept instanceof Expression.IntLiteral(var span, var number) && number > 255) {
       context.error(Code.WRONG_TYPE, "Invalid exit code", accept.span(), "expected a number from 0 to 255");
     }
+  }
+
+  /** Whether its exit code can only be 0: a command fails at any that it doesn't accept. */
+  static boolean acceptsOnlyZero(Expression command) {
+    return command instanceof Expression.RemoteCommand written && written.accept().isEmpty();
+  }
+
+  /** Warns of a side of a comparison that is the {@code .code} of such a command. */
+  static void comparedCode(Expression side, Context context) {
+    if (side instanceof Expression.Member(var span, var target, var name, var optional) && name.text().equals("code")
+        && (acceptsOnlyZero(target) || namesSuchCommand(target, context))) {
+      context.report(Diagnostic.warning(Code.CODE_ALWAYS_ZERO, "Without `accept`, `.code` is always 0", name.span(),
+          "any other exit code fails the command first")
+          .help("List the expected exit codes before the command string: `accept [0, 1]`."));
+    }
+  }
+
+  private static boolean namesSuchCommand(Expression target, Context context) {
+    return target instanceof Expression.NameUse use && context.variables().find(use.name())
+        .filter(variable -> context.module().neverFailed().contains(variable.declared())).isPresent();
   }
 
   private static void template(Expression.RemoteCommand command, Context context) {

@@ -110,12 +110,11 @@ final class DeclarationChecker {
             function.name().span(), "no implementation")
             .help("Remove `native` and add a body: `{ … }`."));
       }
-      signature(declaration).ifPresent(signature -> {
-        if (isAvailable(declaration)) {
-          module.declare(new CheckedFunction(signature, declaration, module))
-              .ifPresent(first -> diagnostics.add(twice(declaration.name(), first.declaration().name())));
-        }
-      });
+      var signature = signature(declaration);
+      if (signature.isPresent() && isAvailable(declaration)) {
+        module.declare(new CheckedFunction(signature.get(), declaration, module))
+            .ifPresent(first -> diagnostics.add(twice(declaration.name(), first.declaration().name())));
+      }
     }
   }
 

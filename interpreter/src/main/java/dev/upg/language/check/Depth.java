@@ -17,25 +17,18 @@ import java.util.Map;
 /**
  * Bounds how deep a walk of a program can go that follows calls into functions and names to their values. The launcher's stack size is
  * chosen for this limit. A library function counts as one level.
+ *
+ * @param variables the levels behind each {@code let} so far
  */
-final class Depth {
+record Depth(CheckedModule module, Diagnostics diagnostics, Map<String, Integer> variables) {
   static final int LIMIT = 3_000;
-
-  private final CheckedModule module;
-  private final Diagnostics diagnostics;
-  private final Map<String, Integer> variables = new HashMap<>();
 
   /** @param own without the functions that are called */
   private record Levels(int own, int all) {}
 
-  private Depth(CheckedModule module, Diagnostics diagnostics) {
-    this.module = module;
-    this.diagnostics = diagnostics;
-  }
-
   /** @param nodes a function's declaration, after those of its callees, or a playbook's statements */
   static int of(List<? extends Node> nodes, CheckedModule module, Diagnostics diagnostics) {
-    var depth = new Depth(module, diagnostics);
+    var depth = new Depth(module, diagnostics, new HashMap<>());
     return nodes.stream().mapToInt(node -> depth.of(node, 0).all).max().orElse(0);
   }
 

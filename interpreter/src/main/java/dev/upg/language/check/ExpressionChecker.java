@@ -175,12 +175,12 @@ final class ExpressionChecker {
     };
     var right = value(binary.right(), hint(operator, left, wanted), context.knowing(facts));
     if (Operators.isComparison(operator)) {
-      ExitCodes.check(binary.left(), context);
-      ExitCodes.check(binary.right(), context);
+      CommandChecker.comparedCode(binary.left(), context);
+      CommandChecker.comparedCode(binary.right(), context);
     }
     if (isSearch(operator) || operator == BinaryOperator.EQUAL || operator == BinaryOperator.NOT_EQUAL) {
       var compared = right instanceof Type.ListOf(var item) && isSearch(operator) ? item : right;
-      if (!Words.compared(binary, Words.asWord(binary.left(), left, compared), compared, context)) {
+      if (!Words.compared(binary, left, compared, context)) {
         return Simple.UNKNOWN;
       }
     }

@@ -26,15 +26,12 @@ final class GroupChecker {
       var name = variable.name().text();
       var type = context.types().resolve(variable.type());
       ParameterChecker.checkDefault(variable.name(), variable.defaultValue(), type, context);
-      var first = own.putIfAbsent(name, variable.name());
       if (name.equals("name") || name.equals("host")) {
         context.error(Code.ALREADY_DECLARED, "`" + name + "` is already declared", variable.name().span(),
             "built into every node",
             "Remove it. To read the inventory variable `" + name + "`, rename it: `my_" + name + ": "
                 + variable.type().span().text() + " from \"" + name + "\"`.");
-      } else if (first != null) {
-        context.report(DeclarationChecker.twice(variable.name(), first));
-      } else {
+      } else if (DeclarationChecker.isFirst(variable.name(), own, context.diagnostics())) {
         variables.put(name, type);
       }
     }

@@ -90,11 +90,8 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
                   ? "type " + target(name) + " = …` or `record " + target(name) + " { … }"
                   : "type " + target(name) + " = " + wanted);
         } else if (!member.isOpaque() && !Types.accepts(wanted, found.get())) {
-          diagnostics.add(Diagnostic
-              .error(Code.BAD_MEMBER, "`" + target(name) + "` doesn't fit `" + template.name() + "`",
-                  declared(name).span(),
-                  TypeErrors.expected(wanted, found.get()))
-              .related(member.name().span(), "required here"));
+          diagnostics.add(
+              misfit(name, TypeErrors.expected(wanted, found.get())).related(member.name().span(), "required here"));
         }
         binding.aliases().put(name,
             found.filter(type -> member.isOpaque() || Types.accepts(wanted, type)).orElse(Type.Simple.UNKNOWN));
@@ -128,10 +125,8 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
       if (found.isPresent()) {
         var sources = sources(member.signature(), found.get().signature());
         binding.bound().put(member, new Bound(found.get(), sources));
-        mismatch(member.signature(), found.get().signature(), sources).ifPresent(why -> diagnostics.add(
-            Diagnostic
-                .error(Code.BAD_MEMBER, "`" + target(name) + "` doesn't fit `" + template.name() + "`",
-                    declared(name).span(), why)
+        mismatch(member.signature(), found.get().signature(), sources)
+            .ifPresent(why -> diagnostics.add(misfit(name, why)
                 .help("Declare it as `" + header(member) + "`. It may leave out parameters that it doesn't need.")));
       } else if (one.isRequired() || named(name).isPresent()) {
         missing(name, "the " + member.signature().kind().word(), header(member) + " { … }");
@@ -251,8 +246,10 @@ record Members(SourceUnit.Use use, CheckedModule template, CheckedModule binding
     return named(member).map(Name::text).orElse(member);
   }
 
-  private Name declared(String member) {
-    return host.unit().declarations().stream().map(Declaration::name).filter(name -> name.text().equals(target(member)))
-        .findFirst().orElse(use.name());
+  private Diagnostic misfit(String member, String label) {
+    var declared = host.unit().declarations().stream().map(Declaration::name)
+        .filter(name -> name.text().equals(target(member))).findFirst().orElse(use.name());
+    return Diagnostic.error(Code.BAD_MEMBER, "`" + target(member) + "` doesn't fit `" + template.name() + "`",
+        declared.span(), label);
   }
 }

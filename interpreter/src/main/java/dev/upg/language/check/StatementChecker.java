@@ -102,7 +102,7 @@ final class StatementChecker {
       context.error(Code.WRONG_TYPE, "This call returns no value", let.value().span(), "no value",
           "Remove `let " + let.name().text() + " =`.");
     }
-    if (ExitCodes.isAlwaysZero(let.value())) {
+    if (CommandChecker.acceptsOnlyZero(let.value())) {
       context.module().neverFailed().add(let.name().span());
     }
     context.declare(let.name(), type == Simple.NOTHING ? Simple.UNKNOWN : type);

@@ -17,16 +17,10 @@ final class Words {
     return Types.present(type) instanceof Type.Literals literals ? Optional.of(literals) : Optional.empty();
   }
 
-  /** What a text of the program is compared with: itself as a word, where the other side is of a union. */
-  static Type asWord(Expression expression, Type type, Type other) {
-    return expression.constant().filter(text -> of(other).isPresent())
-        .<Type>map(text -> Type.Literals.of(List.of(text))).orElse(type);
-  }
-
   /** Reports a word that the other side can never be. {@code item}: of what is looked for in a list. */
   static boolean compared(Expression.Binary binary, Type left, Type item, Context context) {
-    var some = of(left);
     var others = of(item);
+    var some = binary.left().constant().map(text -> Type.Literals.of(List.of(text))).or(() -> of(left));
     if (some.isEmpty() || others.isEmpty()) {
       return true;
     }

@@ -6,8 +6,6 @@ import dev.upg.language.check.ModuleSource;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.language.diagnostic.Label;
-import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.library.Library;
 import dev.upg.language.parse.Parser;
 import dev.upg.language.parse.SourceReader;
@@ -150,7 +148,9 @@ final class UserModules implements ModuleSource {
     var source = known == null
         ? SourceReader.read(path, isForEditor && file.isShared() ? path : file.shown, unreadable)
         : Optional.of(new SourceFile(file.shown.toString(), known));
-    unreadable.sorted().forEach(why -> diagnostics.add(unusable(use, why)));
+    unreadable.sorted().forEach(why -> diagnostics.add(Diagnostic
+        .error(Code.UNKNOWN_MODULE, "Can't read the module `" + use.path().orElseThrow() + "`", use.span(), why.title())
+        .withNotes(why.notes())));
     var unit = source.flatMap(text -> Parser.parse(text, diagnostics));
     if (unit.isEmpty()) {
       return Optional.empty();
@@ -167,13 +167,6 @@ final class UserModules implements ModuleSource {
     } finally {
       open.removeLast();
     }
-  }
-
-  /** What the reader says of a file, at the place that names the file. */
-  private static Diagnostic unusable(Use use, Diagnostic why) {
-    return new Diagnostic(Severity.ERROR, Code.UNKNOWN_MODULE,
-        "Can't read the module `" + use.path().orElseThrow() + "`",
-        Optional.of(new Label(use.span(), why.title())), List.of(), why.notes());
   }
 
   @Override

@@ -116,10 +116,7 @@ public final class Types {
       case OptionalOf(var item) -> optional(substitute(item, bindings));
       case FunctionOf(var parameters, var result) -> new FunctionOf(
           parameters.stream().map(p -> substitute(p, bindings)).toList(), substitute(result, bindings));
-      case Simple simple -> simple;
-      case Literals literals -> literals;
-      case NodeWith node -> node;
-      case RecordOf record -> record;
+      default -> type;
     };
   }
 
