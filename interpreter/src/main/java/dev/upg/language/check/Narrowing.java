@@ -53,9 +53,9 @@ final class Narrowing {
 
   private static Facts differsFromNone(Binary binary, Context context) {
     var other = binary.right() instanceof Expression.NoneLiteral ? binary.left() : binary.right();
-    boolean isTest = binary.left() instanceof Expression.NoneLiteral
-        || binary.right() instanceof Expression.NoneLiteral;
-    return isTest ? new Facts(present(other, context), Map.of()) : Facts.NONE;
+    return binary.left() instanceof Expression.NoneLiteral || binary.right() instanceof Expression.NoneLiteral
+        ? new Facts(present(other, context), Map.of())
+        : Facts.NONE;
   }
 
   /** What follows if a value is not {@code none}: if {@code a?.b} isn't, neither is {@code a}. */

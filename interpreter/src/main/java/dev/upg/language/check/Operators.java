@@ -160,11 +160,10 @@ final class Operators {
               TypeErrors.expected(item, right)).related(binary.left().span(), "this is " + TypeErrors.a(left))
           : Diagnostic.error(Code.BAD_OPERANDS, "Unnecessary `??`", binary.left().span(),
               "this is " + TypeErrors.a(left) + ", which is never `none`").help("Remove `?? …`.");
-      case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER,
-          GREATER_OR_EQUAL ->
-        helped(Lines.sentence(both) + " can't be compared",
-            Types.common(left, right).isPresent() ? "values of this type can't be ordered" : sides, binary, left,
-            right);
+      case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> {
+        var label = Types.common(left, right).isPresent() ? "values of this type can't be ordered" : sides;
+        yield helped(Lines.sentence(both) + " can't be compared", label, binary, left, right);
+      }
       default -> helped("Can't apply `" + symbol + "` to " + both, sides, binary, left, right);
     };
   }
