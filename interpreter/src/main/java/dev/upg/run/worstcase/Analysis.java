@@ -4,10 +4,7 @@ import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.eval.NativeFunction;
-
-import java.util.Comparator;
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,8 +17,8 @@ final class Analysis {
   final Expressions expressions = new Expressions(this);
   final Calls calls = new Calls(this);
   final Statements statements = new Statements(this);
+  final Map<Statement, TimeBound> found = new IdentityHashMap<>();
   private final Optional<Set<String>> limit;
-  private final Map<Statement, TimeBound> found = new IdentityHashMap<>();
   private long failures;
 
   Analysis(CheckedProgram program, Map<String, NativeFunction> natives, Map<String, AbstractValue> globals,
@@ -51,17 +48,5 @@ final class Analysis {
   /** A statement of a function may be met many times: the longest counts. */
   void note(Statement statement, TimeBound time) {
     found.merge(statement, time, TimeBound::max);
-  }
-
-  /** The questions that were met, in the order of their files and lines. */
-  List<Statement.Confirm> questions() {
-    return found.keySet().stream().filter(Statement.Confirm.class::isInstance).map(Statement.Confirm.class::cast)
-        .sorted(Comparator.comparing((Statement.Confirm question) -> question.span().file().name())
-            .thenComparing(question -> question.span().start()))
-        .toList();
-  }
-
-  Optional<TimeBound> found(Statement statement) {
-    return Optional.ofNullable(found.get(statement));
   }
 }

@@ -215,8 +215,7 @@ record Expressions(Analysis analysis) {
     }
     var right = evaluate(binary.right(), place);
     var value = switch (binary.operator()) {
-      case AND -> logical(binary, left.value(), right.value(), false);
-      case OR -> logical(binary, left.value(), right.value(), true);
+      case AND, OR -> logical(binary, left.value(), right.value());
       case OR_ELSE -> orElse(left.value(), right.value());
       default -> computed(binary, left.value(), right.value());
     };
@@ -234,14 +233,10 @@ record Expressions(Analysis analysis) {
     };
   }
 
-  /** @param decisive the value that either side alone decides by */
-  private static AbstractValue logical(Expression.Binary binary, AbstractValue left, AbstractValue right,
-      boolean decisive) {
-    var decided = AbstractValue.of(Value.bool(decisive));
-    var other = AbstractValue.of(Value.bool(!decisive));
-    return left.equals(decided) || right.equals(decided)
-        ? decided
-        : left.equals(other) && right.equals(other) ? other : Texts.unknown(binary.span());
+  /** The left side doesn't decide. Either side alone could. */
+  private static AbstractValue logical(Expression.Binary binary, AbstractValue left, AbstractValue right) {
+    boolean areKnown = left.truth().isPresent() && right.truth().isPresent();
+    return areKnown || decides(binary.operator(), right) ? right : Texts.unknown(binary.span());
   }
 
   private static AbstractValue orElse(AbstractValue left, AbstractValue right) {
@@ -266,7 +261,7 @@ record Expressions(Analysis analysis) {
     }
     var leftText = left.shown();
     var rightText = right.shown();
-    return leftText.isPresent() && rightText.isPresent() && isArithmetic(binary.operator())
+    return leftText.isPresent() && rightText.isPresent() && binary.operator().symbol().matches("[-+*/]")
         ? new AbstractValue.Named("(" + leftText.get() + " " + binary.operator().symbol() + " " + rightText.get() + ")")
         : Texts.unknown(binary.span());
   }
@@ -294,13 +289,6 @@ record Expressions(Analysis analysis) {
     return value instanceof AbstractValue.Named(var text) && text.length() > 10_000
         || value instanceof AbstractValue.Known(var possible) && possible.values().stream()
             .anyMatch(one -> one instanceof Value.Items(var items) && items.size() > 100_000);
-  }
-
-  private static boolean isArithmetic(BinaryOperator operator) {
-    return switch (operator) {
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE -> true;
-      default -> false;
-    };
   }
 
   private Evaluated conditional(Expression.Conditional conditional, Place place) {

@@ -7,6 +7,7 @@ import dev.upg.language.tree.Statement;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.eval.NativeFunction;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,14 +58,18 @@ public final class WorstCase {
     return whole;
   }
 
-  /** All that the program may ask a person. */
+  /** All that the program may ask a person, in the order of their files and lines. */
   public List<Statement.Confirm> questions() {
-    return analysis.questions();
+    return analysis.found.keySet().stream().filter(Statement.Confirm.class::isInstance)
+        .map(Statement.Confirm.class::cast)
+        .sorted(Comparator.comparing((Statement.Confirm question) -> question.span().file().name())
+            .thenComparing(question -> question.span().start()))
+        .toList();
   }
 
   /** Of a statement of the program or of a function that it calls, each time it is met; empty when it never is. */
   public Optional<TimeBound> of(Statement statement) {
-    return analysis.found(statement);
+    return Optional.ofNullable(analysis.found.get(statement));
   }
 
   /** Of one call of a function or scope, its parameters by name; what computing its arguments takes isn't in it. */
@@ -76,7 +81,7 @@ public final class WorstCase {
   public Optional<TimeBound> of(Statement statement, CheckedFunction function) {
     var alone = fresh();
     call(function, alone);
-    return alone.found(statement);
+    return Optional.ofNullable(alone.found.get(statement));
   }
 
   private Analysis fresh() {
