@@ -18,10 +18,6 @@ public record Settings(Profile profile, Map<Code, Optional<Severity>> chosen, Co
     chosen = Map.copyOf(chosen);
   }
 
-  public static Settings of(Profile profile) {
-    return new Settings(profile, Map.of(), CommandTable.BUILT_IN);
-  }
-
   /** The same without the rules that only warn. */
   public Settings errorsOnly(List<Rule> rules) {
     var errors = new HashMap<>(chosen);

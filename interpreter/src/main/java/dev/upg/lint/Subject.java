@@ -22,10 +22,6 @@ public record Subject(CheckedModule module, Optional<CheckedProgram> program, Ma
     found = List.copyOf(found);
   }
 
-  public static Subject of(CheckedModule module, Optional<CheckedProgram> program) {
-    return new Subject(module, program, Map.of(), List.of());
-  }
-
   /** A module of the library may have several. */
   public static List<SourceFile> files(CheckedModule module) {
     return Stream.concat(Stream.of(module.unit()), module.unit().declarations().stream())

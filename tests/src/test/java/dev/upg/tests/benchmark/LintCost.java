@@ -6,15 +6,8 @@ import dev.upg.language.source.SourceFile;
 import dev.upg.lint.LibraryFacts;
 import dev.upg.lint.Linter;
 import dev.upg.lint.Profile;
-import dev.upg.lint.Settings;
-import dev.upg.lint.Subject;
 import dev.upg.lint.rule.Rules;
-import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.LocalDate;
-
+import dev.upg.tests.lint.Linted;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -55,7 +48,7 @@ final class LintCost {
   private static void warm(Path folder) {
     var compiler = new Compiler(Library.standard());
     var linter = new Linter(Rules.ALL, LocalDate.EPOCH, LibraryFacts.NONE);
-    var settings = Settings.of(Profile.STRICT);
+    var settings = Linted.settings(Profile.STRICT);
     var text = LongPlaybook.ofLines(LINES);
     double[] compiling = new double[FILES];
     double[] looking = new double[FILES];
@@ -64,7 +57,7 @@ final class LintCost {
         long start = now();
         var compilation = compiler.compile(new SourceFile("p.upg", text), folder.resolve("p.upg"));
         long compiled = now();
-        linter.lint(Subject.of(compilation.module().orElseThrow(), compilation.program()), settings);
+        linter.lint(Linted.subject(compilation.module().orElseThrow(), compilation.program()), settings);
         compiling[i] = (compiled - start) / 1e6;
         looking[i] = (now() - compiled) / 1e6;
       }

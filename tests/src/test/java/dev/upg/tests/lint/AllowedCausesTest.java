@@ -6,9 +6,6 @@ import dev.upg.language.compile.Compilation;
 import dev.upg.lint.LibraryFacts;
 import dev.upg.lint.Linter;
 import dev.upg.lint.Profile;
-import dev.upg.lint.Settings;
-import dev.upg.lint.Subject;
-import dev.upg.lint.flow.Functions;
 import dev.upg.lint.rule.Rules;
 import dev.upg.tests.check.Programs;
 import java.io.IOException;
@@ -17,11 +14,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 
 /** An {@code # upg: allow} at the cause of a finding, inside a function, also applies where the function is called. */
 final class AllowedCausesTest {
@@ -127,7 +119,7 @@ final class AllowedCausesTest {
   private void precompute(String text) throws IOException {
     module(text);
     var module = Programs.compile(folder.resolve("store.upg")).module().orElseThrow();
-    facts = LibraryFacts.read(LibraryFacts.write(List.of(module), new Functions(LibraryFacts.NONE)));
+    facts = LibraryFacts.read(LibraryFactsWriter.write(List.of(module)));
   }
 
   private void allowable(String rule, String body, String statements) throws IOException {
@@ -159,7 +151,8 @@ final class AllowedCausesTest {
   private List<String> rules(Compilation compilation) {
     assertEquals("", Programs.rendered(compilation.diagnostics()));
     return new Linter(Rules.ALL, Linted.TODAY, facts)
-        .lint(Subject.of(compilation.module().orElseThrow(), compilation.program()), Settings.of(Profile.STRICT))
+        .lint(Linted.subject(compilation.module().orElseThrow(), compilation.program()),
+            Linted.settings(Profile.STRICT))
         .stream().map(finding -> finding.diagnostic().code().word()).toList();
   }
 }

@@ -12,8 +12,6 @@ import dev.upg.lint.Finding;
 import dev.upg.lint.LibraryFacts;
 import dev.upg.lint.Linter;
 import dev.upg.lint.Profile;
-import dev.upg.lint.Settings;
-import dev.upg.lint.Subject;
 import dev.upg.lint.rule.Rules;
 import dev.upg.tests.check.Programs;
 import java.nio.file.Files;
@@ -24,11 +22,6 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What is delivered has nothing that the strictest profile finds, but for what it allows with a reason. */
 final class CleanTest {
@@ -45,7 +38,7 @@ final class CleanTest {
     var linter = new Linter(Rules.ALL, Linted.TODAY, LibraryFacts.NONE);
     return library.libraryModules().stream().map(name -> DynamicTest.dynamicTest(name,
         () -> assertEquals("", Programs.rendered(linter
-            .lint(Subject.of(library.load(name), Optional.empty()), Settings.of(Profile.STRICT)).stream()
+            .lint(Linted.subject(library.load(name), Optional.empty()), Linted.settings(Profile.STRICT)).stream()
             .map(Finding::diagnostic).toList()))));
   }
 

@@ -12,9 +12,6 @@ import dev.upg.lint.Finding;
 import dev.upg.lint.LibraryFacts;
 import dev.upg.lint.Linter;
 import dev.upg.lint.Profile;
-import dev.upg.lint.Settings;
-import dev.upg.lint.Subject;
-import dev.upg.lint.flow.Functions;
 import dev.upg.lint.rule.Rules;
 import dev.upg.tests.check.Programs;
 import java.lang.ref.Reference;
@@ -23,11 +20,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-import java.lang.ref.Reference;
-import java.lang.ref.WeakReference;
-import java.nio.file.Path;
-import java.util.List;
-
 /** What is written down of the library's functions is what following their bodies gives. */
 final class LibraryFactsTest {
   private static final Path FACTS = Programs.ROOT.resolve("interpreter/src/main/resources/lint/library.txt");
@@ -35,8 +27,7 @@ final class LibraryFactsTest {
   @Test
   void theyAreWhatTheSourcesSay() {
     var library = Library.standard();
-    Golden.compare(FACTS, LibraryFacts.write(library.libraryModules().stream().map(library::load).toList(),
-        new Functions(LibraryFacts.NONE)));
+    Golden.compare(FACTS, LibraryFactsWriter.write(library.libraryModules().stream().map(library::load).toList()));
   }
 
   @Test
@@ -62,14 +53,14 @@ final class LibraryFactsTest {
   /** In a method of its own: nothing here holds what it looked at. */
   private static WeakReference<CheckedModule> lookAt(Linter linter) {
     var playbook = playbook();
-    linter.lint(Subject.of(playbook.module().orElseThrow(), playbook.program()), Settings.of(Profile.STRICT));
+    linter.lint(Linted.subject(playbook.module().orElseThrow(), playbook.program()), Linted.settings(Profile.STRICT));
     return new WeakReference<>(playbook.module().orElseThrow());
   }
 
   private static List<Finding> found(String facts) {
     var playbook = playbook();
     return new Linter(Rules.ALL, Linted.TODAY, LibraryFacts.read(facts))
-        .lint(Subject.of(playbook.module().orElseThrow(), playbook.program()), Settings.of(Profile.STRICT));
+        .lint(Linted.subject(playbook.module().orElseThrow(), playbook.program()), Linted.settings(Profile.STRICT));
   }
 
   private static Compilation playbook() {

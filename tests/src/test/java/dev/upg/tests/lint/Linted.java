@@ -1,5 +1,8 @@
 package dev.upg.tests.lint;
 
+import dev.upg.language.check.CheckedModule;
+import dev.upg.language.check.CheckedProgram;
+import dev.upg.language.command.CommandTable;
 import dev.upg.language.compile.Compilation;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.lint.Finding;
@@ -12,20 +15,28 @@ import dev.upg.lint.rule.Rules;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-
-import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** What the rules find in a compiled file, on a day that stays. */
-final class Linted {
+public final class Linted {
   static final LocalDate TODAY = LocalDate.of(2026, 11, 28);
 
   private Linted() {}
 
   static List<Finding> findings(Compilation compilation, Profile profile) {
     return compilation.module().map(module -> new Linter(Rules.ALL, TODAY, LibraryFacts.NONE)
-        .lint(Subject.of(module, compilation.program()), Settings.of(profile))).orElse(List.of());
+        .lint(subject(module, compilation.program()), settings(profile))).orElse(List.of());
+  }
+
+  /** A file without an inventory. */
+  public static Subject subject(CheckedModule module, Optional<CheckedProgram> program) {
+    return new Subject(module, program, Map.of(), List.of());
+  }
+
+  /** A profile as it is shipped. */
+  public static Settings settings(Profile profile) {
+    return new Settings(profile, Map.of(), CommandTable.BUILT_IN);
   }
 
   /** The checker's and the rules' together. */
