@@ -99,7 +99,7 @@ final class Allowances {
   }
 
   private boolean isOver(Allowance allowance) {
-    return allowance.until != null && allowance.until.isBefore(today);
+    return allowance.until.isBefore(today);
   }
 
   private void read(Directive directive, SourceUnit unit, Set<Code> known) {
@@ -123,17 +123,13 @@ final class Allowances {
           "Explain why this is safe: `… because REASON`.");
       return;
     }
-    LocalDate until = null;
-    if (form.group(2) != null) {
-      try {
-        until = LocalDate.parse(form.group(2));
-      } catch (DateTimeParseException e) {
-        mistake(directive, "`" + form.group(2) + "` is not a date", "expected a date like 2027-01-31",
-            "Write `… until 2027-01-31 because REASON`.");
-        return;
-      }
+    try {
+      var until = form.group(2) == null ? LocalDate.MAX : LocalDate.parse(form.group(2));
+      all.add(allowance(directive, rules, until, unit));
+    } catch (DateTimeParseException e) {
+      mistake(directive, "`" + form.group(2) + "` is not a date", "expected a date like 2027-01-31",
+          "Write `… until 2027-01-31 because REASON`.");
     }
-    all.add(allowance(directive, rules, until, unit));
   }
 
   private static Allowance allowance(Directive directive, List<Code> rules, LocalDate until, SourceUnit unit) {

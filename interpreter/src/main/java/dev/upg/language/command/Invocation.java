@@ -40,9 +40,7 @@ public record Invocation(List<String> words, boolean isPolled) {
       var input = command.before() == ShellCommand.Joint.PIPE
           ? echoed
           : stdin + fill.apply(input(command, parsed));
-      echoed = List.of("echo", "printf").contains(command.program())
-          ? String.join(" ", words.subList(1, words.size()))
-          : "";
+      echoed = command.runs("echo", "printf") ? String.join(" ", words.subList(1, words.size())) : "";
       // What is written to a file can be a setting, as in `echo 0 > weight`.
       if (!echoed.isEmpty()) {
         command.redirects().stream().filter(redirect -> redirect.operator().equals(">"))

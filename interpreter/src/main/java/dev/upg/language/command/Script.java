@@ -99,8 +99,7 @@ public final class Script {
     for (var command : commands) {
       var parsed = new ArrayList<>(SecondShells.arguments(command));
       command.hereString().filter(word -> shells.parsesInput(command)).ifPresent(parsed::add);
-      if (List.of("echo", "printf").contains(command.program())
-          && (command.after() == ShellCommand.Joint.PIPE || command.substituted())
+      if (command.runs("echo", "printf") && (command.after() == ShellCommand.Joint.PIPE || command.substituted())
           && shells.parsesOutput(command)) {
         parsed.addAll(command.arguments());
       }

@@ -2,7 +2,6 @@ package dev.upg.language.command;
 
 import dev.upg.language.command.ShellCommand.Joint;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -11,7 +10,7 @@ import java.util.stream.Stream;
 record SecondShells(List<ShellCommand> all) {
   private static final Pattern SHELL_FILE = Pattern
       .compile(".*(\\.sh|\\.bashrc|[._]profile)(\\.\\w+)?|/etc/(default|sysconfig)/.+");
-  private static final Set<String> SOURCING = Set.of(".", "source");
+  private static final String INPUT = ".*<.*";
 
   /** The arguments that a second shell parses. */
   static List<ShellWord> arguments(ShellCommand command) {
@@ -24,7 +23,7 @@ record SecondShells(List<ShellCommand> all) {
   /** Whether a shell parses what the command reads: at once, after a pipe, or from the file that the command writes. */
   boolean parsesInput(ShellCommand command) {
     return Wrappers.layers(command, 0).anyMatch(one -> readsScript(one) || files(one).anyMatch(this::isScript)
-        || (List.of("cat", "tee").contains(one.program()) && parsesOutput(command)));
+        || (one.runs("cat", "tee") && parsesOutput(command)));
   }
 
   boolean parsesOutput(ShellCommand command) {
@@ -39,14 +38,10 @@ record SecondShells(List<ShellCommand> all) {
   /** Such a shell reads what a function or a group of commands around it is given, or what a group before it prints. */
   boolean hasShellWithoutInput() {
     return IntStream.range(0, all.size())
-        .anyMatch(i -> !hasInput(all.get(i))
+        .anyMatch(i -> !all.get(i).hasRedirect(INPUT)
             && (i == 0 || all.get(i).before() != Joint.PIPE || all.get(i - 1).after() != Joint.PIPE)
-            && Wrappers.layers(all.get(i), 0).anyMatch(one -> readsScript(one) && !hasInput(one)
+            && Wrappers.layers(all.get(i), 0).anyMatch(one -> readsScript(one) && !one.hasRedirect(INPUT)
                 && (one.before() != Joint.PIPE || all.get(i).before() == Joint.PIPE)));
-  }
-
-  private static boolean hasInput(ShellCommand command) {
-    return command.redirects().stream().anyMatch(redirect -> redirect.operator().contains("<"));
   }
 
   /** The files into which the command copies its input. */
@@ -62,7 +57,7 @@ record SecondShells(List<ShellCommand> all) {
 
   private boolean isScript(ShellWord file) {
     return SHELL_FILE.matcher(file.text()).matches() || all.stream().flatMap(one -> Wrappers.layers(one, 0))
-        .filter(one -> SOURCING.contains(one.program()) || Wrappers.SHELLS.contains(one.program()))
+        .filter(one -> one.runs(".", "source") || Wrappers.SHELLS.contains(one.program()))
         .flatMap(one -> one.operands().stream().limit(1)).anyMatch(run -> run.base().equals(file.base()));
   }
 

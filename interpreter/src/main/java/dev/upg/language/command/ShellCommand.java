@@ -52,6 +52,20 @@ public record ShellCommand(List<ShellWord> words, List<Redirect> redirects, Join
     return words.getFirst().base();
   }
 
+  public boolean runs(String... programs) {
+    return List.of(programs).contains(program());
+  }
+
+  /** Whether it is a {@code set -e}. */
+  public boolean setsErrexit() {
+    return runs("set") && (hasFlag('e') || hasArgument("errexit"));
+  }
+
+  /** Whether the operator of a redirection matches this regular expression. */
+  public boolean hasRedirect(String operator) {
+    return redirects.stream().anyMatch(redirect -> redirect.operator.matches(operator));
+  }
+
   public Invocation invocation() {
     return new Invocation(Stream.concat(Stream.of(program()), arguments().stream().map(ShellWord::text)).toList());
   }

@@ -1,19 +1,14 @@
 package dev.upg.language.meaning;
 
 import dev.upg.language.tree.Block;
-import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
-import dev.upg.language.tree.Expression;
-import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
-import dev.upg.language.tree.WaitUntil;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
-/** The bodies that paths lead through, and the steps on them. */
+/** The bodies that paths lead through. */
 public final class Bodies {
   private Bodies() {}
 
@@ -30,26 +25,5 @@ public final class Bodies {
       case Block block -> block.statements();
       case Node ignored -> List.of();
     };
-  }
-
-  /**
-   * The calls and commands of a step in the order they are made, those in a lambda too; what a call is given comes before it. The blocks in
-   * a statement are steps of their own.
-   */
-  public static void effects(Node step, Consumer<Expression> each) {
-    switch (step) {
-      case WaitUntil wait -> inOrder(wait.condition(), each);
-      case Statement.If branch -> inOrder(branch.condition(), each);
-      case Foreach loop -> inOrder(loop.items(), each);
-      case Statement.Ensure ensure -> inOrder(ensure.condition(), each);
-      case Node other -> inOrder(other, each);
-    }
-  }
-
-  private static void inOrder(Node node, Consumer<Expression> each) {
-    Children.each(node, child -> inOrder(child, each));
-    if (node instanceof Expression.Call || node instanceof Expression.RemoteCommand) {
-      each.accept((Expression) node);
-    }
   }
 }

@@ -179,7 +179,7 @@ public final class Checks {
           ? check.showing(CheckMeaning.STOPPED, false)
           : new Check(check.meaning(), wanted ? check.gate() : Gate.NONE);
     }
-    boolean isNamedState = function.filter(called -> called.signature().result() == Type.Simple.BOOL).isPresent()
+    boolean isNamedState = term.calls(called -> called.signature().result() == Type.Simple.BOOL)
         && !term.calls("all", "any");
     return isNamedState ? check.named(term.calledName(), wanted) : check;
   }

@@ -83,12 +83,19 @@ public final class Term {
     return called().map(function -> function.signature().name()).orElse("");
   }
 
+  public boolean calls(Predicate<CheckedFunction> isWanted) {
+    return called().filter(isWanted).isPresent();
+  }
+
   /** Whether this calls one of these built-in functions. */
   public boolean calls(String... names) {
-    return called()
-        .filter(function -> function.declaration() instanceof Declaration.Function declared && declared.isNative()
-            && List.of(names).contains(declared.name().text()))
-        .isPresent();
+    return calls(function -> function.declaration() instanceof Declaration.Function declared && declared.isNative()
+        && List.of(names).contains(declared.name().text()));
+  }
+
+  /** Whether this reads a field whose name matches a regular expression. */
+  public boolean isField(String names) {
+    return node instanceof Expression.Member member && member.name().text().matches(names);
   }
 
   /** Whether this is a command that changes something, or a call of an action. */
@@ -134,16 +141,17 @@ public final class Term {
 
   /** What declares this name: a {@code let}, loop, lambda, parameter or group. Anything else stands for itself. */
   public Node declaration() {
-    return !(node instanceof Expression.NameUse use) ? node : DECLARATIONS.get(module, use.span(), () -> {
-      var found = new Node[]{node};
-      find(use, module.unit(), found);
-      return found[0];
-    });
+    return node instanceof Expression.NameUse use
+        ? DECLARATIONS.get(module, use.span(), () -> find(use, module.unit(), use))
+        : node;
   }
 
-  private static void find(Expression.NameUse use, Node parent, Node[] found) {
-    var around = new ArrayList<Node>();
-    Children.each(parent, child -> {
+  /** The innermost and latest declaration under {@code parent}, or else {@code outer}. */
+  private static Node find(Expression.NameUse use, Node parent, Node outer) {
+    var children = new ArrayList<Node>();
+    Children.each(parent, children::add);
+    var found = outer;
+    for (var child : children) {
       boolean inside = child.span().contains(use.span());
       List<Name> names = switch (child) {
         case Statement.Let let when let.span().end() <= use.span().start() -> List.of(let.name());
@@ -155,13 +163,13 @@ public final class Term {
         default -> List.of();
       };
       for (var name : names) {
-        found[0] = name.text().equals(use.name()) ? child : found[0];
+        found = name.text().equals(use.name()) ? child : found;
       }
-      if (inside) {
-        around.add(child);
-      }
-    });
-    around.forEach(child -> find(use, child, found));
+    }
+    for (var child : children) {
+      found = child.span().contains(use.span()) ? find(use, child, found) : found;
+    }
+    return found;
   }
 
   /** What a name stands for, by one {@code let} or argument. */
@@ -218,10 +226,8 @@ public final class Term {
 
   /** Each function is searched once: the number of paths through the library grows exponentially. */
   private boolean reaches(Predicate<CheckedFunction> isWanted, Set<CheckedFunction> searched) {
-    return Children.any(node, part -> at(part).called().filter(searched::add).filter(
-        function -> isWanted.test(function)
-            || of(function.declaration(), function.module()).reaches(isWanted, searched))
-        .isPresent());
+    return Children.any(node, part -> at(part).calls(function -> searched.add(function)
+        && (isWanted.test(function) || of(function.declaration(), function.module()).reaches(isWanted, searched))));
   }
 
   public Optional<Boolean> truth() {

@@ -82,13 +82,12 @@ public enum Tolerance {
 
   private static Optional<Long> constant(Term term) {
     var value = term.byDefault();
-    return value.node() instanceof Expression.IntLiteral number
-        ? Optional.of(number.value())
-        : Optional.of(0L).filter(any -> value.node() instanceof Expression.NoneLiteral || value.text().isEmpty());
+    boolean isNothing = value.node() instanceof Expression.NoneLiteral || value.text().isEmpty();
+    return isNothing ? Optional.of(0L) : term.number();
   }
 
   private static boolean listsProblems(Term call) {
-    return call.called().filter(function -> function.signature().result() instanceof Type.ListOf).isPresent()
+    return call.calls(function -> function.signature().result() instanceof Type.ListOf)
         && (call.marks().checksHealth() || Vocabulary.FINDINGS.names(call.calledName()));
   }
 }

@@ -14,16 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Whether a check can tell a server's good answer from a bad one. */
 record Answers(Commands commands) {
-  private static final Map<String, String> OPPOSITES = new TreeMap<>(
-      Map.of("healthy", "unhealthy", "HEALTH", "HEALTH_ERR", "HEALTHY", "UNHEALTHY",
-          "active", "inactive", "Ready", "NotReady", "ready", "not ready", "running", "not running", "connected",
-          "disconnected", "available", "unavailable", "synced", "not synced"));
+  private static final Map<String, String> OPPOSITES = Map.of("healthy", "unhealthy", "HEALTH", "HEALTH_ERR",
+      "HEALTHY", "UNHEALTHY", "active", "inactive", "Ready", "NotReady", "ready", "not ready", "running", "not running",
+      "connected", "disconnected", "available", "unavailable", "synced", "not synced");
   private static final Set<String> TESTS = Set.of("grep", "egrep", "test", "[", "jq", "awk");
   private static final Set<String> FILTERS = Set.of("head", "tail", "cut", "tr", "wc", "sed", "sleep", "set", "cat",
       "echo");
@@ -51,8 +49,7 @@ record Answers(Commands commands) {
     }
     var parts = check.parts(part -> commands.of(part).isEmpty());
     var requests = parts.stream().filter(Conditions::isRequest).toList();
-    boolean readsOutput = parts.stream().anyMatch(part -> part.node() instanceof Expression.Member member
-        && member.name().text().matches("stdout|stderr|lines"));
+    boolean readsOutput = parts.stream().anyMatch(part -> part.isField("stdout|stderr|lines"));
     var test = check.node() instanceof Expression.Binary binary
         ? comparison(check, binary, wanted, requests)
         : anyItem(check, wanted, requests);
@@ -74,9 +71,8 @@ record Answers(Commands commands) {
   private Optional<Flaw> anyItem(Term check, boolean wanted, List<Term> requests) {
     boolean isAny = wanted && check.calls("any") && listsAll(requests, 1)
         && !check.node().span().text().matches("(?is).*self.*")
-        && check.parts(part -> !Conditions.isRequest(part)).stream().noneMatch(part -> part.calls("where")
-            || (part.node() instanceof Expression.Member member
-                && member.name().text().matches("name|host|address|.*id")));
+        && check.parts(part -> !Conditions.isRequest(part)).stream()
+            .noneMatch(part -> part.calls("where") || part.isField("name|host|address|.*id"));
     return isAny ? otherLine(check) : Optional.empty();
   }
 
@@ -94,8 +90,8 @@ record Answers(Commands commands) {
     }
     if (operator.equals("in")) {
       boolean inText = right.calls("trim", "lower", "text") || right.node() instanceof Expression.Binary
-          || (right.node() instanceof Expression.Member member && !member.name().text().equals("lines"))
-          || right.called().filter(function -> function.signature().result() == Type.Simple.STRING).isPresent();
+          || (right.node() instanceof Expression.Member && !right.isField("lines"))
+          || right.calls(function -> function.signature().result() == Type.Simple.STRING);
       if (left.node() instanceof Expression.Member member && member.name().text().equals("code")
           && left.at(member.target()).value().node() instanceof Expression.RemoteCommand command
           && right.text().contains(Invocation.ITEMS)
@@ -104,17 +100,14 @@ record Answers(Commands commands) {
       }
       return inText ? substring(check, expected, requests, lists) : degraded(check, right.text());
     }
-    if (operator.startsWith("not ") && expected.matches("(?i)\\W*(status\\W*)?(red|health_err)\\W*")) {
-      return Flaw.of(check, "every other answer passes, healthy or not", WANTED_STATE, false);
+    if (operator.equals("!=") && right.node() instanceof Expression.NoneLiteral && left.calls("query")) {
+      return Flaw.of(check, "an error response passes too", "Check the `status` of the response.", false);
     }
-    if (operator.equals("!=")) {
-      if (right.node() instanceof Expression.NoneLiteral && left.calls("query")) {
-        return Flaw.of(check, "an error response passes too", "Check the `status` of the response.", false);
-      }
-      if (expected.matches("000|5\\d\\d") || (right.node() instanceof Expression.Template
-          && (expected.isEmpty() || Vocabulary.TROUBLE.names(expected)))) {
-        return Flaw.of(check, "every other answer passes, healthy or not", WANTED_STATE, false);
-      }
+    boolean isBadAnswer = expected.matches("000|5\\d\\d")
+        || (right.node() instanceof Expression.Template && (expected.isEmpty() || Vocabulary.TROUBLE.names(expected)));
+    if ((operator.equals("!=") && isBadAnswer)
+        || (operator.startsWith("not ") && expected.matches("(?i)\\W*(status\\W*)?(red|health_err)\\W*"))) {
+      return Flaw.of(check, "every other answer passes, healthy or not", WANTED_STATE, false);
     }
     if (left.node() instanceof Expression.Member member
         && (member.name().text() + operator + expected).matches("status>=?0|code(>=0|<=[1-9]|<[2-9])")) {
@@ -198,7 +191,7 @@ record Answers(Commands commands) {
   boolean onlyAnswered(Term check, boolean wanted) {
     return isMissing(check, !wanted) && check.node().span().text().matches("\\w+(\\.code .= 0| .= none)")
         && check.parts().stream().noneMatch(part -> commands.has(Trait.CHECKS, part)
-            || (part.node() instanceof Expression.Call && !Conditions.isRequest(part) && part.calls("find", "first")));
+            || (part.calls("find", "first") && !Conditions.isRequest(part)));
   }
 
   static Optional<Flaw> missingPasses(Term at) {
@@ -250,8 +243,7 @@ record Answers(Commands commands) {
     boolean certain = word.matches("(?i)healthy|active") && requests.stream()
         .allMatch(request -> commands.has(Trait.EXITS_ZERO, request)
             || (commands.of(request).stream().noneMatch(one -> one.program().equals("curl"))
-                && request.node() instanceof Expression.RemoteCommand command && command.accept().isPresent()
-                && !request.node().equals(check.node())));
+                && Conditions.acceptsCodes(request.node()) && !request.node().equals(check.node())));
     return Flaw.of(check, "`" + word + "` also matches `" + opposite + "`",
         "Compare the whole answer, or anchor the pattern.", certain);
   }

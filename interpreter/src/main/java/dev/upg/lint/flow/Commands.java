@@ -53,8 +53,7 @@ public final class Commands {
     if (term.node() instanceof Expression.RemoteCommand command) {
       return in(functions.text(command).text(), command, term);
     }
-    return !term.module().isLibrary()
-        && term.called().filter(function -> function.module().name().equals("http")).isPresent()
+    return !term.module().isLibrary() && term.calls(function -> function.module().name().equals("http"))
         && term.calls("query", "get", "ask", "reply", "send", "send_once", "tell", "tell_once")
             ? List.of(new Invocation(
                 Stream.concat(Stream.of("http"), term.arguments().stream().skip(1).map(Term::text)).toList()))
@@ -87,10 +86,14 @@ public final class Commands {
     return table.is(trait, program);
   }
 
+  /** Whether a program takes a server down, and doesn't leave it stopped. */
+  public boolean restarts(Invocation program) {
+    return is(Trait.DISRUPTS, program) && !is(Trait.STOPS, program);
+  }
+
   /** Whether a program starts or restarts a server, or may do so as far as lint knows. */
   public boolean mayStart(Invocation program) {
-    return is(Trait.STARTS, program) || (is(Trait.DISRUPTS, program) && !is(Trait.STOPS, program))
-        || isUnknown(program);
+    return is(Trait.STARTS, program) || restarts(program) || isUnknown(program);
   }
 
   public boolean has(Trait trait, Term term) {
@@ -142,12 +145,11 @@ public final class Commands {
   /** Whether the server may still be down afterwards, apart from a restart by a command. */
   boolean leavesDown(Term change) {
     return (has(Trait.DISRUPTS, change) && has(Trait.STOPS, change)) || (unmarkedCallee(change).isEmpty()
-        && change.called().filter(function -> functions.summary(function).disrupts()).isPresent());
+        && change.calls(function -> functions.summary(function).disrupts()));
   }
 
   boolean disrupts(Term change) {
-    return has(Trait.DISRUPTS, change)
-        || change.called().filter(function -> functions.summary(function).disruptsWithin()).isPresent();
+    return has(Trait.DISRUPTS, change) || change.calls(function -> functions.summary(function).disruptsWithin());
   }
 
   /** Whether the {@code enter} of a scope takes a server out of service while it runs. */
@@ -198,7 +200,7 @@ public final class Commands {
     // The user's function may pass on the library's, or make the record itself.
     return call.arguments().stream().flatMap(given -> Stream.of(given.byDefault(), given.value()))
         .map(value -> value.declaration() instanceof Foreach loop ? value.at(loop.items()).byDefault() : value)
-        .filter(value -> value.called().filter(Commands::describesServer).isPresent())
+        .filter(value -> value.calls(Commands::describesServer))
         .min(Comparator
             .comparing(value -> value.called().orElseThrow().declaration() instanceof Declaration.RecordDeclaration));
   }
@@ -226,11 +228,9 @@ public final class Commands {
           || ((ofNodes || has(Trait.CLUSTER_WIDE, change)) && change.isAbout(loop));
     }
     var given = change.module().resolution((Expression.Call) change.node()).arguments();
-    return ofNodes && change.called()
-        .filter(function -> IntStream.range(0, given.size())
-            .anyMatch(i -> (holdsNode(function.signature().parameters().get(i).type()) || !of(change).isEmpty())
-                && given.get(i).filter(argument -> change.at(argument).isAbout(loop)).isPresent()))
-        .isPresent();
+    return ofNodes && change.calls(function -> IntStream.range(0, given.size())
+        .anyMatch(i -> (holdsNode(function.signature().parameters().get(i).type()) || !of(change).isEmpty())
+            && given.get(i).filter(argument -> change.at(argument).isAbout(loop)).isPresent()));
   }
 
   private static boolean isOverNodes(Foreach loop, Term change) {

@@ -8,6 +8,7 @@ import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.BinaryOperator;
 import dev.upg.language.tree.Foreach;
+import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
@@ -37,8 +38,7 @@ record Conditions(Coverage coverage, Answers answers, Predicate<Statement.Let> i
   /** Whether this asks a node: a command, or a call of a probe that stays closed. */
   static boolean isRequest(Term term) {
     return term.node() instanceof Expression.RemoteCommand
-        || (term.called().filter(function -> function.signature().kind().effect() != Effect.PURE).isPresent()
-            && term.callee().isEmpty());
+        || (term.calls(function -> function.signature().kind().effect() != Effect.PURE) && term.callee().isEmpty());
   }
 
   /** {@code wanted} is the value with which the condition passes. */
@@ -63,23 +63,23 @@ record Conditions(Coverage coverage, Answers answers, Predicate<Statement.Let> i
       return flaw(term.at(not.operand()), !wanted, covered, depth + 1);
     }
     if (term.node() instanceof Expression.Binary binary) {
-      if (binary.operator() == BinaryOperator.AND || binary.operator() == BinaryOperator.OR) {
-        if (binary.operator() == BinaryOperator.OR && wanted && term.at(binary.right()).truth().orElse(false)) {
-          return alwaysPasses(term);
-        }
-        if (binary.operator() == BinaryOperator.OR && wanted && Answers.isMissing(term.at(binary.left()), true)
-            && term.at(binary.right()).node() instanceof Expression.Binary limit
-            && limit.operator().symbol().startsWith("<")) {
-          return Answers.missingPasses(term);
-        }
-        var sides = sides(term, binary.operator()).filter(Conditions::probes).map(side -> new Check(side, wanted))
-            .toList();
-        return (binary.operator() == BinaryOperator.AND) == wanted
+      var operator = binary.operator();
+      var right = term.at(binary.right());
+      if (operator == BinaryOperator.OR && wanted && right.truth().orElse(false)) {
+        return alwaysPasses(term);
+      }
+      if (operator == BinaryOperator.OR && wanted && Answers.isMissing(term.at(binary.left()), true)
+          && right.node() instanceof Expression.Binary limit && limit.operator().symbol().startsWith("<")) {
+        return Answers.missingPasses(term);
+      }
+      if (operator == BinaryOperator.OR_ELSE && right.truth().equals(Optional.of(wanted))) {
+        return Answers.missingPasses(term);
+      }
+      if (operator == BinaryOperator.AND || operator == BinaryOperator.OR) {
+        var sides = sides(term, operator).filter(Conditions::probes).map(side -> new Check(side, wanted)).toList();
+        return (operator == BinaryOperator.AND) == wanted
             ? ofAll(sides, covered, depth + 1)
             : Flaw.ofAny(sides.stream().map(side -> flaw(side.term, wanted, covered, depth + 1)));
-      }
-      if (binary.operator() == BinaryOperator.OR_ELSE && term.at(binary.right()).truth().equals(Optional.of(wanted))) {
-        return Answers.missingPasses(term);
       }
     }
     var elsewhere = covered ? Optional.<Flaw>empty() : coverage.flaw(term, wanted);
@@ -127,9 +127,7 @@ record Conditions(Coverage coverage, Answers answers, Predicate<Statement.Let> i
         case Statement.Return back -> back.value().ifPresent(value -> check.accept(value, wanted));
         case Statement.Require require -> check.accept(require.condition(), true);
         case WaitUntil wait -> check.accept(wait.condition(), true);
-        case Statement.Evaluate step when !(step.expression() instanceof Expression.RemoteCommand command
-            && command.accept().isPresent()) ->
-          check.accept(step.expression(), true);
+        case Statement.Evaluate step when !acceptsCodes(step.expression()) -> check.accept(step.expression(), true);
         case Statement.If branch when returns(branch.then(), wanted)
             && Answers.isMissing(function.at(branch.condition()), true)
             && (parses || branch.condition().span().text().matches("\\w+(\\.code != 0| == none)")) ->
@@ -142,11 +140,15 @@ record Conditions(Coverage coverage, Answers answers, Predicate<Statement.Let> i
         }
       }
     });
-    if (checks.isEmpty() && function.parts().stream().noneMatch(part -> isRequest(part)
-        && !(part.node() instanceof Expression.RemoteCommand command && command.accept().isPresent()))) {
+    if (checks.isEmpty()
+        && function.parts().stream().noneMatch(part -> isRequest(part) && !acceptsCodes(part.node()))) {
       shortcuts.add(alwaysPasses(function.at(((Declaration) function.node()).name())));
     }
     return Flaw.ofAny(Stream.concat(Stream.of(ofAll(checks, covered, depth)), shortcuts.stream()));
+  }
+
+  static boolean acceptsCodes(Node node) {
+    return node instanceof Expression.RemoteCommand command && command.accept().isPresent();
   }
 
   private static Optional<Flaw> alwaysPasses(Term at) {

@@ -112,9 +112,7 @@ record Coverage(Commands commands, CheckedModule module, Foreach loop, Optional<
   }
 
   private Optional<Flaw> probe(Term call) {
-    var function = call.called()
-        .filter(called -> called.module().isLibrary() && commands.of(call).isEmpty());
-    if (function.isEmpty()) {
+    if (!call.calls(function -> function.module().isLibrary()) || !commands.of(call).isEmpty()) {
       return Optional.empty();
     }
     var marks = call.marks();
@@ -125,7 +123,7 @@ record Coverage(Commands commands, CheckedModule module, Foreach loop, Optional<
     }
     var given = call.arguments().stream().limit(1).filter(any -> !marks.isNodeGate()).toList();
     // A monitor's gate covers no node either, but its query may well be about the node.
-    boolean hasBetter = function.get().module().functions().values().stream()
+    boolean hasBetter = call.called().orElseThrow().module().functions().values().stream()
         .anyMatch(other -> other.marks().isClusterGate() && other.marks().covered().isEmpty());
     var covered = marks.covered()
         .map(names -> names.stream().flatMap(name -> Nodes.argument(call, name).stream()).toList())

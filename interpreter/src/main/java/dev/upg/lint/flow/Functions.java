@@ -13,7 +13,10 @@ import dev.upg.language.meaning.Term;
 import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Declaration;
 import dev.upg.language.tree.Expression;
+import dev.upg.language.tree.Foreach;
 import dev.upg.language.tree.Node;
+import dev.upg.language.tree.Statement;
+import dev.upg.language.tree.WaitUntil;
 import dev.upg.language.type.Effect;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -21,8 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** What is known of functions and commands: found out when first asked for, then kept. Not thread-safe. */
 public final class Functions {
@@ -51,13 +52,28 @@ public final class Functions {
     this.commands = new Commands(this, table);
   }
 
-  /** What a step of this module changes: its calls of actions and its changing commands, in the order they are made. */
+  /**
+   * What a step of this module changes: its calls of actions and its changing commands in the order they are made, those in a lambda too.
+   * The blocks in a statement are steps of their own.
+   */
   List<Expression> changes(Node step, CheckedModule module) {
-    return changes.computeIfAbsent(step, any -> {
-      var found = new ArrayList<Expression>();
-      Bodies.effects(step, found::add);
-      return found.stream().filter(effect -> Term.of(effect, module).isChange()).toList();
-    });
+    var evaluated = switch (step) {
+      case WaitUntil wait -> wait.condition();
+      case Statement.If branch -> branch.condition();
+      case Foreach loop -> loop.items();
+      case Statement.Ensure ensure -> ensure.condition();
+      default -> step;
+    };
+    return changes.computeIfAbsent(step, any -> collect(Term.of(evaluated, module), new ArrayList<>()));
+  }
+
+  /** What a call is given comes before it. */
+  private static List<Expression> collect(Term term, List<Expression> found) {
+    Children.each(term.node(), child -> collect(term.at(child), found));
+    if (term.isChange()) {
+      found.add((Expression) term.node());
+    }
+    return found;
   }
 
   public CommandText text(Expression.RemoteCommand command) {
@@ -99,8 +115,7 @@ public final class Functions {
     var looked = looking.follow(statements, false);
 
     var undoing = new Undoing(this, module, (change, key) -> true);
-    var open = new TreeSet<String>();
-    undoing.follow(statements, new TreeMap<>()).completed().forEach(end -> open.addAll(end.keySet()));
+    var open = undoing.follow(statements, Map.of()).completed().reduce(Map.of(), undoing::join).keySet();
 
     var marked = function.marks();
     boolean within = marked.has(Mark.Kind.DISRUPTS) || new Hazard.TakesDown().inBody(function, this, any -> true);

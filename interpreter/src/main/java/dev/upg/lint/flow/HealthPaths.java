@@ -181,17 +181,16 @@ public final class HealthPaths implements Paths<Health> {
     if (summary.disruptsWithin()
         && ((step.isPresent() && outerCall.isEmpty()) ? rounds.orElseThrow().concerns(term) : counts(term, site))) {
       var down = disrupted(site, now);
-      now = summary.disrupts() ? down : now;
       if (summary.disrupts()) {
+        now = down;
         starts.putIfAbsent(Mark.Step.START.word(), site);
       }
     }
     if (step.isPresent() && step.get() != Mark.Step.CHECK) {
       now = stepped(step.get(), term, now);
     } else if (!summary.disrupts()) {
-      boolean completes = !term.isChange()
-          && term.called().filter(called -> called.declaration() instanceof Declaration.Function probe
-              && probe.result().isEmpty()).isPresent();
+      boolean completes = !term.isChange() && term
+          .calls(called -> called.declaration() instanceof Declaration.Function probe && probe.result().isEmpty());
       var gate = completes ? Checks.gate(term, true) : summary.gate();
       now = readsMarks() ? passed(gate, term, true, now) : now.passed(gate);
     }

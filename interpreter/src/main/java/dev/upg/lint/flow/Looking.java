@@ -116,7 +116,7 @@ public final class Looking implements Paths<Boolean> {
     }
     var step = change.marks().step().filter(any -> !module.isLibrary());
     return looked || step.equals(Optional.of(Mark.Step.PREFLIGHT)) || (summary.filter(Summary::looks).isPresent()
-        && change.called().filter(this::checksOnlyItsSetting).isEmpty() && step.filter(UNRELATED::contains).isEmpty());
+        && !change.calls(this::checksOnlyItsSetting) && step.filter(UNRELATED::contains).isEmpty());
   }
 
   /** A library scope can't check the cluster's health if its module has no gate for it, as with a load balancer. */

@@ -28,10 +28,8 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
       return Optional.of(new Nodes(group, List.of()));
     }
     if (value.node() instanceof Expression.Binary sum && sum.operator() == BinaryOperator.ADD) {
-      return ofOneGroup(
-          value.parts(part -> part.called().filter(function -> !function.module().name().equals("list")).isEmpty()
-              && !(part.node() instanceof Expression.Lambda)),
-          List.of());
+      return ofOneGroup(value.parts(part -> !part.calls(function -> !function.module().name().equals("list"))
+          && !(part.node() instanceof Expression.Lambda)), List.of());
     }
     if (value.calls("where")) {
       return of(value.arguments().getFirst()).map(nodes -> nodes.where(value.arguments().getLast().lambdaBody()));
@@ -134,8 +132,7 @@ public record Nodes(Declaration.Group group, List<Term> filters) {
   public boolean isSingle() {
     return group.max().filter(most -> most < 2).isPresent() || filters.stream()
         .anyMatch(filter -> filter.node() instanceof Expression.Binary test
-            && test.operator() == BinaryOperator.EQUAL && test.left() instanceof Expression.Member member
-            && member.name().text().equals("name"));
+            && test.operator() == BinaryOperator.EQUAL && filter.at(test.left()).isField("name"));
   }
 
   /** Whether they are picked for being down already. */

@@ -55,7 +55,7 @@ public interface Paths<S> {
   }
 
   default Ends<S> follow(List<Statement> statements, S start) {
-    var ends = new Ends<S>(Optional.of(start), Optional.empty(), Optional.empty());
+    var ends = reached(start);
     for (var statement : statements) {
       if (ends.normal.isEmpty()) {
         break;
@@ -72,8 +72,8 @@ public interface Paths<S> {
       case Statement.Evaluate evaluate -> step(evaluate, start);
       case Statement.Require require -> step(require, start);
       case Statement.Confirm confirm -> step(confirm, start);
-      case Statement.Pause pause -> certain(pause, start);
-      case Statement.Say say -> certain(say, start);
+      case Statement.Pause pause -> reached(after(pause, start));
+      case Statement.Say say -> reached(after(say, start));
       case Statement.Fail fail -> new Ends<>(Optional.empty(), Optional.empty(), Optional.of(start));
       case Statement.Return back -> new Ends<>(Optional.empty(), Optional.of(after(back, start)),
           back.value().isPresent() ? Optional.of(start) : Optional.empty());
@@ -93,8 +93,8 @@ public interface Paths<S> {
     return new Ends<>(Optional.of(after), Optional.empty(), Optional.of(failed(start, after)));
   }
 
-  private Ends<S> certain(Node step, S start) {
-    return new Ends<>(Optional.of(after(step, start)), Optional.empty(), Optional.empty());
+  private Ends<S> reached(S known) {
+    return new Ends<>(Optional.of(known), Optional.empty(), Optional.empty());
   }
 
   private Ends<S> branch(Statement.If branch, S start) {
@@ -109,8 +109,7 @@ public interface Paths<S> {
 
   private Ends<S> ensure(Statement.Ensure ensure, S start) {
     var body = follow(ensure.body().statements(), start);
-    var held = new Ends<S>(Optional.of(start), Optional.empty(), Optional.of(start));
-    var ends = either(held, body);
+    var ends = either(alsoFails(reached(start), start), body);
     return new Ends<>(ends.normal.map(known -> after(ensure, known)), ends.returned,
         merge(ends.failed, ends.normal));
   }
@@ -158,9 +157,8 @@ public interface Paths<S> {
   }
 
   private Ends<S> await(WaitUntil wait, S start) {
-    var nudged = wait.repeating().map(repeating -> follow(repeating.body().statements(), start))
-        .map(body -> alsoFails(either(new Ends<>(Optional.of(start), Optional.empty(), Optional.empty()), body), start))
-        .orElseGet(() -> new Ends<>(Optional.of(start), Optional.empty(), Optional.of(start)));
+    var nudge = wait.repeating().map(repeating -> repeating.body().statements()).orElse(List.of());
+    var nudged = alsoFails(either(reached(start), follow(nudge, start)), start);
     var waiting = nudged.normal.orElse(start);
     var held = new Ends<S>(Optional.of(after(wait, waiting)), nudged.returned, nudged.failed);
     return wait.otherwise().map(block -> either(held, follow(block.statements(), waiting)))

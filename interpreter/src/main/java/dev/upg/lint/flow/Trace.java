@@ -55,7 +55,7 @@ public final class Trace {
     }
 
     public boolean isScope() {
-      return term.called().filter(function -> function.declaration() instanceof Declaration.Scope).isPresent();
+      return term.calls(function -> function.declaration() instanceof Declaration.Scope);
     }
 
     /** The function's name, for a message. */

@@ -84,28 +84,27 @@ public final class Undoing implements Paths<Map<String, Expression>> {
       return before;
     }
     var open = new HashMap<>(before);
-    for (var change : changes) {
-      Consumer<String> opens = key -> {
-        if (counts.test(change, key)) {
-          open.putIfAbsent(key, change);
-        }
-      };
-      apply(Term.of(change, module), opens, key -> {
-        open.remove(key);
-        closed.add(key);
-      });
-    }
+    changes.forEach(change -> apply(change, open));
     return open;
   }
 
-  private void apply(Term change, Consumer<String> opens, Consumer<String> closes) {
-    var called = change.called();
-    called.ifPresent(function -> {
+  private void apply(Expression call, Map<String, Expression> open) {
+    Consumer<String> opens = key -> {
+      if (counts.test(call, key)) {
+        open.putIfAbsent(key, call);
+      }
+    };
+    Consumer<String> closes = key -> {
+      open.remove(key);
+      closed.add(key);
+    };
+    var change = Term.of(call, module);
+    change.called().ifPresent(function -> {
       closes.accept(function.module().name() + "." + function.signature().name());
       functions.summary(function).closes().forEach(closes);
       opensOf(function, functions).forEach(opens);
     });
-    if (called.filter(function -> function.marks().has(Mark.Kind.UNDO)).isPresent()) {
+    if (change.marks().has(Mark.Kind.UNDO)) {
       return;
     }
     // The arguments may decide what a function sets, and its summary doesn't know them.

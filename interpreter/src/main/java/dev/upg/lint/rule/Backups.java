@@ -1,11 +1,9 @@
 package dev.upg.lint.rule;
 
 import dev.upg.language.check.Mark;
-import dev.upg.language.command.CommandTable;
 import dev.upg.language.command.CommandTable.Trait;
 import dev.upg.language.command.CommandText;
 import dev.upg.language.command.FileChange;
-import dev.upg.language.command.Invocation;
 import dev.upg.language.command.ShellCommand;
 import dev.upg.language.meaning.Vocabulary;
 import dev.upg.language.tree.Expression;
@@ -45,9 +43,7 @@ final class Backups {
       if (one.redirects().stream().anyMatch(to -> to.operator().equals(">") && read.contains(to.target().raw()))) {
         at.report("This empties the file that it reads", text.span(one), "the shell truncates its output first",
             "Write to another file, and then rename it.").harmful(true);
-      } else if (one.program().equals("sed")
-          && one.arguments().stream().anyMatch(word -> word.text().matches("-[nErz]*i"))
-          && !isCopiedFirst(text, at)) {
+      } else if (one.runs("sed") && one.invocation().has("-[nErz]*i") && !isCopiedFirst(text, at)) {
         at.report(OVERWRITTEN, text.span(one), "`sed -i` edits the file in place", "Keep a backup: `sed -i.before …`.");
       } else if (unpacksOver(one, text)) {
         at.report(OVERWRITTEN, text.span(one), "unpacks over the existing files",
@@ -71,12 +67,10 @@ final class Backups {
 
   /** Into a folder that the same text doesn't make. */
   private static boolean unpacksOver(ShellCommand one, CommandText text) {
-    boolean unpacks = (one.program().equals("tar") && !one.arguments().isEmpty()
+    boolean unpacks = (one.runs("tar") && !one.arguments().isEmpty()
         && one.arguments().getFirst().text().matches("-?[a-zA-Z]*x[a-zA-Z]*|--extract"))
-        || (one.program().equals("unzip")
-            && one.arguments().stream().anyMatch(word -> word.text().matches("-[a-z]*o[a-z]*")));
-    return unpacks && text.commands().stream().noneMatch(other -> other.program().equals("mkdir")
-        || other.program().equals("cp") || other.program().equals("mv"));
+        || (one.runs("unzip") && one.invocation().has("-[a-z]*o[a-z]*"));
+    return unpacks && text.commands().stream().noneMatch(other -> other.runs("mkdir", "cp", "mv"));
   }
 
   static void keepsNothing(Expression.Call call, Place at) {
@@ -102,9 +96,10 @@ final class Backups {
       var before = commands.of(term).stream().takeWhile(one -> !table.is(Trait.BACKS_UP, one)).toList();
       boolean copies = commands.files(term).stream().anyMatch(file -> FileChange.isData(file.source(), table)
           && (file.kind() == FileChange.Kind.COPIES || file.kind() == FileChange.Kind.MOVES));
+      // A stop changes nothing yet, so a cold backup may follow it.
       if (change == null && !copies
           && (event.is(Mark.Step.INSTALL) || event.is(Mark.Step.START) || commands.finalizes(term)
-              || before.stream().anyMatch(one -> changes(one, table)))) {
+              || before.stream().anyMatch(one -> table.is(Trait.MIGRATES, one) || commands.restarts(one)))) {
         change = event;
       }
       if (copies || before.size() < commands.of(term).size()) {
@@ -114,11 +109,6 @@ final class Backups {
         return;
       }
     }
-  }
-
-  /** A stop changes nothing yet, so a cold backup may follow it. */
-  private static boolean changes(Invocation program, CommandTable table) {
-    return table.is(Trait.MIGRATES, program) || (table.is(Trait.DISRUPTS, program) && !table.is(Trait.STOPS, program));
   }
 
   static void lateForFiles(Place at) {

@@ -9,7 +9,6 @@ import dev.upg.language.tree.Children;
 import dev.upg.language.tree.Docs;
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.SourceUnit;
-import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.Subject;
 import java.util.HashSet;
@@ -29,14 +28,12 @@ final class BadMark {
 
   private BadMark() {}
 
-  static void listen(Listeners on) {
-    on.file(at -> {
-      for (var function : at.module().functions().values()) {
-        function.marks().mistakes().forEach(mistake -> at.report(mistake.title(), place(mistake, function),
-            mistake.label(), "`upg explain bad-mark` lists the marks and their arguments."));
-      }
-      Subject.files(at.module()).forEach(file -> elsewhere(file, at));
-    });
+  static void file(Place at) {
+    for (var function : at.module().functions().values()) {
+      function.marks().mistakes().forEach(mistake -> at.report(mistake.title(), place(mistake, function),
+          mistake.label(), "`upg explain bad-mark` lists the marks and their arguments."));
+    }
+    Subject.files(at.module()).forEach(file -> elsewhere(file, at));
   }
 
   /** Marks of a file that stand in no comment of a function. */

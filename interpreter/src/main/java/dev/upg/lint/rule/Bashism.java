@@ -30,12 +30,10 @@ final class Bashism {
   static void command(CommandText text, Place at) {
     for (var one : text.commands()) {
       if (PROGRAMS.contains(one.program())) {
-        var first = one.words().getFirst();
-        report(text.span(first), "`" + one.program() + "`", one.program().equals("source")
-            ? List.of(new Edit(text.span(first), "."))
-            : List.of(), at);
+        var name = text.span(one.words().getFirst());
+        report(name, "`" + one.program() + "`", one.runs("source") ? List.of(new Edit(name, ".")) : List.of(), at);
       }
-      if (one.program().equals("[") || one.program().equals("test")) {
+      if (one.runs("[", "test")) {
         one.argument("==").ifPresent(sign -> report(text.span(sign), "`==` in `[ ]`",
             List.of(new Edit(text.span(sign), "=")), at));
       }

@@ -49,7 +49,7 @@ final class BatchTooLarge {
   /** {@code call} is where to report a loop of another file. */
   private static void check(Term term, Optional<Span> call, Place at) {
     var loop = (Foreach) term.node();
-    if (loop.sizes().isEmpty() || loop.spreadBy().filter(key -> isShard(key.span().text())).isPresent()
+    if (loop.sizes().isEmpty() || loop.spreadBy().filter(key -> Vocabulary.SHARD.names(key.span().text())).isPresent()
         || loop.apartBy().filter(list -> !list.span().text().matches("\\[\\w+\\.(name|host)]") && !isDomain(list)
             && (term.at(list).isAbout(loop) || list.span().text().matches("(?s)\\[.+]"))).isPresent()
         || isByShard(term, call, at) || loop.groupBy().filter(key -> !SHARES_DATA.matcher(key.span().text()).matches()
@@ -106,7 +106,7 @@ final class BatchTooLarge {
     var items = term.at(loop.items()).value();
     var key = Stream.concat(loop.groupBy().stream(), items.parts(any -> items.declaration() instanceof Foreach).stream()
         .filter(part -> part.calls("group_by")).map(part -> part.arguments().getLast().node()))
-        .filter(one -> isShard(one.span().text()) && !Loops.disruptions(term, at).isEmpty()
+        .filter(one -> Vocabulary.SHARD.names(one.span().text()) && !Loops.disruptions(term, at).isEmpty()
             && loop.sizes().stream().anyMatch(size -> term.at(size).number().orElse(2L) > 1))
         .findFirst();
     key.ifPresent(one -> at.report("This batch takes down several replicas of the same shard", call.orElse(one.span()),
@@ -128,15 +128,11 @@ final class BatchTooLarge {
         || loop.orderBy().filter(BatchTooLarge::isDomain).isPresent()
         || (nodes.filters().stream().allMatch(filter -> Leadership.of(filter) == 0)
             && !Vocabulary.FOLLOWER.names(nodes.group().name().text())
-            && nodes.group().variables().stream().anyMatch(variable -> isShard(variable.name().text())))) {
+            && nodes.group().variables().stream().anyMatch(one -> Vocabulary.SHARD.names(one.name().text())))) {
       at.report("This batch can take down several replicas of the same data",
           call.orElse(loop.sizes().getLast().span()), "any nodes may go together",
           "Take one node at a time, or say which may go together with `apart by` or `group by`.").certain(false);
     }
-  }
-
-  private static boolean isShard(String key) {
-    return Vocabulary.SHARD.names(key);
   }
 
   private static boolean isDomain(Expression key) {

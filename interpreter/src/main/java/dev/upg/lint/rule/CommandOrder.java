@@ -89,8 +89,7 @@ record CommandOrder(Place at, Commands commands) {
     return before.stream().filter(step::isNear).noneMatch(
         earlier -> is(Trait.INSTALLS, step) ? is(Trait.INSTALLS, earlier) && stages(earlier) : stages(earlier))
         && before.stream().filter(step::isNear)
-            .anyMatch(earlier -> is(Trait.STARTS, earlier)
-                || (is(Trait.DISRUPTS, earlier) && !is(Trait.STOPS, earlier) && !stages(earlier)))
+            .anyMatch(earlier -> is(Trait.STARTS, earlier) || (commands.restarts(earlier.program) && !stages(earlier)))
         && after.stream().filter(step::isNear)
             .noneMatch(later -> mayEnd(later) || is(Trait.STARTS, later) || later.program.has("reload|-.*HUP"));
   }

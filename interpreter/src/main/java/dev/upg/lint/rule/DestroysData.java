@@ -37,9 +37,9 @@ final class DestroysData {
     for (var event : trace.events().stream().filter(one -> one.term().isChange()).toList()) {
       var term = event.term();
       boolean isHere = term.module() == at.module();
+      var site = isHere ? term.node().span() : event.site();
       if (followsUncheckedCopy(event, trace, at)) {
-        at.report("This deletes data even if its copy has failed", isHere ? term.node().span() : event.site(),
-            "the copy's failure is ignored",
+        at.report("This deletes data even if its copy has failed", site, "the copy's failure is ignored",
             "Let a failed copy stop the run: join the commands with `&&`, and remove `|| true` or `accept`.");
         continue;
       }
@@ -49,10 +49,9 @@ final class DestroysData {
           .filter(any -> trace.before(event)
               .noneMatch(call -> call.site().equals(event.site()) && call.term().marks().has(Mark.Kind.DESTROYS)))
           .filter(any -> !isConfirmed(event, trace) && !isRestored(event, trace, commands))
-          .ifPresent(
-              label -> at.report("This deletes data" + (loop(event).isPresent() ? " on one node after another" : ""),
-                  isHere ? term.node().span() : event.site(), label,
-                  "Keep the data, or move it aside. If it must go, ask first: `confirm \"Delete …?\"`."));
+          .ifPresent(label -> at.report(
+              "This deletes data" + (loop(event).isPresent() ? " on one node after another" : ""), site, label,
+              "Keep the data, or move it aside. If it must go, ask first: `confirm \"Delete …?\"`."));
     }
   }
 
@@ -74,15 +73,13 @@ final class DestroysData {
       return false;
     }
     var script = at.functions().text(command).unwrapped();
-    boolean stops = script.stream()
-        .anyMatch(one -> one.program().equals("set") && (one.hasFlag('e') || one.hasArgument("errexit")));
+    boolean stops = script.stream().anyMatch(ShellCommand::setsErrexit);
     return (command.accept().isPresent()
         && trace.after(copy).limit(1).anyMatch(next -> next.term().node() instanceof Statement.Evaluate))
         || IntStream.range(0, script.size() - 1).filter(
             i -> script.get(i).program().matches("cp|rsync|scp|tar|.*(dump|backup).*") && !script.get(i).condition())
             .anyMatch(i -> script.get(i).after() == ShellCommand.Joint.OR
-                ? script.get(i + 1).program().matches("true|:|echo")
-                    && script.stream().noneMatch(one -> one.program().equals("exit"))
+                ? script.get(i + 1).runs("true", ":", "echo") && script.stream().noneMatch(one -> one.runs("exit"))
                 : script.get(i).after() == ShellCommand.Joint.SEQUENCE && !stops);
   }
 

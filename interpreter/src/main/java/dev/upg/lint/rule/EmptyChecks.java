@@ -70,9 +70,7 @@ final class EmptyChecks {
           ? Optional.of(test.calls("is_empty", "all"))
           : Optional.empty();
     }
-    var text = right instanceof Expression.Template template && isOutput(left)
-        ? template.constant()
-        : Optional.<String>empty();
+    var text = right.constant().filter(any -> isOutput(left));
     var count = right instanceof Expression.IntLiteral number && test.at(left).calls("size", "count") && isOutput(left)
         ? Optional.of(number.value())
         : Optional.<Long>empty();
@@ -138,8 +136,7 @@ final class EmptyChecks {
   }
 
   private static void emptyList(Expression condition, Place at) {
-    boolean counted = Children.any(condition, node -> node instanceof Expression.Member member
-        && (member.name().text().equals("size") || member.name().text().equals("is_empty")));
+    boolean counted = Children.any(condition, node -> at.term(node).isField("size|is_empty"));
     Children.walk(condition, node -> {
       if (!counted && node instanceof Expression.Call call && call.callee() instanceof Expression.Member member
           && member.name().text().equals("all") && mayBeEmpty(at.term(member.target()).value())
@@ -156,11 +153,10 @@ final class EmptyChecks {
     return switch (list.declaration()) {
       case Declaration.Group group -> group.min() == 0;
       case Expression.Member member -> member.name().text().equals("lines");
-      default -> list.calls("where", "flat_map", "lines", "split", "find_all") || list.called()
-          .filter(probe -> probe.module().isLibrary() && !list.module().isLibrary()
+      default -> list.calls("where", "flat_map", "lines", "split", "find_all") || list
+          .calls(probe -> probe.module().isLibrary() && !list.module().isLibrary()
               && probe.signature().kind() == Signature.Kind.PROBE
-              && probe.signature().result() instanceof Type.ListOf(Type.Simple item))
-          .isPresent();
+              && probe.signature().result() instanceof Type.ListOf(Type.Simple item));
     };
   }
 }

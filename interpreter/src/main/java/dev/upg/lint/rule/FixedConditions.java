@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
 final class FixedConditions {
   private static final Set<BinaryOperator> COMPARISONS = Set.of(BinaryOperator.EQUAL, BinaryOperator.NOT_EQUAL,
       BinaryOperator.LESS, BinaryOperator.LESS_OR_EQUAL, BinaryOperator.GREATER, BinaryOperator.GREATER_OR_EQUAL);
-  private static final Set<String> COUNTS = Set.of("size", "count", "length");
 
   private FixedConditions() {}
 
@@ -79,12 +78,12 @@ final class FixedConditions {
 
   static boolean isLiteral(Expression expression) {
     return (expression instanceof Expression.Scalar && !(expression instanceof Expression.NoneLiteral))
-        || (expression instanceof Expression.Template template && template.constant().isPresent());
+        || expression.constant().isPresent();
   }
 
   private static boolean isCount(Expression expression) {
     return expression instanceof Expression.Call call && call.callee() instanceof Expression.Member member
-        && COUNTS.contains(member.name().text());
+        && member.name().text().matches("size|count|length");
   }
 
   /** A condition that is asked again and again and never looks at the cluster. */

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 
 /** Failures that nobody sees. */
 final class HiddenFailures {
-  private static final Set<String> NOTHING = Set.of("true", ":");
   /** What can hardly fail, or whose failure matters to nobody. */
   private static final Set<String> HARMLESS = Set.of("echo", "printf", "export", "unset", "set", "trap", "umask",
       "true", ":", "exit", "return", "local", "readonly", "shift", "break", "continue", "wait", "sleep", "date");
@@ -112,20 +111,18 @@ final class HiddenFailures {
     for (int i = 0; i < commands.size(); i++) {
       var one = commands.get(i);
       boolean isLast = i == commands.size() - 1;
-      boolean hides = NOTHING.contains(one.program()) || (one.program().equals("exit") && one.hasArgument("0")
-          && one.before() != ShellCommand.Joint.AND);
+      boolean hides = one.runs("true", ":") || (one.runs("exit") && one.hasArgument("0"));
       if (hides && one.before() == ShellCommand.Joint.OR && !one.substituted() && !one.condition()) {
         var hidden = text.text().substring(0, one.start()).replaceFirst("(?s).*(;|(?<!\\\\)\n)", "");
         at.report("This hides the command's failure", text.span(one), "always succeeds",
             "Remove it, and list any harmless exit codes: `accept [0, 1]`.")
             .harmful(isVital(hidden, text.command(), at));
-      } else if (hides && isLast && i > 0 && one.loops() == 0 && one.before() == ShellCommand.Joint.SEQUENCE
-          && NOTHING.contains(one.program())) {
+      } else if (one.runs("true", ":") && isLast && i > 0 && one.loops() == 0
+          && one.before() == ShellCommand.Joint.SEQUENCE) {
         at.report("This hides the command's failure", text.span(one), "makes the whole script exit with 0",
             "Remove it.");
       }
-      if (one.after() == ShellCommand.Joint.BACKGROUND
-          && commands.stream().noneMatch(other -> other.program().equals("wait"))
+      if (one.after() == ShellCommand.Joint.BACKGROUND && commands.stream().noneMatch(other -> other.runs("wait"))
           && at.commands().in(text.text().substring(one.start(), one.end()), text.command(), at.term(text.command()))
               .stream().anyMatch(program -> at.commands().is(Trait.BACKS_UP, program))
           && at.following(text.command()).limit(1).noneMatch(WaitUntil.class::isInstance)) {
@@ -140,13 +137,11 @@ final class HiddenFailures {
   }
 
   private static boolean losesMessages(ShellCommand one) {
-    boolean silent = one.redirects().stream().anyMatch(redirect -> redirect.target().text().equals("/dev/null")
-        && (redirect.operator().equals("2>") || redirect.operator().equals("&>")))
-        || (one.redirects().stream().anyMatch(redirect -> redirect.operator().equals("2>&"))
-            && one.redirects().stream().anyMatch(redirect -> redirect.operator().startsWith(">")
-                && redirect.target().text().equals("/dev/null")));
+    var discarded = one.redirects().stream().filter(redirect -> redirect.target().text().equals("/dev/null"));
+    boolean silent = discarded.map(ShellCommand.Redirect::operator)
+        .anyMatch(operator -> operator.matches("[2&]>") || (operator.startsWith(">") && one.hasRedirect("2>&")));
     // A daemon must let go of all three.
-    boolean letsGo = one.redirects().stream().anyMatch(redirect -> redirect.operator().equals("<"));
+    boolean letsGo = one.hasRedirect("<");
     return silent && !letsGo && !one.isAsked() && !one.substituted() && one.before() != ShellCommand.Joint.OR
         && one.after() != ShellCommand.Joint.PIPE && !one.program().equals("command");
   }
@@ -159,7 +154,7 @@ final class HiddenFailures {
     var commands = text.commands();
     for (int i = 0; i < commands.size() - 1; i++) {
       var one = commands.get(i);
-      if (one.program().equals("set") && (one.hasFlag('e') || one.hasArgument("errexit"))) {
+      if (one.setsErrexit()) {
         return;
       }
       boolean isLost = one.after() == ShellCommand.Joint.SEQUENCE && !one.condition() && !one.substituted()

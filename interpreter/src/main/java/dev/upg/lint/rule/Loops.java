@@ -131,13 +131,12 @@ final class Loops {
         || !(loop.items() instanceof Expression.NameUse use) || !disrupts(loop, at)) {
       return;
     }
-    at.hostsOf(use.name()).ifPresent(hosts -> {
-      var shared = hosts.stream().filter(host -> hosts.indexOf(host) != hosts.lastIndexOf(host)).distinct().toList();
-      if (!shared.isEmpty()) {
-        at.report("Nodes in the same batch may share a host", loop.items().span(),
-            "several of them are on " + String.join(", ", shared),
-            "Add `spread by " + loop.variable().text() + ".host`, so that a batch has at most one node per host.");
-      }
-    });
+    var hosts = at.hostsOf(use.name()).orElse(List.of());
+    var shared = hosts.stream().filter(host -> hosts.indexOf(host) != hosts.lastIndexOf(host)).distinct().toList();
+    if (!shared.isEmpty()) {
+      at.report("Nodes in the same batch may share a host", loop.items().span(),
+          "several of them are on " + String.join(", ", shared),
+          "Add `spread by " + loop.variable().text() + ".host`, so that a batch has at most one node per host.");
+    }
   }
 }

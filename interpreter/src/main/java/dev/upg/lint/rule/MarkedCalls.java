@@ -64,8 +64,7 @@ final class MarkedCalls {
     return argument.byDefault().node() instanceof Expression.Call call
         && call.callee() instanceof Expression.NameUse use && use.name().equals("version")
         && call.arguments().size() == 1
-        && call.arguments().getFirst().value() instanceof Expression.Template template
-            ? template.constant().map(Version::parse)
+            ? call.arguments().getFirst().value().constant().map(Version::parse)
             : Optional.empty();
   }
 }

@@ -9,7 +9,6 @@ import dev.upg.language.tree.Name;
 import dev.upg.language.tree.SourceUnit;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.type.Type;
-import dev.upg.lint.Listeners;
 import dev.upg.lint.Place;
 import dev.upg.lint.flow.Trace;
 import java.util.HashSet;
@@ -19,16 +18,14 @@ import java.util.List;
 final class MissingCheck {
   private MissingCheck() {}
 
-  static void listen(Listeners on) {
-    on.each(SourceUnit.Playbook.class, (playbook, at) -> {
-      unenforced(playbook, at).forEach(name -> at.report("Nothing enforces the result of this check", name.span(),
-          "never read, so the changes run anyway", "Add a `require` on `" + name.text() + "` before the next change."));
-      var reported = new HashSet<String>();
-      at.trace().events().forEach(event -> at.trace().marks(event, Mark.Kind.NEEDS)
-          .filter(mark -> !mark.rest().equals(Mark.Step.HAND_OVER.word()) && !isMet(mark, event, at.trace())
-              && reported.add(mark.rest()))
-          .forEach(mark -> report(mark, event, at)));
-    });
+  static void playbook(SourceUnit.Playbook playbook, Place at) {
+    unenforced(playbook, at).forEach(name -> at.report("Nothing enforces the result of this check", name.span(),
+        "never read, so the changes run anyway", "Add a `require` on `" + name.text() + "` before the next change."));
+    var reported = new HashSet<String>();
+    at.trace().events().forEach(event -> at.trace().marks(event, Mark.Kind.NEEDS)
+        .filter(mark -> !mark.rest().equals(Mark.Step.HAND_OVER.word()) && !isMet(mark, event, at.trace())
+            && reported.add(mark.rest()))
+        .forEach(mark -> report(mark, event, at)));
   }
 
   private static void report(Mark mark, Trace.Event event, Place at) {
@@ -68,10 +65,8 @@ final class MissingCheck {
   }
 
   private static boolean isCheck(Term call) {
-    return call.called().filter(probe -> !call.isChange()
-        && (probe.marks().has(Mark.Kind.GATE) || Vocabulary.FINDINGS.names(call.calledName())
-            || (probe.signature().result() instanceof Type.ListOf(Type.RecordOf item)
-                && item.name().equals("Finding"))))
-        .isPresent();
+    return !call.isChange() && call.calls(probe -> probe.marks().has(Mark.Kind.GATE)
+        || Vocabulary.FINDINGS.names(call.calledName())
+        || (probe.signature().result() instanceof Type.ListOf(Type.RecordOf item) && item.name().equals("Finding")));
   }
 }

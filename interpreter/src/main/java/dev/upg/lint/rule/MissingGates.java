@@ -97,18 +97,17 @@ final class MissingGates {
 
   /** A loop that asks only the node, where the library knows how to ask the cluster. */
   static void nodeOnly(Foreach loop, Place at) {
-    if (at.module().uses().isEmpty()) {
-      return;
-    }
-    Optional.of(new Rounds(at.functions(), at.module(), loop, Rounds.Doubt.MARKS).follow(at.around(),
-        at.counts(new Hazard.LeavesDown())))
-        .filter(paths -> paths.clashes().isEmpty() && !paths.nodeClashes().isEmpty())
-        .ifPresent(paths -> clusterGate(at).ifPresent(wider -> paths.nodeClashes().values().stream().distinct()
-            .forEach(down -> at
-                .report("Only the node is checked, not the cluster, before the next one goes down", down.span(),
-                    "a node that responds may still be catching up",
-                    "Also wait for a cluster-wide check, such as `" + wider + "`.")
-                .related(loop.variable().span(), "for each node in this loop"))));
+    clusterGate(at).ifPresent(wider -> {
+      var paths = new Rounds(at.functions(), at.module(), loop, Rounds.Doubt.MARKS).follow(at.around(),
+          at.counts(new Hazard.LeavesDown()));
+      if (paths.clashes().isEmpty()) {
+        paths.nodeClashes().values().stream().distinct().forEach(down -> at
+            .report("Only the node is checked, not the cluster, before the next one goes down", down.span(),
+                "a node that responds may still be catching up",
+                "Also wait for a cluster-wide check, such as `" + wider + "`.")
+            .related(loop.variable().span(), "for each node in this loop"));
+      }
+    });
   }
 
   private static Optional<String> clusterGate(Place at) {

@@ -11,7 +11,6 @@ import java.util.Set;
 
 /** What a command printed, compared with a text that has no end of a line: {@code .stdout == "ok"}. */
 final class NewlineCompared {
-  private static final Set<String> OUTPUTS = Set.of("stdout", "stderr");
   /** Programs that print no newline of their own at the end, or may not. */
   private static final Set<String> EXACT = Set.of("printf", "curl", "wget", "tr", "head", "openssl");
 
@@ -43,7 +42,7 @@ final class NewlineCompared {
 
   private static boolean isOutput(Expression expression, Place at) {
     return at.term(expression).value().node() instanceof Expression.Member member
-        && OUTPUTS.contains(member.name().text())
+        && member.name().text().matches("stdout|stderr")
         && at.term(member.target()).value().node() instanceof Expression.RemoteCommand command
         && endsLines(command, at);
   }

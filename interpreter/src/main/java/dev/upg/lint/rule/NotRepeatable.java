@@ -53,8 +53,8 @@ final class NotRepeatable {
       return Optional.empty();
     }
     var files = commands.files(term);
-    boolean creates = commands.has(Trait.CREATES, term) || text.commands().stream()
-        .anyMatch(one -> one.redirects().stream().anyMatch(redirect -> redirect.operator().equals(">")));
+    boolean creates = commands.has(Trait.CREATES, term)
+        || text.commands().stream().anyMatch(one -> one.hasRedirect(">"));
     for (int i = 0; i < files.size(); i++) {
       var file = files.get(i);
       boolean isNew = files.subList(0, i).stream().anyMatch(earlier -> earlier.target().equals(file.source()));

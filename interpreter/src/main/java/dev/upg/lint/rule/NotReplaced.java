@@ -25,27 +25,16 @@ final class NotReplaced {
 
   private NotReplaced() {}
 
-  static void text(Expression.Template template, Place at) {
-    for (var part : template.parts()) {
-      if (part instanceof TemplatePart.Text piece) {
-        var written = piece.span().text();
-        for (var placeholder : Placeholder.in(written)) {
-          report(place(piece, placeholder.start(), placeholder.end()), placeholder.value(), placeholder.isWhole(), at);
-        }
-        if (written.indexOf('$') >= 0) {
-          variables(template, piece, at);
-        }
-      }
+  static void text(TemplatePart.Text piece, Place at) {
+    for (var placeholder : Placeholder.in(piece.span().text())) {
+      report(place(piece, placeholder.start(), placeholder.end()), placeholder.value(), placeholder.isWhole(), at);
     }
-  }
-
-  /** The shell's variables have the names of upg's only by mistake, unless the command sets them. */
-  private static void variables(Expression.Template template, TemplatePart.Text piece, Place at) {
-    var context = (at.around().getLast() instanceof Expression.RemoteCommand command ? command : template).span()
-        .text();
+    // The shell's variables have the names of upg's only by mistake, unless the command sets them.
+    var template = at.around().getLast();
+    var context = at.around().reversed().get(1) instanceof Expression.RemoteCommand command ? command : template;
     var found = VARIABLE.matcher(piece.span().text());
     while (found.find()) {
-      if (names(at).contains(found.group(1)) && !isSet(found.group(1), context)) {
+      if (names(at).contains(found.group(1)) && !isSet(found.group(1), context.span().text())) {
         report(place(piece, found.start(), found.end()), found.group(1), true, at);
       }
     }

@@ -43,17 +43,16 @@ final class Probes {
   }
 
   private static boolean changes(ShellCommand one) {
-    var program = one.program();
-    if (CHANGES.contains(program)) {
-      return !one.hasArgument("-0", "-l") && !(program.equals("kill") && one.hasArgument("0"))
+    if (CHANGES.contains(one.program())) {
+      return !one.hasArgument("-0", "-l") && !(one.runs("kill") && one.hasArgument("0"))
           && !one.operands().stream().anyMatch(word -> word.text().contains("mktemp")
               || word.text().matches("\"?\\$\\{?te?mp\\w*}?\"?"));
     }
-    if (program.equals("systemctl") || program.equals("service") || program.equals("supervisorctl")) {
+    if (one.runs("systemctl", "service", "supervisorctl")) {
       return one.hasArgument("start", "stop", "restart", "reload", "enable", "disable", "mask");
     }
-    return program.equals("sed") && one.arguments().stream().anyMatch(word -> word.text().matches("-[nErz]*i.*"))
-        || Set.of("apt", "apt-get", "yum", "dnf").contains(program) && one.hasArgument("install", "remove", "upgrade")
+    return one.runs("sed") && one.invocation().has("-[nErz]*i.*")
+        || one.runs("apt", "apt-get", "yum", "dnf") && one.hasArgument("install", "remove", "upgrade")
             && !one.hasArgument("-s", "--simulate", "--dry-run", "--assumeno");
   }
 

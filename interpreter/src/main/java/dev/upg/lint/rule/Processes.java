@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 final class Processes {
   private static final Set<String> SIGNALS = Set.of("-9", "-KILL", "-SIGKILL", "--signal=KILL", "--signal=9",
       "-s9", "-sKILL");
-  private static final Set<String> KILLERS = Set.of("kill", "pkill", "killall");
 
   /** From the help of docker and kubectl, pg_ctl(1) and reboot(8). */
   private static final Pattern ABRUPT = Pattern
@@ -32,8 +31,7 @@ final class Processes {
       return;
     }
     for (var one : Stream.concat(text.commands().stream(), text.unwrapped().stream()).toList()) {
-      if (KILLERS.contains(one.program()) || one.program().equals("timeout")
-          || one.hasArgument("kill")) {
+      if (one.runs("kill", "pkill", "killall", "timeout") || one.hasArgument("kill")) {
         one.arguments().stream().filter(word -> SIGNALS.contains(word.text()) || afterSignal(one, word)).findFirst()
             .ifPresent(word -> at.report("This gives the process no chance to flush its data", text.span(word),
                 "SIGKILL can't be caught",
@@ -51,8 +49,7 @@ final class Processes {
   /** Processes ended by a name: those of the other nodes of the host, and of other people, have it too. */
   static void broadKill(CommandText text, Place at) {
     for (var one : text.unwrapped()) {
-      if ((one.program().equals("pkill") || one.program().equals("killall")) && !one.hasArgument("-F", "--pidfile")
-          && !one.hasArgument("-0", "-HUP", "-USR1", "-USR2")) {
+      if (one.runs("pkill", "killall") && !one.hasArgument("-F", "--pidfile", "-0", "-HUP", "-USR1", "-USR2")) {
         at.report("This kills every matching process on the host", text.span(one), "may match other servers too",
             "Kill by PID: read the PID file, or find the process by its directory.");
       }
@@ -63,21 +60,18 @@ final class Processes {
   static void backgroundOutput(CommandText text, Place at) {
     boolean waitedFor = text.commands().stream().anyMatch(one -> one.program().equals("wait"));
     for (var one : text.commands()) {
-      if (one.after() == ShellCommand.Joint.BACKGROUND && !waitedFor && !one.substituted() && !isRedirected(one)) {
+      if (one.after() == ShellCommand.Joint.BACKGROUND && !waitedFor && !one.substituted()
+          && !one.hasRedirect("1?>>?|&>>?")) {
         at.report("A background process keeps this command from finishing", text.span(one),
             "holds the command's stdout open", "Redirect its output: `nohup … >> server.log 2>&1 < /dev/null &`.");
       }
     }
   }
 
-  private static boolean isRedirected(ShellCommand one) {
-    return one.redirects().stream().anyMatch(redirect -> redirect.operator().matches("1?>>?|&>>?"));
-  }
-
   /** {@code sudo} in the text: upg can't tell its failure from the command's, and it may ask for a password. */
   static void sudo(CommandText text, Place at) {
     for (var one : text.commands()) {
-      if (one.program().equals("sudo") || one.program().equals("su") || one.program().equals("doas")) {
+      if (one.runs("sudo", "su", "doas")) {
         at.report("This command switches users itself", text.span(one.words().getFirst()),
             "a denied switch looks like a failed command")
             .help("Let upg switch users: `" + word(text)

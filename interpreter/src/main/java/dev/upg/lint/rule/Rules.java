@@ -22,7 +22,7 @@ public final class Rules {
       // These aren't found in the tree: comments, how long a playbook takes, and shellcheck's remarks.
       essential(Code.BAD_ALLOWANCE, on -> {}), essential(Code.ALLOWANCE_OVER, on -> {}),
       essential(Code.UNUSED_ALLOWANCE, on -> {}), error(Code.OVER_WINDOW, on -> {}), warning(Code.SHELLCHECK, on -> {}),
-      error(Code.BAD_MARK, BadMark::listen),
+      error(Code.BAD_MARK, on -> on.file(BadMark::file)),
 
       error(Code.NO_GATE, MissingGates::noGate),
       warning(Code.NODE_GATE_ONLY, on -> on.each(Foreach.class, MissingGates::nodeOnly)),
@@ -36,7 +36,7 @@ public final class Rules {
       new Rule(Code.UNCHECKED_CHANGE, Profile.ESSENTIAL, Severity.NOTE,
           on -> on.each(Foreach.class, MissingGates::unknown)),
       warning(Code.VERSION_AS_TEXT, VersionAsText::listen),
-      warning(Code.MISSING_CHECK, MissingCheck::listen),
+      warning(Code.MISSING_CHECK, on -> on.each(SourceUnit.Playbook.class, MissingCheck::playbook)),
 
       warning(Code.MISSED_UNDO, MissedUndo::listen),
       warning(Code.SCOPE_ENDS_EARLY, on -> on.each(Statement.With.class, ScopesWhileDown::endsEarly)
@@ -75,7 +75,7 @@ public final class Rules {
       warning(Code.BROAD_KILL, on -> on.command(Processes::broadKill)),
       warning(Code.BACKGROUND_OUTPUT, on -> on.command(Processes::backgroundOutput)),
       warning(Code.SSH_IN_COMMAND, on -> on.command(Processes::ssh)),
-      error(Code.NOT_REPLACED, on -> on.each(Expression.Template.class, NotReplaced::text)),
+      error(Code.NOT_REPLACED, on -> on.each(TemplatePart.Text.class, NotReplaced::text)),
       warning(Code.SECOND_SHELL, on -> on.command(UnquotedValues::secondShell)),
 
       warning(Code.NO_BACKUP, on -> on.command(Backups::overwrites).each(Expression.Call.class, Backups::keepsNothing)),

@@ -58,7 +58,7 @@ final class SlowCommands {
     boolean limited = text.commands().stream().anyMatch(one -> one.program().equals("timeout"));
     for (var one : limited ? text.commands() : text.unwrapped()) {
       boolean fed = text.command().stdin().isPresent() || one.before() == ShellCommand.Joint.PIPE
-          || one.redirects().stream().anyMatch(redirect -> redirect.operator().startsWith("<"));
+          || one.hasRedirect("<.*");
       var why = why(one);
       if (!fed && !why.isEmpty()) {
         at.report("This interactive command may hang", text.span(one), why,

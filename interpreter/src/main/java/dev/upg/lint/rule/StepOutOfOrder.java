@@ -47,8 +47,7 @@ final class StepOutOfOrder {
 
   /** Whether it enters a scope that takes a server out of service. */
   static boolean drains(Trace.Event event, Place at) {
-    return event.isScope()
-        && (event.is(Mark.Step.DRAIN) || event.term().called().filter(at.commands()::drains).isPresent());
+    return event.isScope() && (event.is(Mark.Step.DRAIN) || event.term().calls(at.commands()::drains));
   }
 
   /** Whether a change is made only where the target already runs, or only where the health that was just required is missing. */
@@ -91,8 +90,7 @@ final class StepOutOfOrder {
           "the scope keeps the server from recovering", help);
     }
     boolean isLong = term.node() instanceof Statement.Pause pause
-        && term.at(pause.duration()).byDefault().node() instanceof Expression.DurationLiteral length
-        && length.value().compareTo(LONG) > 0;
+        && term.at(pause.duration()).duration().filter(length -> length.compareTo(LONG) > 0).isPresent();
     boolean isRollout = brief.isPresent() && term.node() instanceof Foreach && scope.module().equals(at.module())
         && !Loops.disruptions(term, at).isEmpty();
     // A run leaves a harmful scope before it asks.
@@ -153,12 +151,9 @@ final class StepOutOfOrder {
     /** The settings to compare with are read when the last change is over. */
     private Optional<String> lateBaseline() {
       var given = event.term().parts().stream().map(Term::node).toList();
-      var reads = trace.before(event)
-          .filter(read -> read.term().called()
-              .filter(probe -> probe.signature().result() instanceof Type.ListOf(Type.RecordOf item)
-                  && item.name().equals("Setting"))
-              .isPresent()
-              && given.contains(read.term().node()))
+      var reads = trace.before(event).filter(read -> given.contains(read.term().node()) && read.term().calls(
+          probe -> probe.signature().result() instanceof Type.ListOf(Type.RecordOf item)
+              && item.name().equals("Setting")))
           .toList();
       return trace.before(event).filter(other -> other.is(Mark.Step.START) || trace.disrupts(other)).findFirst()
           .filter(change -> !reads.isEmpty() && reads.getLast().index() > change.index())

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A name that nothing uses: a left-over, or the wrong one was used. */
 final class UnusedName {
@@ -46,12 +47,11 @@ final class UnusedName {
     unit.uses().stream().filter(use -> !uses.module(use))
         .forEach(use -> report(use.shownName(), "module", List.of(Edit.removeLine(use.span())), at));
     // Other files may use a module's public names.
-    unit.declarations().stream().filter(one -> at.program().isPresent() || one.name().text().startsWith("_"))
-        .filter(one -> !uses.anywhere(one.name()) && !isStatus(one, at))
+    Stream.concat(unit.declarations().stream(), unit.groups().stream())
+        .filter(one -> at.program().isPresent() || one.name().text().startsWith("_"))
+        .filter(one -> !uses.all.contains(one.name().text()) && !isStatus(one, at))
         .forEach(one -> report(one.name(), kind(one), List.of(), at));
     if (unit instanceof SourceUnit.Playbook playbook) {
-      playbook.groups().stream().filter(group -> !uses.anywhere(group.name()))
-          .forEach(group -> report(group.name(), "group", List.of(), at));
       var unused = uses.unusedIn(playbook);
       MissingCheck.unenforced(playbook, at).forEach(unused::remove);
       unused.forEach((name, fix) -> report(name, "name", fix, at));
@@ -95,10 +95,6 @@ final class UnusedName {
   boolean module(SourceUnit.Use use) {
     var name = use.shownName().text();
     return all.contains(name) || qualified.contains(name) || modules.contains(at.module().uses().get(name));
-  }
-
-  boolean anywhere(Name name) {
-    return all.contains(name.text());
   }
 
   static String kind(Declaration declaration) {

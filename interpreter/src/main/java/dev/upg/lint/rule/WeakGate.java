@@ -55,7 +55,7 @@ final class WeakGate {
     boolean isCheckedLater = at.trace().after(events.getLast()).map(Trace.Event::term)
         .anyMatch(later -> later.node() instanceof Statement.Confirm
             || later.node() instanceof Expression.RemoteCommand
-            || later.called().filter(function -> function.signature().kind().effect() != Effect.PURE).isPresent());
+            || later.calls(function -> function.signature().kind().effect() != Effect.PURE));
     if (rounds.follow(at.around(), counts).clashes().isEmpty()) {
       rounds.unchecked().map(change -> new Loops.Gap(change, rounds.flawAfter(change)))
           .filter(gap -> !isCheckedLater || gap.flaw().filter(flaw -> flaw.doubt() != Rounds.Doubt.CHECKS).isPresent())
@@ -98,10 +98,9 @@ final class WeakGate {
     at.innermost(Foreach.class)
         .filter(loop -> !at.module().isLibrary() && !at.term(condition).isAbout(loop) && Loops.disrupts(loop, at))
         .ifPresent(loop -> Children.walk(condition, part -> Optional.of(at.term(part))
-            .filter(call -> call.arguments().size() > 1 && call.called().filter(probe -> probe.module().isLibrary()
+            .filter(call -> call.arguments().size() > 1 && call.calls(probe -> probe.module().isLibrary()
                 && probe.signature().kind() == Signature.Kind.PROBE
-                && (!probe.marks().has(Mark.Kind.GATE) || probe.marks().step().isPresent()))
-                .isPresent())
+                && (!probe.marks().has(Mark.Kind.GATE) || probe.marks().step().isPresent())))
             .filter(call -> !isNeeded(call, loop, at))
             .flatMap(Commands::node).filter(node -> isPickedFrom(loop, node, at))
             .ifPresent(node -> at.report("Every round checks the same node", part.span(),
