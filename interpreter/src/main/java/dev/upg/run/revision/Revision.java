@@ -16,7 +16,6 @@ import dev.upg.run.journal.Renumbering;
 import dev.upg.run.journal.Step;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -238,8 +237,8 @@ public final class Revision {
     if (was.size() != 1 || is.size() != 1) {
       return new Found(rest, true, true, true);
     }
-    var old = was.iterator().next();
-    var present = is.iterator().next();
+    var old = was.getFirst();
+    var present = is.getFirst();
     if (rest.depth() == 1 || body(old).isEmpty() || body(present).isEmpty() || isOfLibrary(old)
         || isOfLibrary(present)) {
       return new Found(rest, false, false, isReplaced(old));
@@ -249,11 +248,9 @@ public final class Revision {
   }
 
   /** The functions of this name that a statement calls: one, unless two modules have the same. */
-  private static Set<CheckedFunction> called(Node node, String name, CheckedModule module) {
-    var functions = new HashSet<CheckedFunction>();
-    Wording.calls(node).forEach(call -> module.resolution(call).function()
-        .filter(function -> function.signature().name().equals(name)).ifPresent(functions::add));
-    return functions;
+  private static List<CheckedFunction> called(Node node, String name, CheckedModule module) {
+    return Wording.calls(node).stream().flatMap(call -> module.resolution(call).function().stream())
+        .filter(function -> function.signature().name().equals(name)).distinct().toList();
   }
 
   static Optional<List<Statement>> body(CheckedFunction function) {
@@ -297,10 +294,10 @@ public final class Revision {
     return Wording.calls(match.now().node()).stream().map(call -> modules.now.resolution(call).function())
         .flatMap(Optional::stream).filter(function -> !isOfLibrary(function)).distinct().anyMatch(present -> {
           var old = called(match.before().node(), present.signature().name(), modules.before);
-          if (old.size() != 1 || body(present).isEmpty() || body(old.iterator().next()).isEmpty()) {
+          if (old.size() != 1 || body(present).isEmpty() || body(old.getFirst()).isEmpty()) {
             return false;
           }
-          var was = old.iterator().next();
+          var was = old.getFirst();
           var matching = matching(body(was).get(), body(present).get());
           var inner = new Modules(was.module(), present.module());
           return matching.added().stream().anyMatch(Part::acts)

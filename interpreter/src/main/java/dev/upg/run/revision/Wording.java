@@ -8,10 +8,10 @@ import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What a part of a program says, without its layout and comments: equal texts mean the same. */
 public final class Wording {
@@ -41,13 +41,9 @@ public final class Wording {
 
   /** What is done in the blocks of a statement: the wordings of its commands and calls that stand on a line of their own. */
   static Set<String> done(Statement statement) {
-    var done = new HashSet<String>();
-    Children.walk(statement, node -> {
-      if (node != statement && (node instanceof Statement.Evaluate || node instanceof Statement.Let)) {
-        done.add(of(node));
-      }
-    });
-    return done;
+    return Children.all(statement, Statement.class).stream()
+        .filter(inner -> inner != statement && (inner instanceof Statement.Evaluate || inner instanceof Statement.Let))
+        .map(Wording::of).collect(Collectors.toSet());
   }
 
   /** Whether a statement itself asks or changes anything, or calls something that may. */
