@@ -328,11 +328,11 @@ public record Frame(Context context, CheckedModule module, Environment environme
     return context.run().clock();
   }
 
-  Reporter reporter() {
+  public Reporter reporter() {
     return context.run().reporter();
   }
 
-  Ledger ledger() {
+  public Ledger ledger() {
     return context.run().ledger();
   }
 

@@ -25,7 +25,6 @@ import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
-import dev.upg.run.state.Ledger;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -42,7 +41,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   /** Evaluates the arguments of one of a {@code with}'s calls, and the values that it saves, unless those are recorded. */
   static ActiveScope called(Expression.Call call, int index, Frame with) {
     var scope = new ActiveScope(with.module().resolution(call).function().orElseThrow(),
-        with.context().run().reporter().hideSecrets(Lines.oneLine(call.span().text())), call.span(),
+        with.reporter().hideSecrets(Lines.oneLine(call.span().text())), call.span(),
         Calls.insideScope(call, with).then(new Step.Scope(index)));
     if (!scope.recall()) {
       scope.inside.run(scope.declaration().before());
@@ -65,7 +64,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   }
 
   private static Optional<Value.Fields> saved(Entry.ScopeEntered entered, Frame frame) {
-    return entered.saved().flatMap(frame.context().run().ledger().results()::value)
+    return entered.saved().flatMap(frame.ledger().results()::value)
         .map(value -> (Value.Fields) Globals.current(value, frame));
   }
 
@@ -81,17 +80,13 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     return inside.place();
   }
 
-  private Ledger ledger() {
-    return inside.context().run().ledger();
-  }
-
   ActiveScope in(Context context) {
     return new ActiveScope(function, shown, at, inside.in(context));
   }
 
   /** Takes the recorded values, if the scope is in force and the journal has them all. */
   private boolean recall() {
-    var saved = ledger().history().scope(place())
+    var saved = inside.ledger().history().scope(place())
         .flatMap(entered -> saved(entered, inside)).filter(record -> record.type().equals(name(function)));
     saved.ifPresent(record -> record.values().forEach(inside.environment()::set));
     return saved.isPresent() && variables().allMatch(inside.environment()::has);
@@ -126,7 +121,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     Stream.concat(ownNames(), groups).forEach(name -> values.put(name, inside.environment().get(name)));
     values.values().removeIf(Value.Function.class::isInstance);
     return new Entry.ScopeEntered(now, place(), inside.node(), shown, before(),
-        Optional.of(ledger().results().storedOften(new Value.Fields(name(function), values))), caption(),
+        Optional.of(inside.ledger().results().storedOften(new Value.Fields(name(function), values))), caption(),
         Caption.text(declaration().leaveText(), inside), function.marks().has(Mark.Kind.HARMFUL));
   }
 
@@ -135,8 +130,8 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
     var values = new LinkedHashMap<String, String>();
     var produced = EnterNames.of(declaration()).stream()
         .filter(name -> inside.environment().has(name) && !(inside.environment().get(name) instanceof Value.None));
-    Stream.concat(variables().filter(inside.environment()::has), produced).forEach(
-        name -> values.put(name, inside.context().run().reporter().hideSecrets(inside.environment().get(name).show())));
+    Stream.concat(variables().filter(inside.environment()::has), produced)
+        .forEach(name -> values.put(name, inside.reporter().hideSecrets(inside.environment().get(name).show())));
     return values;
   }
 
@@ -152,7 +147,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
 
   OpenScope open() {
     return new OpenScope(shown, inside.node(), before(), caption(), Caption.text(declaration().leaveText(), inside),
-        ledger().state().isUnsure(place()), "");
+        inside.ledger().state().isUnsure(place()), "");
   }
 
   /** After a block that didn't complete. Returns why the scope isn't restored, if it isn't. */
@@ -163,7 +158,7 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   /** The parameters are those of {@link Entry.ScopeLeaving}. */
   Optional<Failure> leave(boolean completed, boolean over) {
     var run = inside.context().run();
-    var ledger = ledger();
+    var ledger = inside.ledger();
     ledger.keep(now -> new Entry.ScopeLeaving(now, place(), completed, over));
     var why = Optional.of("this is a bug in upg");
     try {
@@ -186,14 +181,14 @@ record ActiveScope(CheckedFunction function, String shown, Span at, Frame inside
   }
 
   private void left(boolean completed, Optional<String> why) {
-    var ledger = ledger();
+    var ledger = inside.ledger();
     var gone = ledger.leftOut(place()).stream().filter(ledger::isGivenUp).toList();
     gone.forEach(node -> ledger.notRestored(node, open().whole()));
     ledger.unfinished(place(), why.isPresent());
     var failure = why.orElse(gone.isEmpty() ? "" : "its node was given up");
     ledger.keep(now -> new Entry.ScopeLeft(now, place(), shown, completed, why.isEmpty(),
-        inside.context().run().reporter().hideSecrets(failure)));
-    inside.context().run().reporter()
+        inside.reporter().hideSecrets(failure)));
+    inside.reporter()
         .report(now -> new RunEvent.ScopeLeft(now, inside.node(), shown, why.isEmpty() && gone.isEmpty(),
             Caption.text(declaration().leaveText().or(declaration()::enterText), inside), completed && isDetail(),
             why.isPresent() && ledger.state().isUnsure(place())));

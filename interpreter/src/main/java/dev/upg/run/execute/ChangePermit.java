@@ -28,7 +28,7 @@ final class ChangePermit {
         // Whoever has the node may just have taken all of the cluster.
         requireCluster(at);
         var told = Diagnostic.failed(held.get().code(), held.get().title(), at, "this change was not made");
-        throw Failure.of(held.get().notes().stream().reduce(told, Diagnostic::with, (a, b) -> b));
+        throw Failure.of(told.withNotes(held.get().notes()));
       }
     } catch (InterruptedException e) {
       throw new Stopped();

@@ -16,9 +16,9 @@ import dev.upg.run.history.OpenScope;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
+import dev.upg.run.state.Position;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -107,10 +107,10 @@ final class Decisions {
     // A command may have run elsewhere; its note names the node, then the host.
     var node = diagnostic.notes().stream().filter(note -> note.name().equals("node")).findFirst()
         .map(note -> note.text().split(" ")[0]).or(frame::node);
-    var known = node.flatMap(this::node);
+    var known = node.flatMap(name -> program.bound().nodes().filter(one -> one.name().equals(name)).findFirst());
     var matter = new FailurePolicy.Matter(diagnostic, known, canSkip(statement) && !failure.isGuard(),
-        known.map(program.bound()::address).filter(ledger.jobs()::isLost).isPresent(), ledger.resumeOptions(),
-        ledger.state().stillSet(OpenScope::brief), ledger.state().wayBack());
+        known.map(program.bound()::address).filter(ledger.jobs()::isLost).isPresent(),
+        ledger.recording().resumeOptions(), ledger.state().stillSet(OpenScope::brief), ledger.state().wayBack());
     var decision = askPolicy(matter, frame.node());
     var shown = Lines.oneLine(statement.span().text());
     Consumer<RunEvent.Decision> report = choice -> run.reporter()
@@ -139,27 +139,22 @@ final class Decisions {
         || statement instanceof Statement.Ensure;
   }
 
-  private Optional<Value.NodeRef> node(String name) {
-    return program.bound().groups().values().stream().flatMap(Collection::stream)
-        .filter(node -> node.name().equals(name)).findFirst();
-  }
-
   /** As if the run were resumed at this statement: what it finished isn't done again, and what was cut is settled. */
   private void tryAgain(Frame frame, Place repeated) {
-    try {
-      new InterruptedChanges(run, program, questions, false).settle(ledger.state().open(repeated));
-      ledger.verdicts().unsettle(frame.position());
-      ledger.again(List.of(frame.position()));
-    } catch (IOException e) {
-      throw unreadable(e);
-    }
+    new InterruptedChanges(run, program, questions, false).settle(ledger.state().open(repeated));
+    ledger.verdicts().unsettle(frame.position());
+    again(List.of(frame.position()));
   }
 
-  /** Without its journal nobody knows what isn't to be done twice. */
-  Failure unreadable(IOException e) {
-    return Failure.of(Diagnostic
-        .failed(Code.JOURNAL, "Can't read the journal: " + e.getMessage(), program.title(), "can't retry without it")
-        .help("Check this machine's disk, then run `upg resume`."));
+  /** See {@link Ledger#again}. Without its journal nobody knows what isn't to be done twice. */
+  void again(List<Position> statements) {
+    try {
+      ledger.again(statements);
+    } catch (IOException e) {
+      throw Failure.of(Diagnostic
+          .failed(Code.JOURNAL, "Can't read the journal: " + e.getMessage(), program.title(), "can't retry without it")
+          .help("Check this machine's disk, then run `upg resume`."));
+    }
   }
 
   /** Meanwhile no other node of the batch begins a statement. A request to stop is an answer. */

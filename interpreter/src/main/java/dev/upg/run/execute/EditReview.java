@@ -32,21 +32,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Before a resume with other sources or inputs: finds the completed changes that are different now, and has the operator decide. */
-final class EditReview {
-  private final Frame top;
-  private final Ledger ledger;
-  private final History history;
-  private final Questions questions;
-  private final Map<Place, Request> requests;
-  private final CompletedChanges made;
-
+record EditReview(Frame top, Questions questions, Ledger ledger, History history, Map<Place, Request> requests,
+    CompletedChanges made) {
   EditReview(Frame top, Questions questions) {
-    this.top = top;
-    this.ledger = top.context().run().ledger();
-    this.history = ledger.history();
-    this.questions = questions;
-    this.requests = new Retrace(top).changes();
-    this.made = ledger.state().completed();
+    this(top, questions, top.ledger(), top.ledger().history(), new Retrace(top).changes(),
+        top.ledger().state().completed());
   }
 
   /** @throws Failure if finished items have run nothing that their loop has now, and the operator hasn't chosen */

@@ -19,17 +19,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Carries the values of {@link EnterNames} to {@code leave}. They are part of the scope's record, and {@code none} until {@code enter} has them. */
-final class EnterValues {
-  private final ActiveScope scope;
-  private final List<String> names;
-  private final Environment values;
-  private final Ledger ledger;
-
+record EnterValues(ActiveScope scope, List<String> names, Environment values, Ledger ledger) {
   EnterValues(ActiveScope scope) {
-    this.scope = scope;
-    this.names = EnterNames.of(scope.declaration());
-    this.values = scope.inside().environment();
-    this.ledger = scope.inside().context().run().ledger();
+    this(scope, EnterNames.of(scope.declaration()), scope.inside().environment(), scope.inside().ledger());
   }
 
   /** A value that can't be decrypted must not become {@code none}. */

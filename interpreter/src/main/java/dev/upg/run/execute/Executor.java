@@ -33,7 +33,6 @@ import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import dev.upg.run.state.Position;
 import dev.upg.run.state.Rerun;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -152,22 +151,13 @@ final class Executor implements Interpreter {
     int first = last;
     int furthest = last;
     for (var place : rerun.places()) {
-      int at = 0;
-      while (at < size && !block.statement(at).contains(place)) {
-        at++;
-      }
-      if (at == size) {
-        throw rerun;
-      }
+      int at = IntStream.range(0, size).filter(index -> block.statement(index).contains(place)).findFirst()
+          .orElseThrow(() -> rerun);
       first = Math.min(first, at);
       // An earlier process had gone on behind this statement, and comes there again.
       furthest = Math.max(furthest, at);
     }
-    try {
-      ledger.again(IntStream.rangeClosed(first, furthest).mapToObj(block::statement).toList());
-    } catch (IOException e) {
-      throw decisions.unreadable(e);
-    }
+    decisions.again(IntStream.rangeClosed(first, furthest).mapToObj(block::statement).toList());
     repeatPolicy.requireRoom(rerun.places(), program.title());
     return first;
   }
@@ -401,18 +391,14 @@ final class Executor implements Interpreter {
     var question = reporter.hideSecrets(Evaluator.text(confirm.message(), frame));
     try {
       if (!questions.ask(confirm.id(), question, frame.node())) {
-        throw Failure
-            .of(Failures.located(Failures.failed(Code.UNANSWERED, "Confirmation declined: " + question, confirm.span(),
-                "not confirmed"), frame))
-            .decided();
+        var declined = Failures.failed(Code.UNANSWERED, "Confirmation declined: " + question, confirm.span(),
+            "not confirmed");
+        throw Failure.of(Failures.located(declined, frame)).decided();
       }
     } catch (Confirmation.CannotAsk e) {
-      throw Failure
-          .ofUnanswered(Failures.located(Failures
-              .failed(Code.UNANSWERED, "Confirmation required: " + question, confirm.span(),
-                  e.getMessage())
-              .help("Run upg in a terminal, or pass `--approve " + confirm.id() + "` to answer only this question."),
-              frame), confirm.id());
+      var open = Failures.failed(Code.UNANSWERED, "Confirmation required: " + question, confirm.span(), e.getMessage())
+          .help("Run upg in a terminal, or pass `--approve " + confirm.id() + "` to answer only this question.");
+      throw Failure.ofUnanswered(Failures.located(open, frame), confirm.id());
     } catch (InterruptedException e) {
       throw new Stopped();
     }

@@ -2,6 +2,8 @@ package dev.upg.run.execute;
 
 import dev.upg.language.diagnostic.Names;
 import dev.upg.language.value.Show;
+import dev.upg.language.value.Value;
+import dev.upg.run.bind.Bound;
 import dev.upg.run.effect.Failure;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
@@ -9,6 +11,7 @@ import dev.upg.run.event.ClusterStatus;
 import dev.upg.run.event.EventListener;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Entry.Moment.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +35,7 @@ final class FinalHealthCheck {
   private final CompletableFuture<String> cancelled = new CompletableFuture<>();
   private boolean isOver;
 
-  record Answer(Entry.Moment.Kind what, String text, Set<String> covered) {
-    private boolean is(Entry.Moment.Kind kind) {
-      return what == kind;
-    }
-  }
+  private record Answer(Kind what, String text, Set<String> covered) {}
 
   /** @param limit by this machine's clock */
   FinalHealthCheck(RunServices run, Duration limit) {
@@ -49,17 +48,25 @@ final class FinalHealthCheck {
     cancelled.complete("check cancelled");
   }
 
+  void checkCluster(HealthGates gates, Bound bound) {
+    record(ofCluster(gates, bound.nodes().map(Value.NodeRef::name).distinct().toList()));
+  }
+
+  private void record(Answer health) {
+    run.ledger().write(now -> new Entry.Moment(now, health.what, run.reporter().hideSecrets(health.text)));
+  }
+
   /**
    * The cluster is healthy only if all of its checks hold, and they cover every node.
    * The checks of single nodes can only show that it isn't.
    */
-  Answer ofCluster(HealthGates gates, List<String> nodes) {
+  private Answer ofCluster(HealthGates gates, List<String> nodes) {
     var checks = gates.ofCluster();
     var all = checks.isEmpty() ? gates.failedOn(run.ledger().state().mayBeDown()) : checks;
     var answers = ask(all, true);
     var bad = IntStream.range(0, all.size()).filter(at -> !gates.isPreflight(all.get(at))).mapToObj(answers::get)
-        .filter(answer -> answer.is(Entry.Moment.Kind.UNHEALTHY)).findFirst()
-        .or(() -> answers.stream().filter(answer -> !answer.is(Entry.Moment.Kind.HEALTHY)).findFirst()
+        .filter(answer -> answer.what == Kind.UNHEALTHY).findFirst()
+        .or(() -> answers.stream().filter(answer -> answer.what != Kind.HEALTHY).findFirst()
             .map(answer -> unknown(answer.text)));
     if (bad.isPresent() || checks.isEmpty()) {
       return bad.orElse(unknown("no check covers every node"));
@@ -69,26 +76,25 @@ final class FinalHealthCheck {
         .toList();
     var text = answers.stream().map(Answer::text).distinct().collect(Collectors.joining(" and "));
     return missed.isEmpty()
-        ? new Answer(Entry.Moment.Kind.HEALTHY, text, Set.of())
+        ? new Answer(Kind.HEALTHY, text, Set.of())
         : unknown(text + " holds, but doesn't cover " + Names.of(missed));
   }
 
   /** Reports and records each server's version, and the cluster's health. */
   void observe(StatusProbe probe) {
     var answer = ask(List.of(probe), true).getFirst();
-    var versions = answer.is(Entry.Moment.Kind.HEALTH_UNKNOWN) ? Map.<String, String>of() : probe.versions();
+    var versions = answer.what == Kind.HEALTH_UNKNOWN ? Map.<String, String>of() : probe.versions();
     var ledger = run.ledger();
     var reporter = run.reporter();
     versions.entrySet().stream()
         .filter(server -> run.hosts().addresses().containsKey(server.getKey()) && !server.getValue().isEmpty())
         .forEach(server -> ledger.write(now -> new Entry.VersionSeen(now, server.getKey(), Optional.empty(),
             Optional.of(reporter.hideSecrets(server.getValue())))));
-    if (answer.is(Entry.Moment.Kind.HEALTHY) && !versions.containsValue("")) {
-      ledger.write(now -> new Entry.Moment(now, Entry.Moment.Kind.ALL_UP, ""));
+    if (answer.what == Kind.HEALTHY && !versions.containsValue("")) {
+      ledger.write(now -> new Entry.Moment(now, Kind.ALL_UP, ""));
     }
-    ledger.write(now -> new Entry.Moment(now, answer.what(), reporter.hideSecrets(answer.text())));
-    var passes = Optional.of(answer.is(Entry.Moment.Kind.HEALTHY))
-        .filter(any -> !answer.is(Entry.Moment.Kind.HEALTH_UNKNOWN));
+    record(answer);
+    var passes = Optional.of(answer.what == Kind.HEALTHY).filter(any -> answer.what != Kind.HEALTH_UNKNOWN);
     reporter.report(now -> new RunEvent.Observed(now, versions, new ClusterStatus.Health(now, passes, answer.text())));
   }
 
@@ -97,7 +103,7 @@ final class FinalHealthCheck {
     var answers = ask(ofNodes, false);
     for (int i = 0; i < answers.size(); i++) {
       var answer = answers.get(i);
-      if (!answer.is(Entry.Moment.Kind.HEALTHY) && !answer.text.isEmpty()) {
+      if (answer.what != Kind.HEALTHY && !answer.text.isEmpty()) {
         var node = ofNodes.get(i).frame().node().orElseThrow();
         run.reporter().report(now -> new RunEvent.CheckFailing(now, node, answer.text));
       }
@@ -138,9 +144,9 @@ final class FinalHealthCheck {
           run.afterwards(heard(), check instanceof StatusProbe));
       var finding = check.ask(check.frame().in(context).shield().unrecorded());
       return finding.problem()
-          .map(why -> new Answer(Entry.Moment.Kind.UNHEALTHY, check.title() + (why.isEmpty() ? "" : ": " + why),
+          .map(why -> new Answer(Kind.UNHEALTHY, check.title() + (why.isEmpty() ? "" : ": " + why),
               Set.of()))
-          .orElse(new Answer(Entry.Moment.Kind.HEALTHY, check.title(), finding.covered()));
+          .orElse(new Answer(Kind.HEALTHY, check.title(), finding.covered()));
     } catch (Failure failure) {
       return unknown(check.title() + ": " + failure.getMessage());
     } catch (Stopped stopped) {
@@ -153,7 +159,7 @@ final class FinalHealthCheck {
   }
 
   private static Answer unknown(String why) {
-    return new Answer(Entry.Moment.Kind.HEALTH_UNKNOWN, why, Set.of());
+    return new Answer(Kind.HEALTH_UNKNOWN, why, Set.of());
   }
 
   /** Passes on the probes, until the run is over. */

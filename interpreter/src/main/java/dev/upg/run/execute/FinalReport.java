@@ -34,10 +34,8 @@ import java.util.stream.Stream;
 record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isReal, boolean clusterLost,
     Optional<String> waitingFor, List<Option> options, List<String> tolerated) {
   ClusterStatus status(Code code) {
-    var known = bound.groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name).collect(Collectors
-        .toSet());
-    return ledger.state().status(false).onlyTouchedOr(known).with(commands(
-        code));
+    var known = bound.nodes().map(Value.NodeRef::name).collect(Collectors.toSet());
+    return ledger.state().status(false).onlyTouchedOr(known).with(commands(code));
   }
 
   private List<Command> commands(Code code) {
@@ -146,8 +144,7 @@ record FinalReport(Bound bound, Ledger ledger, Recording recording, boolean isRe
   /** The nodes left in the loops that began, then the groups of loops that didn't. */
   private List<String> left(List<NodeState> inLoops) {
     var left = new LinkedHashSet<>(inLoops.stream().filter(node -> !node.isFinished()).map(NodeState::name).toList());
-    bound.groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name)
-        .filter(name -> bound.limit().map(limit -> limit.contains(name)).orElse(true)).forEach(left::add);
+    bound.nodes().filter(bound::isInLimit).map(Value.NodeRef::name).forEach(left::add);
     left.retainAll(bound.addresses().keySet());
     Stream.concat(inLoops.stream().filter(this::isNotFinished),
         ledger.state().nodes(false).stream().filter(node -> node.isDone() || node.isExcluded() || node.isGivenUp()))

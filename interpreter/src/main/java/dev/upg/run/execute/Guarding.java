@@ -125,7 +125,7 @@ final class Guarding implements Site.Guard {
       if (Evaluator.holds(guard.condition(), watch.frame())) {
         held(asked);
       } else {
-        var why = why(from);
+        var why = guard.message().map(message -> Evaluator.text(message, from)).orElse("A guard failed");
         var told = watch.facts(failed(why, lastHeld.isPresent() ? "no longer true" : "condition is false"));
         broken(told, told.title(), watch.shown());
       }
@@ -137,10 +137,6 @@ final class Guarding implements Site.Guard {
   private void cannotBeAsked(String why, String inShort) {
     var told = failed("Can't check a guard", "unknown").with(new Note("why", why));
     broken(told, "can't be checked: " + inShort, Map.of());
-  }
-
-  private String why(Frame from) {
-    return guard.message().map(message -> Evaluator.text(message, from)).orElse("A guard failed");
   }
 
   private Diagnostic failed(String why, String label) {

@@ -172,6 +172,6 @@ interface HealthCheck {
   }
 
   static Set<String> probed(Frame frame) {
-    return frame.context().run().ledger().verdicts().probedNodes(frame.position());
+    return frame.ledger().verdicts().probedNodes(frame.position());
   }
 }

@@ -30,19 +30,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The items of a loop and their places. An item is its node, or its position in the list that was recorded when the loop began. */
-final class LoopList {
-  private final Foreach loop;
-  private final Frame frame;
-  private final History history;
-  private final Results results;
-
+record LoopList(Foreach loop, Frame frame, History history, Results results) {
   record Item(Value value, Place place) {}
 
   LoopList(Foreach loop, Frame frame) {
-    this.loop = loop;
-    this.frame = frame;
-    this.history = frame.context().run().ledger().history();
-    this.results = frame.context().run().ledger().results();
+    this(loop, frame, frame.ledger().history(), frame.ledger().results());
   }
 
   /** The list of a loop that has begun a change isn't probed again, and no begun item drops out of it. */
@@ -81,7 +73,7 @@ final class LoopList {
       map.forEach((step, value) -> Optional.of(value.nodes().stream().distinct().toList())
           .filter(held -> held.size() == 1).ifPresent(held -> nodes.put(step.show(), held.getFirst().name())));
       var stored = results.stored(new Answer.OfValue(new Value.Entries(map)));
-      frame.context().run().ledger().write(now -> new Entry.Listed(now, frame.place(), source, stored, nodes));
+      frame.ledger().write(now -> new Entry.Listed(now, frame.place(), source, stored, nodes));
     }
     return items;
   }

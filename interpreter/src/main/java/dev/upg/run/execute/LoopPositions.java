@@ -28,7 +28,7 @@ final class LoopPositions {
 
   LoopPositions(Foreach loop, Frame frame, List<Item> items) {
     this.loop = loop;
-    this.ledger = frame.context().run().ledger();
+    this.ledger = frame.ledger();
     this.isUsed = PositionCalls.areIn(loop, frame.module());
     this.isRecorded = frame.position().recorded() && !frame.looks();
     var history = ledger.history();

@@ -20,6 +20,8 @@ import dev.upg.run.execute.LoopList.Item;
 import dev.upg.run.execute.NodeFailures.NodeFailure;
 import dev.upg.run.execute.Turns.Work;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.Place;
+import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,18 +38,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** {@code foreach}: one item at a time, or several side by side; nothing new starts after one failure too many. */
-final class Loops {
+record Loops(RunServices run, Ledger ledger, NodeFailures nodeFailures, Turns turns) {
   private static final String GIVEN_UP = "If the cluster can do without it, remove it from the inventory and run `upg resume --accept-changes`. Otherwise, run `upg abort`.";
 
-  private final RunServices run;
-  private final Turns turns;
-  private final Ledger ledger;
-  private final NodeFailures nodeFailures;
   Loops(RunServices run, NodeFailures nodeFailures, Pause pause, WindowCheck window) {
-    this.run = run;
-    this.turns = new Turns(run, nodeFailures, pause, window);
-    this.ledger = run.ledger();
-    this.nodeFailures = nodeFailures;
+    this(run, run.ledger(), nodeFailures, new Turns(run, nodeFailures, pause, window));
   }
 
   Optional<Value> run(Foreach loop, Frame frame) {
@@ -136,7 +131,7 @@ final class Loops {
       var failed = nodeFailures.down(names(values(work.all())));
       throw Failure.of(failed.isEmpty()
           ? diagnostic.help(GIVEN_UP)
-          : failed.stream().map(NodeFailures::note).reduce(diagnostic, Diagnostic::with, (a, b) -> b));
+          : diagnostic.withNotes(failed.stream().map(NodeFailures::note).toList()));
     }
     return returned;
   }
@@ -170,7 +165,7 @@ final class Loops {
     var place = work.frame().place();
     var names = shown(items.stream());
     var skipped = shown(asked.stream().filter(Predicate.not(new HashSet<>(items)::contains)));
-    Drift.of(run, place, names, skipped).stream().filter(text -> before == 0)
+    drift(place, names, skipped).stream().filter(text -> before == 0)
         .forEach(text -> run.reporter().report(now -> new RunEvent.Drifted(now, text)));
     boolean isAuxiliary = Purposes.isHelper(work.loop(), work.frame())
         || !Purposes.maySend(work.loop().body(), work.frame().module());
@@ -181,6 +176,38 @@ final class Loops {
         skipped, isAuxiliary, waves,
         skipped.stream().filter(node -> ledger.verdicts().isUpToDate(place, node)).toList(),
         work.finished() + before, LoopItems.role(work.loop(), work.frame())));
+  }
+
+  /**
+   * A sentence for each node that differs from what an earlier process of the run found in a loop.
+   *
+   * @param wanted the nodes that the loop takes now
+   * @param skipped those that {@code where} leaves out
+   */
+  private List<String> drift(Place loop, List<String> wanted, List<String> skipped) {
+    var history = ledger.history();
+    var before = history.planned(loop).orElse(List.of());
+    var told = new ArrayList<String>();
+    for (var node : before) {
+      var item = loop.then(new Step.Item(node, 0));
+      if (history.isDone(item) || ledger.isGivenUp(node) || wanted.contains(node)) {
+        continue;
+      }
+      told.add(node + (skipped.contains(node)
+          ? " is now skipped: the loop's `where` excludes it"
+          : (run.hosts().addresses().containsKey(node)
+              ? " is no longer in the loop's list"
+              : " was removed from its inventory group") + "; it was "
+              + (history.isStarted(item) ? "unfinished" : "not touched")));
+    }
+    wanted.stream()
+        .filter(node -> history.planned(loop).isPresent() && !before.contains(node)
+            && !history.isStarted(loop.then(new Step.Item(node, 0))))
+        .forEach(node -> told.add(
+            node + (history.all(Entry.Opened.class).anyMatch(opened -> opened.identity().containsKey("node " + node))
+                ? " is now included in the loop"
+                : " was added since the run started")));
+    return told;
   }
 
   private static List<String> shown(Stream<Item> items) {
@@ -210,7 +237,9 @@ final class Loops {
       if (batch.isEmpty()) {
         throw noRoom(work.loop(), down(values(work.all())));
       }
-      approach(batches.waiting(batch.size()));
+      // The next nodes are connected to while this batch waits.
+      batches.waiting(batch.size()).stream().filter(Value.NodeRef.class::isInstance).map(Value.NodeRef.class::cast)
+          .forEach(run.hosts()::approach);
       var returned = turns.run(work, batch, index);
       if (returned.isPresent()) {
         return returned;
@@ -249,15 +278,6 @@ final class Loops {
             + (down.size() == 1 ? "this one" : "these") + " may be down")));
   }
 
-  /** The next nodes are connected to while the batch before them waits. */
-  private void approach(List<Value> items) {
-    for (var item : items) {
-      if (item instanceof Value.NodeRef node) {
-        run.hosts().approach(node);
-      }
-    }
-  }
-
   private long failuresAllowed(Foreach loop, Frame frame) {
     if (loop.stopAfter().isEmpty()) {
       return 1;
@@ -289,7 +309,7 @@ final class Loops {
           loop.stopAfter().map(Expression::span).orElse(
               loop.items().span()),
           "this loop was not started");
-      throw Failure.of(before.stream().map(NodeFailures::note).reduce(diagnostic, Diagnostic::with, (a, b) -> b));
+      throw Failure.of(diagnostic.withNotes(before.stream().map(NodeFailures::note).toList()));
     }
   }
 }

@@ -106,7 +106,7 @@ final class NodeFailures {
   synchronized Diagnostic beside(Diagnostic diagnostic) {
     return diagnostic.code() == Code.NODES_FAILED
         ? diagnostic
-        : tolerated.stream().map(NodeFailures::withError).reduce(diagnostic, Diagnostic::with, (a, b) -> b);
+        : diagnostic.withNotes(tolerated.stream().map(NodeFailures::withError).toList());
   }
 
   static Note note(NodeFailure failure) {

@@ -20,9 +20,8 @@ final class Questions {
   private final Operator operator;
   private final ReentrantLock oneAtATime = new ReentrantLock();
   private final HarmfulScopes harmful = new HarmfulScopes();
-  /** The answers that were given outside a harmful scope, until the run is back at their questions. */
-  private final Map<String, Boolean> answered = new ConcurrentHashMap<>();
-  private final Map<String, Confirmation.CannotAsk> unanswered = new ConcurrentHashMap<>();
+  /** The answers and refusals from outside a harmful scope, until the run is back at their questions. */
+  private final Map<String, Confirmation> answered = new ConcurrentHashMap<>();
 
   Questions(RunServices run, Operator operator) {
     this.run = run;
@@ -73,13 +72,9 @@ final class Questions {
   }
 
   private boolean ask(String question, Confirmation who) throws Confirmation.CannotAsk, InterruptedException {
-    var refusal = unanswered.remove(question);
-    if (refusal != null) {
-      throw refusal;
-    }
-    var answer = answered.remove(question);
-    if (answer != null) {
-      return answer;
+    var earlier = answered.remove(question);
+    if (earlier != null) {
+      return earlier.confirm(question);
     }
     if (who.prompts() && harmful.isHeld()) {
       if (run.stopping().isUndisturbed()) {
@@ -92,9 +87,12 @@ final class Questions {
 
   private void askAhead(String question, Confirmation who) {
     try {
-      answered.put(question, ask(question, who));
+      boolean yes = ask(question, who);
+      answered.put(question, same -> yes);
     } catch (Confirmation.CannotAsk e) {
-      unanswered.put(question, e);
+      answered.put(question, same -> {
+        throw e;
+      });
     } catch (InterruptedException e) {
       throw new Stopped();
     }

@@ -64,10 +64,7 @@ final class RepeatPolicy {
 
   /** Runs a statement; where it finds a value or a state wanting, what brought that about may be made again. */
   Optional<Value> run(Statement statement, Frame frame, Supplier<Optional<Value>> once) {
-    var rolledBack = ledger.rollbacks().before(frame.position());
-    if (!rolledBack.isEmpty()) {
-      throw new Rerun(rolledBack);
-    }
+    ledger.rollbacks().before(frame.position());
     try {
       return once.get();
     } catch (Failure failure) {
@@ -79,7 +76,7 @@ final class RepeatPolicy {
       // The statements that gave the values which this one has rejected.
       var origins = new LinkedHashSet<Place>();
       used(statement, frame).forEach(used -> origins(used, origins));
-      var causes = inReach(withLater(ledger.verdicts().replayed(origins), frame));
+      var causes = inReach(withLater(ledger.verdicts().undecided(producers(origins)), frame));
       rerun(decide(causes,
           "The run fails on a result: " + failure.getMessage(),
           change -> isRepeatable(change) || !isOwnSuccess(change)));
@@ -103,7 +100,7 @@ final class RepeatPolicy {
       }
       boolean canRepeat = !causes.isEmpty() || !ledger.verdicts().kept(frame.position()).isEmpty()
           || (ledger.verdicts().hasFailed(frame.position()) && !ledger.rollbacks().has(frame.position())
-              && ledger.verdicts().isAnythingLeftToRepeat(frame.position(), named(seen)));
+              && !repeatable(frame, named(seen)).isEmpty());
       throw isOthers || !canRepeat
           ? judged
           : judged.resumable(ClusterStatus.Option.RERUN);
@@ -138,8 +135,7 @@ final class RepeatPolicy {
   /** Whether it is other nodes that keep a check from passing: what was done on this one needn't be done again then. */
   private boolean isAboutOthers(Frame gate, Finding seen) {
     return gate.node().isPresent() && !ledger.instructions().rerun()
-        && seen.watch().filter(watch -> watch.isAboutOthers(gate.node()
-            .get())).isPresent();
+        && seen.watch().filter(watch -> watch.isAboutOthers(gate.node().get())).isPresent();
   }
 
   /** With all that was made after them on the same machine: a server isn't stopped again and not started. */
@@ -150,10 +146,8 @@ final class RepeatPolicy {
     }
     var machines = wanting.stream().map(change -> change.intent().node()).toList();
     var all = new LinkedHashSet<>(wanting);
-    ledger.verdicts().repeatable(frame.position(), Set.of()).stream().dropWhile(change -> !wanting
-        .contains(change)).filter(change -> machines.contains(change.intent().node())
-            && !change.intent().onResume()
-                .equals("skip"))
+    ledger.verdicts().undecided(repeatable(frame, Set.of())).stream().dropWhile(change -> !wanting.contains(change))
+        .filter(change -> machines.contains(change.intent().node()) && !change.intent().onResume().equals("skip"))
         .forEach(all::add);
     return List.copyOf(all);
   }
@@ -161,15 +155,12 @@ final class RepeatPolicy {
   /** So that a gate which fails again is no dead end. */
   private Diagnostic withKept(Diagnostic diagnostic, Frame gate, Finding seen) {
     var verdicts = ledger.verdicts();
-    var told = diagnostic;
     var kept = verdicts.kept(gate.position());
-    for (var change : kept) {
-      told = told.with(new Note("not repeated", shown(change)));
-    }
+    var told = diagnostic.withNotes(kept.stream().map(change -> new Note("not repeated", shown(change))).toList());
     if (!verdicts.hasFailed(gate.position()) || ledger.rollbacks().has(gate.position())) {
       return kept.isEmpty() ? told : told.help("Run `upg resume --rerun` to repeat it.");
     }
-    if (!verdicts.isAnythingLeftToRepeat(gate.position(), named(seen))) {
+    if (repeatable(gate, named(seen)).isEmpty()) {
       return told.help(
           "There is nothing to repeat. Fix the cause and run `upg resume`, or run `upg abort` and start over.");
     }
@@ -221,8 +212,8 @@ final class RepeatPolicy {
       var diagnostic = Diagnostic.failed(Code.UNSETTLED,
           "Can't tell whether an `always` block has undone a completed command", attempt.always().orElseThrow().span(),
           "this ran after the failure");
-      throw Failure.of(unanswered.stream().map(change -> new Note("completed", shown(change)))
-          .reduce(diagnostic, Diagnostic::with, (a, b) -> b)
+      throw Failure.of(diagnostic
+          .withNotes(unanswered.stream().map(change -> new Note("completed", shown(change))).toList())
           .help("Run `upg resume --rerun` to repeat it, or `upg resume` in a terminal to choose.")).decided()
           .resumable(ClusterStatus.Option.RERUN);
     }
@@ -288,9 +279,14 @@ final class RepeatPolicy {
     if (!isKnown || !verdicts.hasFailed(gate.position())) {
       return List.of();
     }
-    return inReach(ledger.instructions().rerun()
-        ? verdicts.repeatable(gate.position(), named)
-        : verdicts.unconfirmed(gate.position()));
+    return inReach(verdicts.undecided(ledger.instructions().rerun()
+        ? repeatable(gate, named)
+        : ledger.state().completed().unconfirmed(gate.place())));
+  }
+
+  /** What {@code --rerun} can repeat before a gate, which the named nodes keep from holding. */
+  private List<Change> repeatable(Frame gate, Set<String> named) {
+    return ledger.state().completed().repeatable(gate.place(), named);
   }
 
   /** Runs a block out of its place in the playbook. There is no statement before it to return to, so only its own changes can be repeated. */
@@ -349,8 +345,12 @@ final class RepeatPolicy {
 
   /** Whether a resume would replay the same rejected results, because their commands are marked {@code on resume skip}. */
   private boolean isNeverRepeated(Set<Place> origins) {
-    var changes = origins.isEmpty() ? List.<Change>of() : ledger.state().completed().origins(origins);
+    var changes = producers(origins);
     return !changes.isEmpty() && changes.stream().allMatch(change -> change.intent().onResume().equals("skip"));
+  }
+
+  private List<Change> producers(Set<Place> origins) {
+    return origins.isEmpty() ? List.of() : ledger.state().completed().origins(origins);
   }
 
   /** A condition that looks at the cluster says nothing of an answer, although it may have been asked with one. */

@@ -65,7 +65,7 @@ final class Retrace implements Interpreter, Effects {
 
   /** Of the whole playbook, as earlier processes left it. */
   Retrace(Frame top) {
-    this(top.context().program().bound().program().unit().statements(), top, top.context().run().ledger().history());
+    this(top.context().program().bound().program().unit().statements(), top, top.ledger().history());
   }
 
   Retrace(List<Statement> block, Frame frame, History recorded) {

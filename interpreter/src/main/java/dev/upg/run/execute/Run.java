@@ -157,8 +157,7 @@ public final class Run implements Stoppable {
       if (!recording.aborting()) {
         frame.inner().run(program.bound().program().unit().statements());
       }
-      new Undo(frame, questions, repeats, recording.selector())
-          .run(recording.aborting() && !recording.instructions().keepsOpen());
+      new Undo(frame, questions, repeats).run(recording.aborting() && !recording.instructions().keepsOpen());
       // The cluster is released after an abort, so nothing of this run may still be running there.
       if (recording.aborting()) {
         interrupted.settleUnreached();
@@ -278,7 +277,7 @@ public final class Run implements Stoppable {
 
   /** What earlier processes did is told again, and what they left unsettled is settled. */
   private void resume(Frame top, InterruptedChanges interrupted) {
-    new Undo(top, questions, repeats, recording.selector()).leaveHarmful(interrupted);
+    new Undo(top, questions, repeats).leaveHarmful(interrupted);
     var history = ledger.history();
     var asked = recording.aborting()
         ? Optional.<Place>empty()
@@ -353,7 +352,7 @@ public final class Run implements Stoppable {
   private void failed(Diagnostic diagnostic) {
     failure = Optional.of(forReport(diagnostic));
     var facts = report().facts(diagnostic.code());
-    var told = facts.stream().reduce(failure.get(), Diagnostic::with, (one, other) -> other);
+    var told = failure.get().withNotes(facts);
     reporter.report(now -> new RunEvent.Failed(now, Optional.empty(), told, facts, waitingFor.isPresent()));
   }
 
@@ -383,7 +382,7 @@ public final class Run implements Stoppable {
       // A server that dies after its own check needn't be noticed by those of the nodes behind it.
       lastCheck.ifPresent(check -> check.reportFailing(gates.heldBefore(clock.now().minus(JUST_NOW))));
     } else if (failure.isPresent() && !gates.isEmpty()) {
-      lastCheck.ifPresent(this::checkHealth);
+      lastCheck.ifPresent(check -> check.checkCluster(gates, program.bound()));
     }
     var status = failure.map(Diagnostic::code).map(report()::status);
     Acceptances.unused(program.bound(), ledger.state().accepted().stream().map(RunEvent.Accepted::code).toList())
@@ -399,13 +398,6 @@ public final class Run implements Stoppable {
     return StatusProbe.ofPlaybook(frame).or(() -> ledger.now()
         .filter(any -> frame.module().reachableFunctions().anyMatch(function -> function.marks().has(Mark.Kind.STATUS)))
         .flatMap(history -> new Retrace(program.bound().program().unit().statements(), frame, history).status()));
-  }
-
-  private void checkHealth(FinalHealthCheck check) {
-    var nodes = program.bound().groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name).distinct()
-        .toList();
-    var answer = check.ofCluster(gates, nodes);
-    ledger.write(now -> new Entry.Moment(now, answer.what(), reporter.hideSecrets(answer.text())));
   }
 
   @Override

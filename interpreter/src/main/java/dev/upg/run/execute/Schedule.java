@@ -77,12 +77,17 @@ public final class Schedule {
   Optional<String> lackOfTime(Instant now, List<Entry> earlier) {
     return window.filter(any -> !new RunState(earlier).isAnyDown()).flatMap(hours -> {
       var name = "The maintenance window (" + hours + ") ";
-      var left = hours.closes(now).map(end -> Duration.between(now, end));
+      var left = left(now);
       return left.isEmpty()
           ? Optional.of(name + "is closed until " + hours.next(now))
           : nodeTime.filter(time -> time.compareTo(left.get()) > 0).map(time -> name + "closes in "
               + TimeText.whole(left.get()) + ", and `--node-time` is " + TimeText.whole(time));
     });
+  }
+
+  /** Empty if the window is closed, or there is none. */
+  Optional<Duration> left(Instant now) {
+    return window.flatMap(hours -> hours.closes(now)).map(end -> Duration.between(now, end));
   }
 
   Optional<DailyWindow> window() {

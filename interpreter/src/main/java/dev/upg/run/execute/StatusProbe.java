@@ -16,18 +16,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** A probe that is marked {@code @status}, with its arguments. */
-final class StatusProbe implements HealthCheck {
-  private final CheckedFunction function;
-  private final Map<String, Value> arguments;
-  private final Frame frame;
-  private volatile Map<String, String> versions = Map.of();
-
-  private StatusProbe(CheckedFunction function, Map<String, Value> arguments, Frame frame) {
-    this.function = function;
-    this.arguments = arguments;
-    this.frame = frame;
-  }
+/**
+ * A probe that is marked {@code @status}, with its arguments.
+ *
+ * @param versions by server, once {@link #ask} has returned; empty for one that doesn't respond
+ */
+record StatusProbe(CheckedFunction function, Map<String, Value> arguments, Frame frame,
+    Map<String, String> versions) implements HealthCheck {
 
   /** The playbook's own, which takes no arguments. */
   static Optional<StatusProbe> ofPlaybook(Frame top) {
@@ -47,14 +42,9 @@ final class StatusProbe implements HealthCheck {
               arguments.put(given.name(), values.get(i));
             }
           }
-          return Optional.of(new StatusProbe(function, arguments, frame))
+          return Optional.of(new StatusProbe(function, arguments, frame, new LinkedHashMap<>()))
               .filter(any -> arguments.size() == wanted.size());
         });
-  }
-
-  @Override
-  public Frame frame() {
-    return frame;
   }
 
   @Override
@@ -66,22 +56,15 @@ final class StatusProbe implements HealthCheck {
   public Finding ask(Frame readOnly) {
     var status = ((Value.Fields) Calls.insideScope(function, arguments, readOnly).looking()
         .run(((Declaration.Function) function.declaration()).body().orElseThrow()).orElseThrow()).values();
-    var found = new LinkedHashMap<String, String>();
     for (var item : ((Value.Items) field(status, "servers")).values()) {
       var server = ((Value.Fields) item).values();
-      found.put(field(server, "name").show(),
+      versions.put(field(server, "name").show(),
           field(server, "version") instanceof Value.None ? "" : field(server, "version").show());
     }
-    versions = found;
     return new Finding(Gate.problem(field(status, "problems")), Set.of());
   }
 
   private static Value field(Map<String, Value> record, String name) {
     return Objects.requireNonNull(record.get(name));
-  }
-
-  /** By server, once it has been asked; empty for one that doesn't respond. */
-  Map<String, String> versions() {
-    return versions;
   }
 }

@@ -44,7 +44,7 @@ record Turns(RunServices run, NodeFailures nodeFailures, Pause pause, WindowChec
       int finished, LoopPositions positions, AtomicBoolean asked) {
     Work(Foreach loop, List<Item> all, long limit, Frame frame, Predicate<Item> isWanted) {
       this(loop, all, limit, frame, isWanted, 0,
-          (int) all.stream().filter(item -> frame.context().run().ledger().isDone(frame.position().at(item.place())))
+          (int) all.stream().filter(item -> frame.ledger().isDone(frame.position().at(item.place())))
               .count(),
           new LoopPositions(loop, frame, all), new AtomicBoolean());
     }
@@ -349,12 +349,7 @@ record Turns(RunServices run, NodeFailures nodeFailures, Pause pause, WindowChec
       return all.size() == 1 ? failures.getFirst() : NodeFailures.failure(all);
     }
     var first = guard.orElse(failures.getFirst());
-    var diagnostic = first.bare();
-    for (var more : failures) {
-      diagnostic = more.isGuard() || more == first
-          ? diagnostic
-          : diagnostic.with(new Note("also", more.bare().title()));
-    }
-    return first.with(diagnostic);
+    var others = failures.stream().filter(more -> !more.isGuard() && more != first);
+    return first.with(first.bare().withNotes(others.map(more -> new Note("also", more.bare().title())).toList()));
   }
 }

@@ -24,17 +24,14 @@ final class Undo {
   private final Ledger ledger;
   private final Questions questions;
   private final RepeatPolicy repeats;
-  private final String selector;
   private @Nullable Retrace retrace;
 
-  /** @param selector what follows {@code upg abort} to name the run */
-  Undo(Frame top, Questions questions, RepeatPolicy repeats, String selector) {
+  Undo(Frame top, Questions questions, RepeatPolicy repeats) {
     this.top = top;
     this.run = top.context().run();
     this.ledger = run.ledger();
     this.questions = questions;
     this.repeats = repeats;
-    this.selector = selector;
   }
 
   /**
@@ -52,8 +49,7 @@ final class Undo {
     var pending = new ArrayList<>(List.copyOf(scopes.keySet()).reversed());
     if (withAlways) {
       pending.addAll(retrace().always().keySet());
-    }
-    if (!withAlways) {
+    } else {
       // A resume may enter them again.
       scopes.keySet().stream().filter(scope -> !ledger.state().isLeavingAfterSuccess(scope)).map(Place::parent)
           .distinct()
@@ -167,7 +163,7 @@ final class Undo {
       ledger.keep(now -> new Entry.ScopeLeft(now, scope.place(), scope.shown(), false, false,
           "set earlier in this run and can't be restored automatically" + why(scope)
               + "; restore it manually, then run `upg abort"
-              + selector + "` in a terminal to confirm"));
+              + ledger.recording().selector() + "` in a terminal to confirm"));
       return;
     }
     ledger.unfinished(scope.place(), false);

@@ -79,10 +79,7 @@ record Waits(Ledger ledger, HealthGates gates, RepeatPolicy repeatPolicy) {
     var otherwise = frame.position().then(Step.Part.ELSE);
     if (ledger.verdicts().hasFailed(frame.position()) && ledger.verdicts().isRollbackCut(otherwise)) {
       ledger.rollbacks().rolledBack(frame.position(), otherwise);
-      var rolledBack = ledger.rollbacks().before(frame.position());
-      if (!rolledBack.isEmpty()) {
-        throw new Rerun(rolledBack);
-      }
+      ledger.rollbacks().before(frame.position());
     }
   }
 }

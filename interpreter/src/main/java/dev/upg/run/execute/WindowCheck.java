@@ -7,7 +7,6 @@ import dev.upg.language.diagnostic.Note;
 import dev.upg.language.source.Lines;
 import dev.upg.language.source.Span;
 import dev.upg.language.value.Value;
-import dev.upg.run.clock.DailyWindow;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.effect.RunServices;
 import dev.upg.run.effect.Stopped;
@@ -18,7 +17,6 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Step;
 import dev.upg.run.state.Ledger;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +52,7 @@ final class WindowCheck {
     if (stop.isPresent()) {
       throw new Stopped();
     }
-    schedule.window().ifPresent(window -> say("Maintenance window " + window + ": " + left(window)
+    schedule.window().ifPresent(window -> say("Maintenance window " + window + ": " + schedule.left(run.clock().now())
         .map(time -> TimeText.whole(time) + " left").orElse("closed, so only work in progress is finished")));
   }
 
@@ -78,7 +76,7 @@ final class WindowCheck {
     }
     run.stopping().checkpoint(frame);
     var window = schedule.window().orElseThrow();
-    var left = left(window);
+    var left = schedule.left(run.clock().now());
     var expected = schedule.expected(list(work));
     if (stop.isEmpty() && left.filter(time -> time.compareTo(expected) >= 0).isPresent()) {
       if (!frame.place().items().isEmpty() && obstacle(frame.place()).isEmpty()) {
@@ -154,11 +152,6 @@ final class WindowCheck {
     var down = ledger.state().down(
         key -> key.items().stream().allMatch(item -> loop.isUnder(item) || history.isFinished(item)));
     return down.isEmpty() ? Optional.empty() : Optional.of(Names.of(down) + " may be down");
-  }
-
-  private Optional<Duration> left(DailyWindow window) {
-    var now = run.clock().now();
-    return window.closes(now).map(end -> Duration.between(now, end));
   }
 
   private String list(Work work) {

@@ -70,10 +70,6 @@ public final class Caveats {
     rows.computeIfAbsent(title, any -> new ArrayList<>()).add(text);
   }
 
-  public boolean isEmpty() {
-    return rows.isEmpty();
-  }
-
   /** Passes each title with its texts. */
   public void forEach(BiConsumer<String, List<String>> action) {
     rows.forEach(action);

@@ -14,13 +14,7 @@ import java.util.Optional;
  */
 public record Change(Entry.Intent intent, Outcome outcome, Instant at, String why, Optional<Integer> exitStatus,
     Place again) {
-  public enum Outcome {
-    UNKNOWN, COMPLETED, FAILED, SKIPPED, NEVER_RAN;
-
-    boolean isComplete() {
-      return this == COMPLETED || this == SKIPPED;
-    }
-  }
+  public enum Outcome { UNKNOWN, COMPLETED, FAILED, SKIPPED, NEVER_RAN }
 
   public Place key() {
     return intent.key();

@@ -36,7 +36,7 @@ final class ChangeAttempt {
   /** No check has held since it began, whatever its result. */
   boolean isUnchecked = true;
 
-  private Change change;
+  Change change;
 
   ChangeAttempt(Entry.Intent intent, int index, String node) {
     this.intent = intent;
@@ -55,10 +55,6 @@ final class ChangeAttempt {
 
   void end(Change.Outcome result, Instant time, String why, int at) {
     end(new Change(intent, result, time, why, Optional.empty(), key), at);
-  }
-
-  Change change() {
-    return change;
   }
 
   /** The node whose server it would take down. */

@@ -26,7 +26,7 @@ public final class CompletedChanges {
     var completed = attempts.stream().filter(ChangeAttempt::isCompleted)
         .sorted(Comparator.comparingInt(attempt -> attempt.endIndex)).toList();
     this.run = run;
-    this.all = completed.stream().map(ChangeAttempt::change).toList();
+    this.all = completed.stream().map(attempt -> attempt.change).toList();
     for (var attempt : completed) {
       began.put(attempt.key, attempt.index);
       if (attempt.confirmedBy != null) {

@@ -151,7 +151,7 @@ final class Nodes {
       var state = state(node, isRunning, remaining.contains(node.name), withSettings.contains(node.name));
       boolean isIdle = state == State.DONE && !node.wasUpgraded && !isAnySent(node.indirect);
       var changes = new LinkedHashMap<Place, Change>();
-      node.attempts.stream().filter(ChangeAttempt::wasSent).forEach(one -> changes.putLast(one.key, one.change()));
+      node.attempts.stream().filter(ChangeAttempt::wasSent).forEach(one -> changes.putLast(one.key, one.change));
       return new NodeState(
           new ClusterStatus.Node(node.name, isIdle && node.isChanged ? State.CHANGED : state, node.version,
               node.changes.stream().anyMatch(change -> change.wasSent() && change.index > node.versionIndex),

@@ -145,7 +145,8 @@ final class PlaceState {
   }
 
   boolean isIncomplete() {
-    return lastAttempt().filter(attempt -> !attempt.outcome.isComplete()).isPresent();
+    return lastAttempt().map(attempt -> attempt.outcome)
+        .filter(outcome -> outcome != Change.Outcome.COMPLETED && outcome != Change.Outcome.SKIPPED).isPresent();
   }
 
   Optional<PlaceState> child(Step step) {

@@ -99,7 +99,9 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
     var order = nodes.stream().map(NodeState::name).toList();
     var scopes = run.scopes().stream()
         .sorted(Comparator.comparing(scope -> scope.node().map(order::indexOf).orElse(-1))).toList();
-    var state = state(ended, held);
+    var state = held
+        ? State.RUNNING
+        : ended.map(end -> State.valueOf(end.outcome().toUpperCase(Locale.ROOT))).orElse(State.DIED);
     // Such a run has restored everything, or it would have failed: what says so is missing, as on a full disk.
     boolean endedWell = state == State.SUCCEEDED || state == State.ABORTED;
     boolean isIncomplete = state == State.SUCCEEDED && !scopes.isEmpty();
@@ -127,13 +129,6 @@ public record RunRecord(RunFiles folder, Entry.Opened opened, List<Entry.Began> 
 
   public List<String> openScopes(Function<OpenScope, String> shown) {
     return RunState.stillSet(inherited, scopes.stream().map(shown), givenUp);
-  }
-
-  private static State state(Optional<Entry.Ended> ended, boolean held) {
-    if (held) {
-      return State.RUNNING;
-    }
-    return ended.map(end -> State.valueOf(end.outcome().toUpperCase(Locale.ROOT))).orElse(State.DIED);
   }
 
   /** Whether its journal in a store has no end. The process may have died, or have lost the store and ended in order. */

@@ -136,7 +136,7 @@ public final class Ledger {
   /** The same with what this process has done, to replay it. Reads the whole journal; empty if that isn't possible. */
   public Optional<History> now() {
     try {
-      return Optional.of(History.of(entries(), instructions().rerun()));
+      return Optional.of(reread());
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -150,9 +150,8 @@ public final class Ledger {
     return rollbacks;
   }
 
-  /** See {@link Recording#resumeOptions}. */
-  public String resumeOptions() {
-    return recording.resumeOptions();
+  public Recording recording() {
+    return recording;
   }
 
   public Results results() {
@@ -301,8 +300,8 @@ public final class Ledger {
     return failure.get() == null;
   }
 
-  public List<Entry> entries() throws IOException {
-    return recording.journal().entries();
+  private History reread() throws IOException {
+    return History.of(recording.journal().entries(), instructions().rerun());
   }
 
   public void result(Place key, Answer answer) {
@@ -434,7 +433,7 @@ public final class Ledger {
 
   /** Statements are tried again: what has completed there stays, as if the run were resumed. */
   public void again(List<Position> statements) throws IOException {
-    var now = History.of(entries(), instructions().rerun());
+    var now = reread();
     for (var statement : statements) {
       synchronized (revision) {
         history().replace(statement.place(), now);

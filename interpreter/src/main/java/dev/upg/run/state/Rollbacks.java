@@ -90,10 +90,14 @@ public final class Rollbacks {
     return rolledBack.containsKey(check.place());
   }
 
-  /** What is to be done again before a statement is tried again. */
-  public List<Place> before(Position statement) {
-    var check = rolledBack.keySet().stream().filter(failed -> statement.recorded() && failed.isUnder(statement
-        .place())).findFirst();
-    return check.map(rolledBack::remove).orElse(List.of());
+  /**
+   * Call this before a statement is tried again.
+   *
+   * @throws Rerun if changes that a rollback in it may have undone are to be repeated first
+   */
+  public void before(Position statement) {
+    rolledBack.keySet().stream().filter(statement::contains).findFirst().map(rolledBack::remove).ifPresent(changes -> {
+      throw new Rerun(changes);
+    });
   }
 }

@@ -2,7 +2,6 @@ package dev.upg.run.state;
 
 import dev.upg.language.meaning.CheckMeaning;
 import dev.upg.run.history.Change;
-import dev.upg.run.history.CompletedChanges;
 import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Place;
 import dev.upg.run.journal.Reason;
@@ -107,23 +106,9 @@ public final class Verdicts {
         && ledger.history().verdict(gate.place()).filter(verdict -> verdict != Entry.Gate.Verdict.HELD).isPresent();
   }
 
-  /** The changes from before this process, or the person's retry, that no gate has confirmed, and about which nothing was decided yet. */
-  public List<Change> unconfirmed(Position gate) {
-    return made().unconfirmed(gate.place()).stream().filter(this::isOpenToDoubt).toList();
-  }
-
-  /**
-   * The same with those that were confirmed.
-   *
-   * @param named nodes that keep the gate from holding
-   */
-  public List<Change> repeatable(Position gate, Set<String> named) {
-    return made().repeatable(gate.place(), named).stream().filter(this::isOpenToDoubt).toList();
-  }
-
-  /** Such changes that the values of these places were made of, confirmed or not. */
-  public List<Change> replayed(Collection<Place> places) {
-    return places.isEmpty() ? List.of() : made().origins(places).stream().filter(this::isOpenToDoubt).toList();
+  /** Those of these changes that are from before this process or the person's retry, and about which nothing was decided yet. */
+  public List<Change> undecided(List<Change> changes) {
+    return changes.stream().filter(this::isOpenToDoubt).toList();
   }
 
   /** Whether a change was begun under a place, whatever became of it, and no gate has held since, or another one there doesn't. */
@@ -134,10 +119,6 @@ public final class Verdicts {
   private boolean isOpenToDoubt(Change change) {
     var key = change.key();
     return (earlier.contains(key) || ledger.history().answer(key).isPresent()) && !settled.contains(key);
-  }
-
-  private CompletedChanges made() {
-    return ledger.state().completed();
   }
 
   /** Changes are to be repeated, with the checks after them. */
@@ -166,7 +147,7 @@ public final class Verdicts {
       return List.of();
     }
     var machines = ledger.state().changedNodes(place.then(Step.Part.ALWAYS));
-    return made().all().stream()
+    return ledger.state().completed().all().stream()
         .filter(change -> change.intent().node().filter(machines::contains).isPresent() && change.key().isUnder(place)
             && change.key().branch().equals(place.branch())
             && !change.key().after(place.depth()).isOfScope() && isOpenToDoubt(change))
@@ -192,17 +173,12 @@ public final class Verdicts {
         .toList();
   }
 
-  /** Whether {@code --rerun} would make anything again that comes before a gate. */
-  public boolean isAnythingLeftToRepeat(Position gate, Set<String> named) {
-    return !made().repeatable(gate.place(), named).isEmpty();
-  }
-
   /** A person wants a statement tried again, and may have changed his mind about what was done for it: on its node, or anywhere if it has none. */
   public void unsettle(Position statement) {
     var state = ledger.state();
     var node = state.node(statement.place());
     Predicate<Place> isConcerned = key -> node.isEmpty() || Set.of("", node).contains(state.node(key));
-    made().all().stream().map(Change::key).filter(isConcerned).forEach(earlier::add);
+    state.completed().all().stream().map(Change::key).filter(isConcerned).forEach(earlier::add);
     settled.removeIf(isConcerned);
     kept.keySet().removeIf(isConcerned);
   }
