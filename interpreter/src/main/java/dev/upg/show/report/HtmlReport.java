@@ -3,7 +3,6 @@ package dev.upg.show.report;
 import dev.upg.language.source.Resources;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.history.Change;
-import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.Reason;
 import java.io.PrintWriter;
 import java.time.ZoneId;
@@ -79,14 +78,12 @@ public final class HtmlReport {
     html.text("h3", "The whole rehearsal").text("pre", rehearsal, "style", "white-space:pre-wrap").close();
   }
 
-  private static String label(Change change, RunRecord record) {
-    boolean isInProgress = record.state() == RunRecord.State.RUNNING
-        && record.processes().stream().noneMatch(process -> process.at().isAfter(change.at()));
+  private static String label(Change change, RunReport report) {
     return switch (change.outcome()) {
       case COMPLETED -> "done";
       case FAILED, NEVER_RAN -> "failed";
       case SKIPPED -> "skipped";
-      case UNKNOWN -> isInProgress ? "in progress" : "interrupted";
+      case UNKNOWN -> report.isInProgress(change.intent()) ? "in progress" : "interrupted";
     };
   }
 
@@ -156,7 +153,7 @@ public final class HtmlReport {
     html.section("changes", "Changes recorded in the journal").table(List.of("started", "node", "change", "result"),
         () -> record.nodes().forEach(node -> node.changes().forEach(change -> html.row(
             times.withZone(change.at()), change.intent().node().orElse(node.name()), change.intent().title(),
-            label(change, record) + (change.why().isEmpty() ? "" : ": " + Reason.describe(change.why()))))))
+            label(change, report) + (change.why().isEmpty() ? "" : ": " + Reason.describe(change.why()))))))
         .close();
   }
 }

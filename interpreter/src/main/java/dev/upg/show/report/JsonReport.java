@@ -9,6 +9,7 @@ import dev.upg.run.history.RunRecord;
 import dev.upg.run.json.JsonOutput;
 import dev.upg.show.evidence.Evidence;
 import dev.upg.show.evidence.Span;
+import dev.upg.show.view.RunJson;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -52,8 +53,8 @@ public record JsonReport(RunReport report, Evidence evidence, ObjectNode json) {
     report.record().ifPresent(record -> {
       record.openScopes().forEach(stillSet::add);
       Caveats.write(record, json);
-      record.cut().forEach(intent -> about(unknown.addObject().put("at", intent.at().toString()), intent.node())
-          .put("command", intent.what()).put("written", intent.where()));
+      record.cut().stream().filter(intent -> !report.isInProgress(intent))
+          .forEach(intent -> RunJson.change(unknown.addObject(), intent));
       record.skipped().forEach(skip -> {
         var one = skipped.addObject().put("at", skip.at().toString()).put("why", skip.why());
         skip.what().ifPresent(what -> one.put("statement", what));

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * JUnit's XML: the run a suite; each node, and each step on it, a test of it; the run itself one more. A step that failed and was made later passes,
- * and says so. What was cut is an error, what wasn't begun is skipped.
+ * and says so. What was cut is an error, what wasn't begun or isn't over is skipped.
  */
 public record JunitReport(RunReport report) {
   /** Steps outside of loops over nodes. */
@@ -109,13 +109,16 @@ public record JunitReport(RunReport report) {
   }
 
   private Case node(NodeRow node) {
+    var took = node.took().orElse(Duration.ZERO);
+    if (node.result() == NodeRow.Result.HALF_DONE && report.state() == RunReport.State.RUNNING) {
+      return new Case(node.name(), WHOLE_NODE, took, Result.SKIPPED, NOT_OVER, "");
+    }
     var result = switch (node.result()) {
       case DONE, SEEN -> Result.PASSED;
       case FAILED -> Result.FAILED;
       case HALF_DONE -> Result.ERROR;
       case NOT_STARTED, LEFT_OUT, GIVEN_UP -> Result.SKIPPED;
     };
-    var took = node.took().orElse(Duration.ZERO);
     if (result == Result.FAILED) {
       return failed(Optional.of(node.name()), WHOLE_NODE, took, report.why());
     }

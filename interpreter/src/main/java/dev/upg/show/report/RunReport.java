@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  */
 public record RunReport(String run, String title, State state, String why, Optional<RunRecord> record,
     Evidence evidence, List<NodeRow> nodes, List<String> notKnown, Instant made, String upg) {
-
   public enum State {
     RUNNING, SUCCEEDED, FAILED, STOPPED, ABORTED, DIED, DAMAGED;
 
@@ -70,6 +69,12 @@ public record RunReport(String run, String title, State state, String why, Optio
     return record.state() == RunRecord.State.RUNNING && !evidence.isEmpty() && !record.processes().isEmpty()
         && evidence.processes().getLast().facts().map(facts -> facts.pid() == record.processes().getLast().pid())
             .orElse(true);
+  }
+
+  /** Whether the process that began an open change is still at work. */
+  boolean isInProgress(Entry.Intent change) {
+    return state == State.RUNNING
+        && record.orElseThrow().processes().stream().noneMatch(process -> process.at().isAfter(change.at()));
   }
 
   /** Whether it stopped at a question that nobody could answer. */

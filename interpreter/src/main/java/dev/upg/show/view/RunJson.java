@@ -115,7 +115,8 @@ public final class RunJson {
     };
   }
 
-  private static ObjectNode change(ObjectNode json, Entry.Intent intent) {
+  /** Adds the fields that name a change. */
+  public static ObjectNode change(ObjectNode json, Entry.Intent intent) {
     json.put("at", intent.at().toString());
     intent.node().ifPresent(node -> json.put("node", node));
     return json.put("command", intent.what()).put("written", intent.where());

@@ -25,10 +25,13 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xml.sax.InputSource;
 
@@ -84,6 +87,25 @@ final class RunReportTest {
   void anOpenChangeInTheJournalOfARunningProcessIsInProgress() throws IOException {
     var html = html(new Tales(folder).told("running without evidence"));
     assertTrue(html.contains("<td>./kv restart</td><td>in progress</td>"), html);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"running", "running without evidence"})
+  void anUnfinishedNodeOfARunningRunIsNoError(String name) throws IOException {
+    var junit = junit(new Tales(folder).told(name));
+    assertEquals(Set.of("<skipped message=\"it isn't over\"/>"),
+        Pattern.compile("the node as a whole.*\n *(.*)").matcher(junit).results().map(match -> match.group(1))
+            .collect(Collectors.toSet()),
+        junit);
+  }
+
+  /** Only a change whose process is gone has an unknown result. */
+  @ParameterizedTest
+  @CsvSource({"running without evidence, 0", "resuming, 1", "cut, 1"})
+  void aRunningChangeIsNotUnknown(String name, int unknown) throws IOException {
+    var json = json(new Tales(folder).told(name));
+    assertEquals(Set.of(), problems(json));
+    assertEquals(unknown, new ObjectMapper().readTree(json).get("unknown").size());
   }
 
   @Test
