@@ -6,7 +6,6 @@ import dev.upg.rehearse.TrialResult;
 import dev.upg.rehearse.TrialResult.Verdict;
 import dev.upg.rehearse.Violation;
 import dev.upg.run.json.JsonOutput;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Optional;
 
@@ -14,7 +13,7 @@ import java.util.Optional;
 public final class RehearsalJson {
   private RehearsalJson() {}
 
-  public static void write(RehearsalReport report, PrintWriter out) throws IOException {
+  public static void write(RehearsalReport report, PrintWriter out) {
     var result = report.result();
     var json = JsonOutput.document().put("playbook", report.playbook().toString()).put("cluster", result.cluster())
         .put("seed", report.selection().seed()).put("skip", report.selection().skip())

@@ -1,16 +1,12 @@
 package dev.upg.run.event;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.run.json.DiagnosticJson;
 import dev.upg.run.json.JsonOutput;
 import dev.upg.run.json.RecordCodec;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -73,13 +69,13 @@ public final class JsonEvents implements EventListener {
   /** The field that names the event. */
   public static final String EVENT = "event";
 
-  private final JsonGenerator json;
+  private final PrintWriter out;
   private Optional<Path> log = Optional.empty();
   private List<String> limit = List.of();
   private boolean first = true;
 
   public JsonEvents(PrintWriter out) {
-    this.json = JsonOutput.generator(out);
+    this.out = out;
   }
 
   /** Where the log of the run is written; before its first event. */
@@ -123,19 +119,7 @@ public final class JsonEvents implements EventListener {
   }
 
   private synchronized void versioned(ObjectNode line) {
-    write(first ? line.objectNode().put("version", JsonOutput.VERSION).setAll(line) : line);
+    JsonOutput.println(first ? JsonOutput.document().setAll(line) : line, out);
     first = false;
-  }
-
-  /** Writes a line as it is. */
-  public synchronized void write(JsonNode line) {
-    try {
-      JsonOutput.write(json, line);
-      json.writeRaw('\n');
-      json.flush();
-    } catch (IOException e) {
-      // A PrintWriter doesn't throw, so this is a bug.
-      throw new UncheckedIOException(e);
-    }
   }
 }

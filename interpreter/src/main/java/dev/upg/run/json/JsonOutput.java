@@ -1,13 +1,11 @@
 package dev.upg.run.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -16,37 +14,26 @@ import java.io.UncheckedIOException;
 public final class JsonOutput {
   /** Of all that {@code --format json} prints. Within a version, names never change; new ones may be added. */
   public static final int VERSION = 1;
+  /** ASCII only, so the charset of stdout doesn't matter. */
+  private static final JsonFactory FACTORY = JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+      .disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
 
   private JsonOutput() {}
-
-  /** ASCII only, so the charset of stdout doesn't matter. */
-  public static JsonGenerator generator(PrintWriter out) {
-    try {
-      return JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build().createGenerator(out)
-          .setPrettyPrinter(new MinimalPrettyPrinter(""));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Writes a tree without an {@code ObjectMapper}, which is slow to start. */
-  public static void write(JsonGenerator json, JsonNode tree) throws IOException {
-    try (var parser = tree.traverse()) {
-      parser.nextToken();
-      json.copyCurrentStructure(parser);
-    }
-  }
 
   /** A new object that begins with the {@link #VERSION}. */
   public static ObjectNode document() {
     return JsonNodeFactory.instance.objectNode().put("version", VERSION);
   }
 
-  /** Prints a tree as one line. */
-  public static void println(JsonNode tree, PrintWriter out) throws IOException {
-    var json = generator(out);
-    write(json, tree);
-    json.flush();
-    out.println();
+  /** Prints a tree as one line, and flushes it. An {@code ObjectMapper} would be slow to start. */
+  public static void println(JsonNode tree, PrintWriter out) {
+    try (var parser = tree.traverse(); var json = FACTORY.createGenerator(out)) {
+      parser.nextToken();
+      json.copyCurrentStructure(parser);
+      json.writeRaw('\n');
+    } catch (IOException e) {
+      // A PrintWriter doesn't throw, so this is a bug.
+      throw new UncheckedIOException(e);
+    }
   }
 }

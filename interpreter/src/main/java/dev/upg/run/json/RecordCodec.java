@@ -26,13 +26,10 @@ import java.util.function.Function;
  * Writes a record as a JSON object with a field for each component, and reads it back. An empty {@code Optional} is left out, an
  * {@code Instant} is ISO 8601, a {@code Duration} is milliseconds and its key ends with {@code Ms}. Thread-safe.
  */
-public final class RecordCodec {
+public record RecordCodec(boolean lowerCaseEnums, List<Form<?>> forms) {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   /** Reflection makes its answers anew each time it is asked. */
   private static final Map<Class<?>, Shape> SHAPES = new ConcurrentHashMap<>();
-
-  private final boolean lowerCaseEnums;
-  private final List<Form<?>> forms;
 
   /** A type with a form of its own. */
   public record Form<T>(Class<T> type, Function<T, JsonNode> write, Function<JsonNode, T> read) {
@@ -44,11 +41,6 @@ public final class RecordCodec {
   private record Field(String key, Method accessor, Type type, Written written) {}
 
   private record Shape(String name, List<Field> fields, Constructor<?> constructor) {}
-
-  public RecordCodec(boolean lowerCaseEnums, List<Form<?>> forms) {
-    this.lowerCaseEnums = lowerCaseEnums;
-    this.forms = forms;
-  }
 
   /** The records of a sealed interface by their names in JSON. */
   public static <T> Map<String, Class<? extends T>> kinds(Class<T> sealed) {

@@ -5,7 +5,7 @@ import dev.upg.run.event.EventListener;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.event.RunEvent;
 import dev.upg.run.journal.RunFiles;
-
+import dev.upg.run.json.JsonOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
@@ -23,7 +23,7 @@ public final class EvidenceFile implements EventListener, AutoCloseable {
   private final StringWriter text = new StringWriter();
   private final PrintWriter printer = new PrintWriter(text);
   private final JsonEvents events = new JsonEvents(printer);
-  private final Outputs outputs = new Outputs(line -> events.write(json(line)));
+  private final Outputs outputs = new Outputs(line -> JsonOutput.println(json(line), printer));
   private Optional<IOException> failure = Optional.empty();
   /** Whether the last line may be half written. */
   private boolean torn;
@@ -68,24 +68,15 @@ public final class EvidenceFile implements EventListener, AutoCloseable {
 
   /** Before the first event. */
   public synchronized void began(Instant at, ProcessFacts facts) {
-    events.write(JsonEvents.CODEC.addFields(json(new EvidenceLine.ProcessBegan(FORMAT, at)), facts));
+    JsonOutput.println(JsonEvents.CODEC.addFields(json(new EvidenceLine.ProcessBegan(FORMAT, at)), facts), printer);
     write();
   }
 
   @Override
   public synchronized void on(RunEvent event) {
-    outputs.flushOlderThan(event.at());
-    switch (event) {
-      case RunEvent.CommandOutput e -> outputs.on(e);
-      case RunEvent.CommandEnded e -> {
-        outputs.end(e.id(), e.at());
-        events.on(e);
-      }
-      case RunEvent.RunEnded e -> {
-        outputs.endAll(e.at());
-        events.on(e);
-      }
-      default -> events.on(event);
+    outputs.on(event);
+    if (!(event instanceof RunEvent.CommandOutput)) {
+      events.on(event);
     }
     write();
   }
@@ -100,7 +91,7 @@ public final class EvidenceFile implements EventListener, AutoCloseable {
       return;
     }
     if (lost > 0) {
-      events.write(json(new EvidenceLine.EventsLost(lost)));
+      JsonOutput.println(json(new EvidenceLine.EventsLost(lost)), printer);
     }
     var bytes = ((torn ? "\n" : "") + text).getBytes(StandardCharsets.US_ASCII);
     text.getBuffer().setLength(0);

@@ -1,6 +1,7 @@
 package dev.upg.show.evidence;
 
 import dev.upg.run.event.RunEvent;
+import dev.upg.show.view.Words;
 import dev.upg.transport.host.OutputListener.Stream;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +57,7 @@ final class Outputs {
 
     private void add(Stream from, String text, Instant at) {
       // A long line, such as a JSON document, stays whole if it fits: `upg test --from-run` needs it.
-      var line = text.length() <= Math.min(room, left) ? text : shortened(text);
+      var line = text.length() <= Math.min(room, left) ? text : Words.shortened(text, LINE);
       if (last.isEmpty() && line.length() <= Math.min(room, left)) {
         room -= line.length() + 1;
         left -= line.length() + 1;
@@ -109,32 +110,18 @@ final class Outputs {
     }
   }
 
-  void on(RunEvent.CommandOutput event) {
-    open.computeIfAbsent(event.id(), Output::new).add(event.stream(), event.line(), event.at());
-  }
-
-  void end(long id, Instant at) {
-    var output = open.remove(id);
-    if (output != null) {
-      output.end(at);
-    }
-  }
-
-  void endAll(Instant at) {
-    open.values().forEach(output -> output.end(at));
-    open.clear();
-  }
-
-  void flushOlderThan(Instant now) {
+  /** Call it before the event itself is written, so that a command's output precedes its end. */
+  void on(RunEvent event) {
+    var now = event.at();
     open.values().stream().filter(output -> output.since.isBefore(now.minus(MOMENT)))
         .forEach(output -> output.flush(now));
-  }
-
-  private static String shortened(String line) {
-    if (line.length() <= LINE) {
-      return line;
+    if (event instanceof RunEvent.CommandOutput printed) {
+      open.computeIfAbsent(printed.id(), Output::new).add(printed.stream(), printed.line(), now);
+    } else if (event instanceof RunEvent.CommandEnded ended && open.containsKey(ended.id())) {
+      open.remove(ended.id()).end(now);
+    } else if (event instanceof RunEvent.RunEnded) {
+      open.values().forEach(output -> output.end(now));
+      open.clear();
     }
-    int end = Character.isHighSurrogate(line.charAt(LINE - 1)) ? LINE - 1 : LINE;
-    return line.substring(0, end) + "… (" + (line.length() - end) + " more characters)";
   }
 }

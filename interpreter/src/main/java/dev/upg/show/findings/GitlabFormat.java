@@ -2,14 +2,13 @@ package dev.upg.show.findings;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.upg.run.json.JsonOutput;
-import java.io.IOException;
 import java.io.PrintWriter;
 
 /** GitLab's Code Quality report (GitLab Docs, "Code Quality report format"): what a merge request shows beside its lines. */
 public final class GitlabFormat {
   private GitlabFormat() {}
 
-  public static void write(Report report, PrintWriter out) throws IOException {
+  public static void write(Report report, PrintWriter out) {
     var json = JsonNodeFactory.instance.arrayNode();
     var fingerprints = new Fingerprints(report.paths());
     for (var finding : report.found()) {

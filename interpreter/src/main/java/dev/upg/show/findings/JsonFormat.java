@@ -2,14 +2,13 @@ package dev.upg.show.findings;
 
 import dev.upg.run.json.DiagnosticJson;
 import dev.upg.run.json.JsonOutput;
-import java.io.IOException;
 import java.io.PrintWriter;
 
 /** upg's own format, one object on a line: {@code lint.schema.json} says what it has. */
 public final class JsonFormat {
   private JsonFormat() {}
 
-  public static void write(Report report, PrintWriter out) throws IOException {
+  public static void write(Report report, PrintWriter out) {
     var json = JsonOutput.document();
     json.putArray("diagnostics");
     for (var finding : report.found()) {

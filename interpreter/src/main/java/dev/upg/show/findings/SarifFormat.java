@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.source.Span;
 import dev.upg.run.json.JsonOutput;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.Optional;
@@ -46,7 +45,7 @@ public record SarifFormat(String version, Function<Code, Optional<String>> pages
             .toList(), report.files(), report.paths());
   }
 
-  public void write(Report all, PrintWriter out) throws IOException {
+  public void write(Report all, PrintWriter out) {
     var report = withinLimits(all);
     var codes = report.found().stream().map(finding -> finding.diagnostic().code()).distinct().sorted().toList();
     var json = JsonNodeFactory.instance.objectNode().put("$schema", SCHEMA).put("version", "2.1.0");

@@ -1,7 +1,6 @@
 package dev.upg.show.report;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.event.JsonEvents;
 import dev.upg.run.history.Caveats;
@@ -10,17 +9,14 @@ import dev.upg.run.json.JsonOutput;
 import dev.upg.show.evidence.Evidence;
 import dev.upg.show.evidence.Span;
 import dev.upg.show.view.RunJson;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 
 /** One object on a line, ASCII only: {@code run-report.schema.json} says what it has. */
 public record JsonReport(RunReport report, Evidence evidence, ObjectNode json) {
-  public static final int VERSION = 1;
-
-  public static void write(RunReport report, PrintWriter out) throws IOException {
-    var written = new JsonReport(report, report.evidence(), JsonNodeFactory.instance.objectNode());
+  public static void write(RunReport report, PrintWriter out) {
+    var written = new JsonReport(report, report.evidence(), JsonOutput.document());
     written.head();
     written.journal();
     written.nodes();
@@ -30,7 +26,7 @@ public record JsonReport(RunReport report, Evidence evidence, ObjectNode json) {
   }
 
   private void head() {
-    json.put("version", VERSION).put("made", report.made().toString()).put("by", report.upg()).put("run", report.run())
+    json.put("made", report.made().toString()).put("by", report.upg()).put("run", report.run())
         .put("title", report.title()).put("state", report.state().word()).put("why", report.why());
     report.record().flatMap(RunRecord::waitingFor).ifPresent(confirm -> json.put("waitingFor", confirm));
     evidence.practice().ifPresent(text -> json.put("practice", text));
@@ -66,9 +62,7 @@ public record JsonReport(RunReport report, Evidence evidence, ObjectNode json) {
     }
     var decisions = json.putArray("decisions");
     evidence.decisions().forEach(decision -> add(decisions, decision).put("reason", decision.reason()));
-    report.answers().forEach(answer -> json.withArray("answers").addObject().put("at", answer.at().toString())
-        .put("question", answer.question()).put("yes", answer.yes()).put("by", answer.by())
-        .put("beforehand", answer.beforehand()));
+    RunJson.answers(report.answers(), json);
   }
 
   private void nodes() {

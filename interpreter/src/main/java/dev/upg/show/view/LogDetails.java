@@ -49,7 +49,7 @@ final class LogDetails {
       write.accept(text);
     } else {
       sparing = true;
-      keep(shortened(text));
+      keep(Words.shortened(text, limits.last()));
     }
   }
 
@@ -60,14 +60,6 @@ final class LogDetails {
       lastSize -= last.remove().length();
       leftOut++;
     }
-  }
-
-  private String shortened(String line) {
-    if (line.length() <= limits.last()) {
-      return line;
-    }
-    int end = limits.last() - (Character.isHighSurrogate(line.charAt(limits.last() - 1)) ? 1 : 0);
-    return line.substring(0, end) + "… (" + (line.length() - end) + " more characters)";
   }
 
   /** Something else is about to be written. */

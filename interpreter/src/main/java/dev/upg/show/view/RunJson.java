@@ -1,13 +1,16 @@
 package dev.upg.show.view;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.upg.run.event.JsonEvents;
 import dev.upg.run.history.Caveats;
 import dev.upg.run.history.Change;
 import dev.upg.run.history.NodeState;
 import dev.upg.run.journal.Entry;
+import dev.upg.run.journal.GivenAnswer;
+import dev.upg.run.json.JsonOutput;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.run.session.TakenOver;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -44,22 +47,19 @@ import java.util.Locale;
  * </pre>
  */
 public final class RunJson {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
-
   private RunJson() {}
 
   public static String line(EarlierRuns.Found run) {
-    var json = MAPPER.createObjectNode().put("version", 1).put("run", run.folder().name());
+    var json = JsonOutput.document().put("run", run.folder().name());
     if (run.record().isEmpty()) {
       return json.put("state", run.word()).put("why", run.damage()).toString();
     }
     var record = run.record().get();
-    json.put("title", record.opened().facts().getOrDefault("title", "")).put("state", word(record.state())).put("why",
-        record.why());
+    json.put("title", record.opened().facts().getOrDefault("title", ""))
+        .put("state", record.state().name().toLowerCase(Locale.ROOT)).put("why", record.why());
     record.cluster().ifPresent(cluster -> json.put("cluster", cluster));
     record.rollout().ifPresent(id -> json.put("rollout", id));
-    TakenOver.of(record.folder()).ifPresent(taken -> json.putObject("takenOver").put("run", taken.run()).put("user",
-        taken.user()).put("host", taken.host()).put("at", taken.at().toString()));
+    TakenOver.of(record.folder()).ifPresent(taken -> JsonEvents.CODEC.addFields(json.putObject("takenOver"), taken));
     if (record.isEndUnknown()) {
       json.put("endUnknown", true);
     }
@@ -74,8 +74,7 @@ public final class RunJson {
         .put("host", process.host()).put("pid", process.pid()).put("at", process.at().toString()));
     var nodes = json.putArray("nodes");
     record.nodes().forEach(node -> node(nodes.addObject(), node).put("status", node.status().word()));
-    var set = json.putArray("stillSet");
-    record.openScopes().forEach(set::add);
+    record.openScopes().forEach(json.putArray("stillSet")::add);
     var unknown = json.putArray("unknown");
     record.cut().forEach(intent -> change(unknown.addObject(), intent));
     var skipped = json.putArray("skipped");
@@ -84,15 +83,20 @@ public final class RunJson {
       skip.what().ifPresent(what -> object.put("command", what));
       object.put("why", skip.why());
     });
-    record.answers().forEach(
-        answer -> json.withArray("answers").addObject().put("at", answer.at().toString()).put("question", answer
-            .question()).put("yes", answer.yes()).put("by", answer.by()).put("beforehand", answer.beforehand()));
+    answers(record.answers(), json);
     Caveats.write(record, json);
     if (record.isResumable()) {
       var next = json.putObject("next").put("resume", record.resume()).put("abort", record.abort());
       record.secrets().forEach(next.putArray("secrets")::add);
     }
     return json.toString();
+  }
+
+  /** Adds {@code answers}, unless there are none. */
+  public static void answers(List<GivenAnswer> answers, ObjectNode json) {
+    answers.forEach(answer -> json.withArray("answers").addObject().put("at", answer.at().toString())
+        .put("question", answer.question()).put("yes", answer.yes()).put("by", answer.by())
+        .put("beforehand", answer.beforehand()));
   }
 
   private static ObjectNode node(ObjectNode json, NodeState node) {
@@ -120,9 +124,5 @@ public final class RunJson {
     json.put("at", intent.at().toString());
     intent.node().ifPresent(node -> json.put("node", node));
     return json.put("command", intent.what()).put("written", intent.where());
-  }
-
-  private static String word(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -68,6 +68,15 @@ public final class Words {
     return screen.cut(typed.isEmpty() ? text : typed + " | " + text, LONGEST_COMMAND);
   }
 
+  /** The start of a line of output, and how much is missing. */
+  public static String shortened(String line, int longest) {
+    if (line.length() <= longest) {
+      return line;
+    }
+    int end = Character.isHighSurrogate(line.charAt(longest - 1)) ? longest - 1 : longest;
+    return line.substring(0, end) + "… (" + (line.length() - end) + " more characters)";
+  }
+
   /** What follows the outcome of a process: {@code in 5m 30s}, or {@code after 12s}. */
   public static String took(RunEvent.RunEnded end, boolean isSimulated) {
     return (end.outcome() == RunEvent.Outcome.SUCCEEDED ? "in " : "after ") + duration(end.took(), isSimulated);
