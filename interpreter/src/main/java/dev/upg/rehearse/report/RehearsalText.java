@@ -60,7 +60,7 @@ public final class RehearsalText {
   public static void list(List<Disaster> disasters, Screen screen, PrintWriter out) {
     var table = new Table();
     disasters.forEach(disaster -> table.row(Cell.of(disaster.id()),
-        Cell.of(Cells.visible(disaster.at().map(Span::toString).orElse("")), Style.DIM),
+        new Cell(Cells.visible(disaster.at().map(Span::toString).orElse("")), Style.DIM),
         Cell.of(Cells.oneLine(disaster.description()))));
     table.lines(screen, Integer.MAX_VALUE).forEach(out::println);
   }
@@ -89,6 +89,6 @@ public final class RehearsalText {
 
   private static Cell count(List<TrialResult> trials, Verdict verdict, Style style) {
     long count = RehearsalReport.count(trials, verdict);
-    return Cell.of(Long.toString(count), count == 0 ? Style.DIM : style);
+    return new Cell(Long.toString(count), count == 0 ? Style.DIM : style);
   }
 }

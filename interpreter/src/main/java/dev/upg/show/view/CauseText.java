@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Prints a {@link Cause}, whole or within a number of rows. Rows are counted at the screen's width, but only a terminal gets wrapped lines. */
@@ -77,13 +78,8 @@ public final class CauseText {
     if (fits(rows)) {
       return whole();
     }
-    var order = new ArrayList<Integer>();
-    for (int i = 0; i < parts.size(); i++) {
-      if (!MINOR.contains(parts.get(i).name)) {
-        order.add(i);
-      }
-    }
-    order.sort(Comparator.comparingInt(i -> parts.get(i).priority()));
+    var order = IntStream.range(0, parts.size()).filter(i -> !MINOR.contains(parts.get(i).name)).boxed()
+        .sorted(Comparator.comparingInt(i -> parts.get(i).priority())).toList();
     var needed = parts.stream().mapToInt(part -> height(part, part.lines)).toArray();
     var given = new int[parts.size()];
     int left = rows;

@@ -35,8 +35,7 @@ final class LiveLoop {
    * @param took empty until it ended
    */
   record Node(String name, State state, String word, Optional<Instant> started, Optional<Duration> took,
-      Optional<String> before,
-      Optional<String> after) {}
+      Optional<String> before, Optional<String> after) {}
 
   LiveLoop(RunEvent.LoopStarted event, Set<String> begunBefore) {
     this.begunBefore = begunBefore;
@@ -57,15 +56,13 @@ final class LiveLoop {
     nodes.computeIfPresent(event.node(),
         (name, node) -> new Node(name, State.AT_WORK, "running", Optional.of(event.at()),
             Optional.empty(), node.before, node.after));
-    widest = Math.max(widest, atWork());
+    widest = Math.max(widest, count(State.AT_WORK));
   }
 
   void end(RunEvent.NodeEnded event) {
     nodes.computeIfPresent(event.node(), (name, node) -> new Node(name,
         event.succeeded() ? State.DONE : event.waiting() ? State.TO_DO : State.FAILED, event.word(), node.started,
-        Optional.of(event.took()),
-        node.before,
-        node.after));
+        Optional.of(event.took()), node.before, node.after));
   }
 
   void seen(RunEvent.VersionSeen event) {
@@ -83,24 +80,16 @@ final class LiveLoop {
     return List.copyOf(nodes.values());
   }
 
-  boolean isToDo(String node) {
-    return nodes.containsKey(node) && nodes.get(node).state == State.TO_DO;
-  }
-
-  boolean isAtWork(String node) {
-    return nodes.containsKey(node) && nodes.get(node).state == State.AT_WORK;
+  boolean has(String node, State state) {
+    return nodes.containsKey(node) && nodes.get(node).state == state;
   }
 
   boolean isAtWork() {
-    return atWork() > 0;
-  }
-
-  int atWork() {
-    return count(State.AT_WORK);
+    return count(State.AT_WORK) > 0;
   }
 
   boolean isOver() {
-    return count(State.TO_DO) + atWork() == 0;
+    return count(State.TO_DO) + count(State.AT_WORK) == 0;
   }
 
   int count(State state) {
@@ -125,14 +114,14 @@ final class LiveLoop {
     }
     long rounds = waves.isEmpty()
         ? (count(State.TO_DO) + widest - 1) / widest
-        : waves.stream().filter(wave -> wave.stream().anyMatch(this::isToDo)).count();
+        : waves.stream().filter(wave -> wave.stream().anyMatch(node -> has(node, State.TO_DO))).count();
     return Optional.of(longest.plus(usual.multipliedBy(rounds))).filter(Duration::isPositive);
   }
 
   /** Such as {@code wave 2 of 4}: the first wave that isn't over. */
   Optional<String> wave() {
     return IntStream.range(0, waves.size())
-        .filter(at -> waves.get(at).stream().anyMatch(node -> isToDo(node) || isAtWork(node)))
+        .filter(at -> waves.get(at).stream().anyMatch(node -> has(node, State.TO_DO) || has(node, State.AT_WORK)))
         .mapToObj(at -> "wave " + (at + 1) + " of " + waves.size()).findFirst();
   }
 
@@ -141,8 +130,7 @@ final class LiveLoop {
    * come, and those done last.
    */
   List<Node> choose(int lines) {
-    var chosen = new ArrayList<Node>();
-    chosen.addAll(in(State.AT_WORK));
+    var chosen = new ArrayList<>(in(State.AT_WORK));
     chosen.addAll(in(State.FAILED));
     var next = in(State.TO_DO);
     var done = in(State.DONE).reversed();

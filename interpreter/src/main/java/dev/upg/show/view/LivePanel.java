@@ -40,6 +40,9 @@ record LivePanel(Screen screen) {
       return List.of(new Line(Style.DIM, work(run, now, width)));
     }
     var below = new ArrayList<Line>();
+    if (run.loop().filter(loop -> loop.isAtWork() || !run.paused().isEmpty()).isEmpty()) {
+      below.add(new Line(Style.PLAIN, work(run, now, width)));
+    }
     if (!run.scopes().isEmpty()) {
       below.add(new Line(Style.DIM, screen.cut("Temporary settings: " + Names.of(run.scopes()), width)));
     }
@@ -49,12 +52,7 @@ record LivePanel(Screen screen) {
     var lines = new ArrayList<Line>();
     lines.add(new Line(Style.DIM, header(run, keys, now, width)));
     int room = height / 2 - below.size() - 1;
-    if (run.loop().isPresent()) {
-      lines.addAll(nodes(run, run.loop().get(), now, room, width));
-    }
-    if (run.loop().filter(loop -> loop.isAtWork() || !run.paused().isEmpty()).isEmpty()) {
-      lines.add(new Line(Style.PLAIN, work(run, now, width)));
-    }
+    run.loop().ifPresent(loop -> lines.addAll(nodes(run, loop, now, room, width)));
     lines.addAll(below);
     return lines;
   }
@@ -91,10 +89,8 @@ record LivePanel(Screen screen) {
 
   private List<Line> nodes(LiveRun run, LiveLoop loop, Instant now, int room, int width) {
     var all = loop.nodes();
-    int extra = loop.isAtWork() || !run.paused().isEmpty() ? 0 : 1;
-    int lines = room - extra;
-    boolean isCut = all.size() > lines;
-    var chosen = loop.choose(isCut ? lines - 1 : lines);
+    boolean isCut = all.size() > room;
+    var chosen = loop.choose(isCut ? room - 1 : room);
     int column = Math.min(Transcript.NODE_COLUMN,
         all.stream().mapToInt(node -> Cells.width(loop.label(node))).max().orElse(0));
     var shown = new ArrayList<Line>();

@@ -1,6 +1,7 @@
 package dev.upg.show.view;
 
 import dev.upg.run.event.RunEvent;
+import dev.upg.show.view.LiveLoop.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What a run is at right now, kept up by its events. */
 final class LiveRun {
@@ -40,7 +42,7 @@ final class LiveRun {
           loops.push(new LiveLoop(e, begunBefore));
         }
       }
-      case RunEvent.NodeStarted e -> loops.stream().filter(loop -> loop.isToDo(e.node())).findFirst()
+      case RunEvent.NodeStarted e -> loops.stream().filter(loop -> loop.has(e.node(), State.TO_DO)).findFirst()
           .ifPresent(loop -> loop.begin(e));
       case RunEvent.NodeEnded e -> ended(e);
       case RunEvent.VersionSeen e -> loops.forEach(loop -> loop.seen(e));
@@ -53,7 +55,7 @@ final class LiveRun {
       case RunEvent.Uploaded e -> commands.computeIfPresent(e.id(),
           (id, its) -> new Work.Commanding(its.started(), Optional.of(e).filter(any -> !e.complete()), its.tail()));
       case RunEvent.CommandEnded e -> commands.remove(e.id());
-      case RunEvent.WaitStarted e -> waits.put(e.id(), Work.Waiting.of(e));
+      case RunEvent.WaitStarted e -> waits.put(e.id(), new Work.Waiting(e, Optional.empty(), Map.of(), e.at()));
       case RunEvent.WaitPolled e -> waits.computeIfPresent(e.id(), (id, wait) -> wait.polled(e));
       case RunEvent.WaitEnded e -> waits.remove(e.id());
       case RunEvent.ScopeEntered e -> scopes.add(e);
@@ -68,7 +70,7 @@ final class LiveRun {
   }
 
   private void ended(RunEvent.NodeEnded e) {
-    var loop = loops.stream().filter(each -> each.isAtWork(e.node())).findFirst();
+    var loop = loops.stream().filter(each -> each.has(e.node(), State.AT_WORK)).findFirst();
     loop.ifPresent(its -> {
       its.end(e);
       // Loops inside of this node's work are over, also those that a failure cut short.
@@ -119,24 +121,21 @@ final class LiveRun {
 
   /** What goes on for a node at work; a look on another machine belongs to it when no other is at work. */
   Optional<Work> work(String node) {
-    boolean isAlone = loop().map(its -> its.atWork() == 1).orElse(true);
-    return latest(waits.values().stream().filter(wait -> belongs(wait.started().node(), node, isAlone)).toList())
-        .or(() -> latest(commands.values().stream().filter(command -> belongs(Optional.of(command.started().node()),
-            node, isAlone)).toList()))
-        .or(() -> latest(steps.stream().filter(step -> belongs(step.started().node(), node, isAlone)).toList()));
+    boolean isAlone = loop().map(its -> its.count(State.AT_WORK) == 1).orElse(true);
+    return isAlone ? work() : latest(Optional.of(node)::equals);
   }
 
   /** What goes on anywhere. */
   Optional<Work> work() {
-    return latest(waits.values()).or(() -> latest(commands.values())).or(() -> latest(steps));
+    return latest(anywhere -> true);
   }
 
-  /** Of the steps within each other, the innermost; of commands side by side, the last one begun. */
-  private static Optional<Work> latest(Collection<? extends Work> all) {
-    return all.stream().<Work>map(one -> one).reduce((earlier, later) -> later);
-  }
-
-  private static boolean belongs(Optional<String> where, String node, boolean isAlone) {
-    return isAlone || where.equals(Optional.of(node));
+  /** A wait, else a command, else a step. Of the steps within each other, the innermost; of commands side by side, the last one begun. */
+  private Optional<Work> latest(Predicate<Optional<String>> where) {
+    var all = new ArrayList<Work>();
+    steps.stream().filter(step -> where.test(step.started().node())).forEach(all::add);
+    commands.values().stream().filter(command -> where.test(Optional.of(command.started().node()))).forEach(all::add);
+    waits.values().stream().filter(wait -> where.test(wait.started().node())).forEach(all::add);
+    return all.reversed().stream().findFirst();
   }
 }

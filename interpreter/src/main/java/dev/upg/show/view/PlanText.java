@@ -10,6 +10,7 @@ import dev.upg.run.plan.PlanItem.Block;
 import dev.upg.run.plan.PlanItem.Remark;
 import dev.upg.show.view.Screen.Mark;
 import dev.upg.show.view.Screen.Style;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -145,36 +146,27 @@ public final class PlanText {
 
   /** Consecutive nodes for which the library takes the same steps share a line. */
   private void nodes(List<PlanItem> items, int depth) {
-    var alike = new ArrayList<String>();
-    Optional<Block> model = Optional.empty();
-    for (var item : items) {
-      var node = Optional.of(item)
-          .filter(one -> one instanceof Block block && block.kind() == Block.Kind.NODE && hasFolded(block))
-          .map(Block.class::cast);
-      if (node.isPresent() && model.isPresent() && shape(node.get()).equals(shape(model.get()))) {
-        alike.add(node.get().title());
-      } else {
-        model.ifPresent(first -> sameSteps(alike, first, depth));
-        add(List.of(item), depth);
-        model = node;
+    var rest = new ArrayDeque<>(items);
+    while (!rest.isEmpty()) {
+      var first = rest.remove();
+      add(List.of(first), depth);
+      if (first instanceof Block model && isFoldedNode(model)) {
+        var alike = new ArrayList<String>();
+        while (rest.peek() instanceof Block next && isFoldedNode(next) && shape(next).equals(shape(model))) {
+          alike.add(Roles.label(next.title(), role));
+          rest.remove();
+        }
+        if (!alike.isEmpty()) {
+          var text = Names.of(alike) + ": the same steps as " + Roles.label(model.title(), role);
+          line(depth, Mark.BEGINS, Style.BOLD, Cells.oneLine(text), "", Optional.empty());
+        }
       }
     }
-    model.ifPresent(first -> sameSteps(alike, first, depth));
   }
 
-  private void sameSteps(List<String> nodes, Block model, int depth) {
-    if (!nodes.isEmpty()) {
-      line(depth, Mark.BEGINS, Style.BOLD,
-          Cells.oneLine(
-              Names.of(Roles.labels(nodes, role)) + ": the same steps as " + Roles.label(model.title(), role)),
-          "",
-          Optional.empty());
-    }
-    nodes.clear();
-  }
-
-  private boolean hasFolded(Block node) {
-    return new Plan(node.items()).all().anyMatch(item -> item instanceof Block block && isFolded(block));
+  private boolean isFoldedNode(Block node) {
+    return node.kind() == Block.Kind.NODE
+        && new Plan(node.items()).all().anyMatch(item -> item instanceof Block block && isFolded(block));
   }
 
   private boolean isFolded(Block block) {
@@ -209,12 +201,11 @@ public final class PlanText {
       case STEP -> header(block, depth, Mark.BEGINS, Style.PLAIN, title);
       case SCOPE -> header(block, depth, Mark.DONE, Style.GREEN,
           "with " + Cells.oneLine(whole ? title : block.facts().getOrDefault(Block.TEXT, title)));
-      case ENTER -> quiet(block, depth, "set" + Optional.ofNullable(block.facts().get("on resume")).map(again -> again
-          .equals("rerun")
-              ? ", again on resume"
-              : ", again on resume unless " + Cells.oneLine(again.substring("ensure "
-                  .length())))
-          .orElse("") + ":");
+      case ENTER -> quiet(block, depth, switch (block.facts().get("on resume")) {
+        case null -> "set:";
+        case "rerun" -> "set, again on resume:";
+        case String again -> "set, again on resume unless " + Cells.oneLine(again.substring("ensure ".length())) + ":";
+      });
       case LEAVE -> quiet(block, depth, block.facts().containsKey("on failure")
           ? "restore, unless the block fails after a change:"
           : "restore:");

@@ -10,7 +10,6 @@ import dev.upg.run.journal.RunFiles;
 import dev.upg.transport.host.OutputListener.Stream;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -40,19 +39,15 @@ public final class RunLog implements EventListener, AutoCloseable {
   private final Set<Long> looking = new HashSet<>();
   private Optional<IOException> failure = Optional.empty();
 
-  private RunLog(OutputStream out, ZoneId zone, LogDetails.Limits limits) {
+  RunLog(RunFiles run, ZoneId zone, LogDetails.Limits limits) throws IOException {
     this.details = new LogDetails(limits, this::write);
-    this.writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+    this.writer = new BufferedWriter(new OutputStreamWriter(run.append(RunFiles.LOG), StandardCharsets.UTF_8));
     this.zone = zone;
   }
 
   /** Appends to the run's log. */
   public static RunLog open(RunFiles run, ZoneId zone) throws IOException {
-    return open(run, zone, LogDetails.Limits.USUAL);
-  }
-
-  static RunLog open(RunFiles run, ZoneId zone, LogDetails.Limits limits) throws IOException {
-    return new RunLog(run.append(RunFiles.LOG), zone, limits);
+    return new RunLog(run, zone, LogDetails.Limits.USUAL);
   }
 
   /** Why the log isn't complete; empty when it is. A full disk doesn't end a run half-way. */
@@ -61,8 +56,8 @@ public final class RunLog implements EventListener, AutoCloseable {
   }
 
   /** What the run is, before its first event; no secrets. */
-  public void begin(Instant at, List<String> lines) {
-    lines.forEach(text -> line(at, Optional.empty(), text));
+  public synchronized void begin(Instant at, List<String> lines) {
+    lines.forEach(text -> write(laidOut(at, Optional.empty(), text)));
   }
 
   @Override
@@ -188,13 +183,9 @@ public final class RunLog implements EventListener, AutoCloseable {
     line(event, Optional.empty(), text);
   }
 
-  private void line(RunEvent event, Optional<String> node, String text) {
-    line(event.at(), node, text);
-  }
-
-  private synchronized void line(Instant at, Optional<String> node, String text) {
+  private synchronized void line(RunEvent event, Optional<String> node, String text) {
     details.end();
-    write(laidOut(at, node, text));
+    write(laidOut(event.at(), node, text));
   }
 
   /** What there may be any number of. */

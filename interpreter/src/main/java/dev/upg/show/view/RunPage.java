@@ -25,45 +25,33 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What matters about a run at 2 a.m.: what is done, what is half done and set, what isn't begun, and what to type next. */
-public final class RunPage {
+/**
+ * What matters about a run at 2 a.m.: what is done, what is half done and set, what isn't begun, and what to type next.
+ *
+ * @param returned by node, the rollback that has returned it. What this run did there is no longer its state
+ */
+public record RunPage(RunRecord record, Optional<String> damage, Map<String, String> returned, ZoneId zone,
+    Screen screen, List<String> lines) {
   private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
   private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
   /** So many of a node's last changes are shown. */
   private static final int CHANGES = 3;
   private static final int LONGEST = 100;
 
-  private final RunRecord record;
-  private final Optional<String> damage;
-  /** By node, the rollback that has returned it. What this run did there is no longer its state. */
-  private final Map<String, String> returned;
-  private final String log;
-  private final ZoneId zone;
-  private final Screen screen;
-  private final List<String> lines = new ArrayList<>();
-
-  private RunPage(RunRecord record, Optional<String> damage, String log, ZoneId zone, Screen screen) {
-    this.screen = screen;
-    this.record = record;
-    this.returned = returned(record);
-    this.damage = damage;
-    this.log = log;
-    this.zone = zone;
-  }
-
   /** @param log where its log is, as seen from here */
   public static List<String> lines(EarlierRuns.Found run, String log, ZoneId zone, Screen screen) {
     // A damaged journal is shown as far as it can be read.
     var damage = run.record().isEmpty() ? Optional.of(run.damage()) : Optional.<String>empty();
-    return run.record().or(run::before).map(record -> new RunPage(record, damage, log, zone, screen).lines())
+    return run.record().or(run::before)
+        .map(record -> new RunPage(record, damage, returned(record), zone, screen, new ArrayList<>()).write(log))
         .orElseGet(() -> List.of(run.folder().name() + ": " + run.damage()));
   }
 
-  private List<String> lines() {
+  private List<String> write(String log) {
     head();
     details();
     lines.add("");
-    end();
+    end(log);
     return lines;
   }
 
@@ -136,7 +124,7 @@ public final class RunPage {
     rows("answered", record.answers().stream().map(answer -> CLOCK.format(answer.at().atZone(zone)) + " " + shown(answer
         .text())).toList());
     record.skipped().forEach(skip -> row("skipped", skip.key().itemName().map(node -> node + ": ").orElse("")
-        + what(skip) + " (" + Reason.describe(skip.why()) + ")"));
+        + skip.what().map(RunPage::shown).orElse("an interrupted change") + " (" + Reason.describe(skip.why()) + ")"));
   }
 
   private static List<Change> last(NodeState node) {
@@ -161,16 +149,12 @@ public final class RunPage {
     return intent.node().filter(name -> !name.equals(node.name())).map(name -> "on " + name + ": ").orElse("");
   }
 
-  private static String what(Entry.Skipped skip) {
-    return skip.what().map(RunPage::shown).orElse("an interrupted change");
-  }
-
   private static String shown(String text) {
     var line = Lines.squeezed(text);
     return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…";
   }
 
-  private void end() {
+  private void end(String log) {
     var status = new ClusterStatus(
         record.status().nodes().stream().filter(node -> !returned.containsKey(node.name())).toList(),
         record.openScopes(),
@@ -210,9 +194,7 @@ public final class RunPage {
     if (record.state().canGoOn() && !record.isResumable()) {
       return Command.AGAIN.with(ClusterStatus.Option.of(record.waitingFor(), List.of()));
     }
-    return canGoOn()
-        ? record.commands()
-        : List.of();
+    return canGoOn() ? record.commands() : List.of();
   }
 
   private boolean canGoOn() {

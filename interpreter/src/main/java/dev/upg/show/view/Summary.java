@@ -13,11 +13,9 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,7 +25,8 @@ final class Summary {
   private static final int LONGEST = 3;
 
   private final Map<String, Row> rows = new LinkedHashMap<>();
-  private final Map<String, Scope> scopes = new LinkedHashMap<>();
+  /** Each time that a scope was left, by its source. The texts may differ from node to node. */
+  private final Map<String, List<RunEvent.ScopeLeft>> scopes = new LinkedHashMap<>();
   private final Table measured = new Table("measured");
   /** Servers that died after their own check, which the playbook itself needn't notice. */
   private final Table failing = new Table("failing now");
@@ -70,13 +69,6 @@ final class Summary {
     }
   }
 
-  private static final class Scope {
-    /** They may differ from node to node. */
-    private final Set<String> texts = new LinkedHashSet<>();
-    private int restored;
-    private int notRestored;
-  }
-
   void on(RunEvent event) {
     caveats.on(event);
     switch (event) {
@@ -97,21 +89,16 @@ final class Summary {
         row.before = e.before().or(() -> row.before);
         row.after = e.after().or(() -> row.after);
       }
-      case RunEvent.ScopeLeft e -> {
-        var scope = scopes.computeIfAbsent(Cells.oneLine(e.scope()), any -> new Scope());
-        scope.texts.add(Words.textOr(e.text(), e.scope()));
-        scope.restored += e.succeeded() ? 1 : 0;
-        scope.notRestored += e.succeeded() ? 0 : 1;
-      }
+      case RunEvent.ScopeLeft e -> scopes.computeIfAbsent(Cells.oneLine(e.scope()), any -> new ArrayList<>()).add(e);
       case RunEvent.StepStarted e -> e.node().ifPresent(node -> row(node).leftSomethingOut());
       case RunEvent.Decided e when e.decision() == RunEvent.Decision.SKIP -> {
         skipped.row(Cell.of(e.node().map(Cells::visible).orElse("")), Cell.of(Cells.oneLine(e.statement())),
-            Cell.of(Cells.oneLine(e.reason()), Style.YELLOW));
+            new Cell(Cells.oneLine(e.reason()), Style.YELLOW));
         e.node().ifPresent(node -> row(node).skipped = true);
       }
       case RunEvent.Failed e when e.node().isEmpty() -> cause = Optional.of(Cause.of(e.cause()));
       case RunEvent.CheckFailing e ->
-        failing.row(Cell.of(Cells.visible(e.node()), Style.RED), Cell.of(Cells.oneLine(e.text())));
+        failing.row(new Cell(Cells.visible(e.node()), Style.RED), Cell.of(Cells.oneLine(e.text())));
       case RunEvent.Observed e -> observed = Optional.of(e);
       case RunEvent.Measured e ->
         measured.row(Cell.of(TimeText.of(e.total())), Cell.of(Cells.oneLine(e.title())), Cell.of(where(e)));
@@ -166,8 +153,8 @@ final class Summary {
       boolean isExcluded = row.isExcluded && (node.unchanged() || node.state() == ClusterStatus.State.NOT_TOUCHED);
       table.row(Cell.of(Cells.visible(name)),
           isExcluded
-              ? Cell.of(row.isUpToDate ? "up to date" : "skipped", Style.DIM)
-              : Cell.of(node.word(), StatusBlock.style(node)),
+              ? new Cell(row.isUpToDate ? "up to date" : "skipped", Style.DIM)
+              : new Cell(node.word(), StatusBlock.style(node)),
           Cell.of((row.after.isEmpty() && row.before.isPresent() && node.changedSince() ? "was " : "")
               + version(row)),
           Cell.of(row.took.isZero() ? "" : TimeText.whole(row.took)),
@@ -178,14 +165,16 @@ final class Summary {
 
   private Table scopes() {
     var table = new Table("settings");
-    scopes.values().forEach(scope -> {
-      var all = scope.notRestored == 0;
-      int count = scope.restored + scope.notRestored;
+    scopes.values().forEach(exits -> {
+      long notRestored = exits.stream().filter(exit -> !exit.succeeded()).count();
+      boolean all = notRestored == 0;
+      int count = exits.size();
+      var texts = exits.stream().map(exit -> Words.textOr(exit.text(), exit.scope())).distinct().toList();
       var times = count == 1
           ? ""
-          : all ? " (" + count + (screen.unicode() ? "×)" : "x)") : " (" + scope.notRestored + " of " + count + ")";
-      table.row(Cell.of((all ? "restored" : "NOT restored") + times, all ? Style.GREEN : Style.RED),
-          Cell.of(Names.of(scope.texts, LONGEST)));
+          : all ? " (" + count + (screen.unicode() ? "×)" : "x)") : " (" + notRestored + " of " + count + ")";
+      table.row(new Cell((all ? "restored" : "NOT restored") + times, all ? Style.GREEN : Style.RED),
+          Cell.of(Names.of(texts, LONGEST)));
     });
     return table;
   }

@@ -2,7 +2,6 @@ package dev.upg.show.view;
 
 import dev.upg.language.diagnostic.Cells;
 import dev.upg.show.view.Screen.Style;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,17 +15,13 @@ public final class Table {
 
   public record Cell(String text, Style style) {
     public static Cell of(String text) {
-      return of(text, Style.PLAIN);
-    }
-
-    public static Cell of(String text, Style style) {
-      return new Cell(text, style);
+      return new Cell(text, Style.PLAIN);
     }
   }
 
   /** @param heads of its first columns, if any. Without rows they aren't shown */
   public Table(String... heads) {
-    this.heads = Stream.of(heads).map(head -> Cell.of(head, Style.DIM)).toList();
+    this.heads = Stream.of(heads).map(head -> new Cell(head, Style.DIM)).toList();
   }
 
   public void row(Cell... cells) {

@@ -206,30 +206,22 @@ public final class TextView implements EventListener {
         lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, "with " + textOr(e.text(), e.scope()));
       case RunEvent.ScopeLeft e -> lines.line(e.at(), e.node(), e.succeeded(),
           Words.restored(e) + textOr(e.text(), e.scope()), "");
-      case RunEvent.GuardEntered e -> {
-        // In a node's turn, it would repeat the same source for every node.
-        if (e.node().isEmpty() || verbosity > 0) {
-          lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, "guard " + Cells.oneLine(e.condition()));
-        }
-      }
+      // In a node's turn, it would repeat the same source for every node.
+      case RunEvent.GuardEntered e when e.node().isEmpty() || verbosity > 0 ->
+        lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, "guard " + Cells.oneLine(e.condition()));
       case RunEvent.GuardBroken e -> broken(e);
       case RunEvent.Said e -> said(e);
-      case RunEvent.Failed e -> {
-        // The summary ends with the failure that ends the run.
-        if (e.node().isPresent() || verbosity > 0) {
-          failure(e, Integer.MAX_VALUE);
-          lines.blank();
-        }
+      // The summary ends with the failure that ends the run.
+      case RunEvent.Failed e when e.node().isPresent() || verbosity > 0 -> {
+        failure(e, Integer.MAX_VALUE);
+        lines.blank();
       }
       case RunEvent.Asked e -> failure(new RunEvent.Failed(e.at(), e.node(), e.diagnostic()),
           e.person() ? screen.height().getAsInt() - PROMPT_ROWS : Integer.MAX_VALUE);
       case RunEvent.Decided e -> decided(e);
-      case RunEvent.Answered e -> {
-        // A person sees what was typed.
-        if (e.beforehand()) {
-          lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, Cells.oneLine(e.question()) + " yes (in advance)");
-        }
-      }
+      // A person sees what was typed.
+      case RunEvent.Answered e when e.beforehand() ->
+        lines.line(e.at(), e.node(), Mark.DONE, Style.GREEN, Cells.oneLine(e.question()) + " yes (in advance)");
       case RunEvent.StopAsked e -> stopping(e);
       case RunEvent.Paused e -> attention(e, Optional.empty(),
           "paused before " + Cells.visible(e.node()) + "; temporary settings stay in place");

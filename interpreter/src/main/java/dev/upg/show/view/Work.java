@@ -19,10 +19,6 @@ sealed interface Work {
   /** @param first the values of the first poll; @param moved when they changed last */
   record Waiting(RunEvent.WaitStarted started, Optional<RunEvent.WaitPolled> last, Map<String, String> first,
       Instant moved) implements Work {
-    static Waiting of(RunEvent.WaitStarted started) {
-      return new Waiting(started, Optional.empty(), Map.of(), started.at());
-    }
-
     Waiting polled(RunEvent.WaitPolled poll) {
       boolean isSame = last.map(before -> before.values().equals(poll.values())).orElse(false);
       return new Waiting(started, Optional.of(poll), last.isEmpty() ? new LinkedHashMap<>(poll.values()) : first,

@@ -60,7 +60,7 @@ class RunLogTest {
   void aLongLogKeepsTheStartAndEndOfEachThingAndSaysWhatIsMissing() throws IOException {
     var file = folder.resolve("run.log");
     var at = Instant.parse("2026-11-21T14:02:11Z");
-    try (var log = RunLog.open(new RunFolder(folder), ZoneOffset.UTC, new LogDetails.Limits(2000, 200, 200))) {
+    try (var log = new RunLog(new RunFolder(folder), ZoneOffset.UTC, new LogDetails.Limits(2000, 200, 200))) {
       command(log, at, 1, true, 5_000);
       log.on(new RunEvent.WaitStarted(at, 2, Optional.of("kv-1"), "healthy(node)", Duration.ofDays(7), "", false));
       for (int poll = 0; poll < 3_000; poll++) {
@@ -97,7 +97,7 @@ class RunLogTest {
   @Test
   void aLineOfGigabytesIsCut() throws IOException {
     var file = folder.resolve("run.log");
-    try (var log = RunLog.open(new RunFolder(folder), ZoneOffset.UTC, new LogDetails.Limits(2000, 200, 200))) {
+    try (var log = new RunLog(new RunFolder(folder), ZoneOffset.UTC, new LogDetails.Limits(2000, 200, 200))) {
       log.on(new RunEvent.CommandOutput(Instant.EPOCH, 1, "kv-1", Stream.STDOUT, "x".repeat(100_000)));
     }
     assertTrue(Files.readString(file).endsWith("xx… (99834 more characters)\n"), Files.readString(file));
