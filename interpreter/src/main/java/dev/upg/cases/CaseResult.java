@@ -1,5 +1,6 @@
 package dev.upg.cases;
 
+import dev.upg.run.eval.Program;
 import dev.upg.show.findings.Xml;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -19,7 +20,8 @@ public record CaseResult(String name, List<String> problems, boolean invalid, bo
     try {
       var test = CaseFile.read(file);
       var problems = CaseRun.problems(test);
-      boolean isOutdated = !problems.isEmpty() && CaseRun.passesWithoutSharing(test);
+      // 0.2.0 sent every probe that it evaluated.
+      boolean isOutdated = !problems.isEmpty() && CaseRun.problems(test, Program::withoutSharing).isEmpty();
       return new CaseResult(name, isOutdated ? List.of() : problems, false, isOutdated);
     } catch (InvalidCase e) {
       return new CaseResult(name, List.of(String.valueOf(e.getMessage())), true, false);

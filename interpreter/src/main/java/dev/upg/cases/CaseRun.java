@@ -51,12 +51,7 @@ public final class CaseRun {
     return problems(file, UnaryOperator.identity());
   }
 
-  /** Whether it passes as in 0.2.0, which sent every probe that it evaluated. */
-  static boolean passesWithoutSharing(CaseFile file) {
-    return problems(file, Program::withoutSharing).isEmpty();
-  }
-
-  private static List<String> problems(CaseFile file, UnaryOperator<Program> probing) {
+  static List<String> problems(CaseFile file, UnaryOperator<Program> probing) {
     validate(file);
     var script = new Script(file.expectations(), file.one("parallel").isPresent());
     var test = new CaseRun(file, script::respond, probing);
@@ -105,9 +100,7 @@ public final class CaseRun {
       said.add(message.text());
     } else if (event instanceof RunEvent.Failed failed) {
       // Without the advice on resuming, which doesn't apply to a test.
-      var full = failed.diagnostic();
-      failures.add(new Diagnostic(full.severity(), full.code(), full.title(), full.at(), full.related(),
-          full.notes().stream().filter(note -> !failed.facts().contains(note)).toList()));
+      failures.add(failed.cause());
     }
   }
 

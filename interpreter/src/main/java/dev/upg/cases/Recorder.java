@@ -4,6 +4,7 @@ import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.type.Type;
 import dev.upg.run.event.Cause;
 import dev.upg.run.history.RunRecord;
+import dev.upg.run.journal.Entry;
 import dev.upg.show.evidence.Evidence;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,13 +116,7 @@ public record Recorder(RunRecord run, Evidence evidence) {
   }
 
   private Map<String, String> identity(String prefix) {
-    var found = new LinkedHashMap<String, String>();
-    run.opened().identity().forEach((name, value) -> {
-      if (name.startsWith(prefix)) {
-        found.put(name.substring(prefix.length()), value);
-      }
-    });
-    return found;
+    return Entry.Opened.under(prefix, run.opened().identity());
   }
 
   private static List<String> names(String text) {

@@ -30,22 +30,19 @@ final class Occurrences {
   /** So many bytes of a wanted text have matched, up to this index of the text. */
   private record Progress(int matched, int at) {}
 
-  private Occurrences(List<String> wanted, WrappedBase64 wrapped) {
-    this.wrapped = wrapped;
+  /**
+   * @param texts none of them empty
+   * @param base64 those of them that may be broken over lines
+   */
+  Occurrences(Collection<String> texts, Collection<String> base64) {
+    var wanted = texts.stream().map(Escapes::bytes).toList();
+    wrapped = new WrappedBase64(base64);
     startLength = wanted.stream().mapToInt(String::length).reduce(LONGEST_START, Math::min);
     longest = wanted.stream().mapToInt(String::length).max().orElse(0);
     for (var bytes : wanted) {
       byStart.computeIfAbsent(bytes.substring(0, startLength), start -> new ArrayList<>()).add(bytes);
       firstBytes.set(bytes.charAt(0));
     }
-  }
-
-  /**
-   * @param wanted none of them empty
-   * @param base64 those of them that may be broken over lines
-   */
-  static Occurrences of(Collection<String> wanted, Collection<String> base64) {
-    return new Occurrences(wanted.stream().map(Escapes::bytes).toList(), new WrappedBase64(base64));
   }
 
   /** Those that overlap are replaced as one: nothing of any is left. */

@@ -2,7 +2,6 @@ package dev.upg.run.event;
 
 import dev.upg.language.value.Value;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -82,7 +81,7 @@ final class Secrets {
     var encoded = Base64.getEncoder().withoutPadding().encodeToString(shifted);
     int first = (before * 8 + 5) / 6;
     int last = shifted.length * 8 / 6;
-    return String.valueOf(Arrays.copyOfRange(encoded.toCharArray(), first, last));
+    return encoded.substring(first, last);
   }
 
   String hide(String text) {
@@ -94,7 +93,7 @@ final class Secrets {
   }
 
   private synchronized Occurrences prepare() {
-    var all = Occurrences.of(texts, base64);
+    var all = new Occurrences(texts, base64);
     occurrences = Optional.of(all);
     return all;
   }

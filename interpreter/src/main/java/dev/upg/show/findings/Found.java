@@ -2,7 +2,6 @@ package dev.upg.show.findings;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Label;
-import dev.upg.language.diagnostic.Note;
 import dev.upg.language.diagnostic.Severity;
 import dev.upg.language.source.Span;
 import java.util.Optional;
@@ -72,11 +71,7 @@ public record Found(String lookedAt, Diagnostic diagnostic) {
 
   /** All that is said of it, but for the source text. */
   String words() {
-    var notes = diagnostic.notes().stream().map(Found::line).collect(Collectors.joining("\n"));
-    return notes.isEmpty() ? sentence() : sentence() + "\n" + notes;
-  }
-
-  private static String line(Note note) {
-    return note.name() + ": " + note.text();
+    return sentence()
+        + diagnostic.notes().stream().map(note -> "\n" + note.name() + ": " + note.text()).collect(Collectors.joining());
   }
 }

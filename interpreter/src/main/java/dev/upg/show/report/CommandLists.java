@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * Each command with its output, by the node on which it ran, as far as a page has room that a browser is to open. The same probe with the same
  * answer, again and again, is listed once.
  */
-final class CommandLists {
+record CommandLists(Evidence evidence, Times times, Html html) {
   /** So many commands are listed. */
   private static final int COMMANDS = 5_000;
   /** So many characters of commands and outputs are shown. */
@@ -27,16 +27,9 @@ final class CommandLists {
   /** Of one command. */
   private static final int LONGEST = 40_000;
 
-  private final Times times;
-  private final Html html;
-  private final Evidence evidence;
   /** For each command that is listed, whether its text and output are shown too. */
-  private final Map<Command, Boolean> listed = new IdentityHashMap<>();
-
-  CommandLists(Evidence evidence, Times times, Html html) {
-    this.times = times;
-    this.html = html;
-    this.evidence = evidence;
+  private Map<Command, Boolean> listed() {
+    var listed = new IdentityHashMap<Command, Boolean>();
     long left = CHARACTERS;
     // First those without exit status 0, then changes, then probes.
     var byWeight = Comparator.comparing(Command::isZero)
@@ -47,6 +40,7 @@ final class CommandLists {
       listed.put(command, size <= left);
       left -= size <= left ? size : 0;
     }
+    return listed;
   }
 
   void write() {
@@ -58,6 +52,7 @@ final class CommandLists {
     html.section("commands", "Commands");
     html.text("p", counts(evidence.commands()) + " on " + RunReport.count(byNode.size(), "node")
         + ". A non-zero exit status is not always an error; failures are listed at the top.");
+    var listed = listed();
     int unlisted = evidence.commands().size() - listed.size();
     int withoutOutput = Collections.frequency(listed.values(), false);
     if (unlisted > 0 || withoutOutput > 0) {
@@ -66,7 +61,7 @@ final class CommandLists {
           + "the text and output of " + RunReport.count(withoutOutput, "command")
           + ". Use `upg report --format json` for everything that was recorded.");
     }
-    byNode.forEach(this::node);
+    byNode.forEach((node, commands) -> node(node, commands, listed));
     html.close();
   }
 
@@ -75,7 +70,7 @@ final class CommandLists {
     return RunReport.count(changes, "change") + " and " + RunReport.count(commands.size() - changes, "probe");
   }
 
-  private void node(String node, List<Command> commands) {
+  private void node(String node, List<Command> commands, Map<Command, Boolean> listed) {
     long other = commands.stream().filter(command -> !command.isZero()).count();
     html.open("details", "class", "node").open("summary").text("b", node)
         .text("span", counts(commands) + (other > 0 ? ", " + other + " without exit status 0" : ""), "class", "dim")
@@ -87,7 +82,7 @@ final class CommandLists {
       }
       repeats.getLast().add(command);
     }
-    repeats.forEach(this::command);
+    repeats.forEach(same -> command(same, listed.get(same.getFirst())));
     html.close();
   }
 
@@ -98,7 +93,7 @@ final class CommandLists {
   }
 
   /** @param repeats one command, or a probe that was sent several times with one answer */
-  private void command(List<Command> repeats) {
+  private void command(List<Command> repeats, boolean isShown) {
     var command = repeats.getFirst();
     var span = span(command);
     var took = evidence.took(command.time());
@@ -110,7 +105,7 @@ final class CommandLists {
         .text("span", evidence.outcome(span), "class", span.isOk() ? "exit" : "exit other")
         .text("span", command.changes() ? "change" : "probe", "class", "kind").text("code", span.title())
         .text("span", repeats.size() > 1 ? often : once, "class", "dim").close();
-    if (listed.get(command)) {
+    if (isShown) {
       if (!span.title().equals(command.text()) || command.text().length() > 80) {
         html.text("pre", shortened(command.text()), "class", "text");
       }

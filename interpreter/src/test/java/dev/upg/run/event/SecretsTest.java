@@ -5,17 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.upg.language.value.Value;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.CharRange;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.StringLength;
 import org.junit.jupiter.api.Test;
-
-import java.util.Base64;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 final class SecretsTest {
   private static Secrets of(String... texts) {
@@ -85,7 +84,7 @@ final class SecretsTest {
   @Test
   void comparesFewOfManyWithEachPlace() {
     var texts = IntStream.range(0, 3000).mapToObj(i -> Integer.toString(i * 7919 + 40_000_000, 36)).toList();
-    var occurrences = Occurrences.of(texts, List.of());
+    var occurrences = new Occurrences(texts, List.of());
     var line = "2026-11-21 06:00:00 INFO replica-1 is alive, 15 partitions, decree 40000000 ".repeat(10);
     long compared = IntStream.rangeClosed(0, line.length() - 4).mapToLong(at -> occurrences.candidates(line, at).size())
         .sum();
