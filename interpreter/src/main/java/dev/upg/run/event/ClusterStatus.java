@@ -52,10 +52,6 @@ public record ClusterStatus(List<Node> nodes, @JsonField(name = "stillSet") List
    */
   public record Node(String name, State state, Optional<String> version, boolean changedSince,
       @JsonField(written = Written.IF_SET) boolean unchanged) {
-    public Node(String name, State state, Optional<String> version, boolean changedSince) {
-      this(name, state, version, changedSince, false);
-    }
-
     /** Its state, as the terminal, {@code upg show} and the reports name it. */
     public String word() {
       return unchanged ? "checked only" : state.name().toLowerCase(Locale.ROOT).replace('_', ' ');

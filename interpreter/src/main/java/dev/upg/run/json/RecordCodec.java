@@ -13,7 +13,6 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Writes a record as a JSON object with a field for each component, and reads it back. An empty {@code Optional} is left out, an
@@ -44,11 +44,8 @@ public record RecordCodec(boolean lowerCaseEnums, List<Form<?>> forms) {
 
   /** The records of a sealed interface by their names in JSON. */
   public static <T> Map<String, Class<? extends T>> kinds(Class<T> sealed) {
-    var kinds = new HashMap<String, Class<? extends T>>();
-    for (var kind : sealed.getPermittedSubclasses()) {
-      kinds.put(name(kind), kind.asSubclass(sealed));
-    }
-    return kinds;
+    return Arrays.stream(sealed.getPermittedSubclasses())
+        .collect(Collectors.toMap(RecordCodec::name, kind -> kind.asSubclass(sealed)));
   }
 
   /** {@code node-started} for {@code NodeStarted}. */

@@ -71,7 +71,7 @@ public record Found(String lookedAt, Diagnostic diagnostic) {
 
   /** All that is said of it, but for the source text. */
   String words() {
-    return sentence()
-        + diagnostic.notes().stream().map(note -> "\n" + note.name() + ": " + note.text()).collect(Collectors.joining());
+    return sentence() + diagnostic.notes().stream().map(note -> "\n" + note.name() + ": " + note.text())
+        .collect(Collectors.joining());
   }
 }

@@ -10,10 +10,10 @@ public final class GitlabFormat {
 
   public static void write(Report report, PrintWriter out) {
     var json = JsonNodeFactory.instance.arrayNode();
-    var fingerprints = new Fingerprints(report.paths());
+    var fingerprints = report.fingerprints().iterator();
     for (var finding : report.found()) {
       json.addObject().put("description", finding.words()).put("check_name", finding.code())
-          .put("fingerprint", fingerprints.of(finding)).put("severity", finding.level("critical", "minor", "info"))
+          .put("fingerprint", fingerprints.next()).put("severity", finding.level("critical", "minor", "info"))
           .putObject("location").put("path", report.paths().path(finding.file()))
           .putObject("lines").put("begin", finding.line());
     }

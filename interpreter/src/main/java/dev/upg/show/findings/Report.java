@@ -1,5 +1,10 @@
 package dev.upg.show.findings;
 
+import dev.upg.language.source.Lines;
+import dev.upg.run.session.RunIdentity;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,6 +16,8 @@ import java.util.stream.Stream;
  * @param paths how files are called
  */
 public record Report(List<Found> found, List<String> files, Paths paths) {
+  private static final int FINGERPRINT_DIGITS = 32;
+
   long errors() {
     return found.stream().filter(Found::isError).count();
   }
@@ -26,5 +33,21 @@ public record Report(List<Found> found, List<String> files, Paths paths) {
   /** The files looked at, and then those in which something was found besides. */
   List<String> allFiles() {
     return Stream.concat(files.stream(), found.stream().map(Found::file)).distinct().toList();
+  }
+
+  /**
+   * What tells each finding from others, in this report and the next ones: its code, its file and the words of its line, and which
+   * one of several alike it is. Lines above it may come, go and be indented.
+   */
+  List<String> fingerprints() {
+    var seen = new HashMap<String, Integer>();
+    var fingerprints = new ArrayList<String>();
+    for (var finding : found) {
+      var words = String.join("\n", finding.code(), paths.path(finding.file()), Lines.squeezed(finding.lineText()),
+          finding.span().isEmpty() ? finding.diagnostic().title() : "");
+      var text = words + "\n" + seen.merge(words, 1, Integer::sum);
+      fingerprints.add(RunIdentity.digest(text.getBytes(StandardCharsets.UTF_8)).substring(0, FINGERPRINT_DIGITS));
+    }
+    return fingerprints;
   }
 }

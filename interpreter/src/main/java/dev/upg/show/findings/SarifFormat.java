@@ -56,9 +56,9 @@ public record SarifFormat(String version, Function<Code, Optional<String>> pages
     cut(all).ifPresent(warning -> message(run.putArray("invocations").addObject().put("executionSuccessful", true)
         .putArray("toolExecutionNotifications").addObject().put("level", "warning"), warning));
     var results = run.put("columnKind", "utf16CodeUnits").putArray("results");
-    var fingerprints = new Fingerprints(report.paths());
+    var fingerprints = report.fingerprints().iterator();
     for (var finding : report.found()) {
-      result(results.addObject(), finding, codes.indexOf(finding.diagnostic().code()), fingerprints.of(finding),
+      result(results.addObject(), finding, codes.indexOf(finding.diagnostic().code()), fingerprints.next(),
           report.paths());
     }
     JsonOutput.println(json, out);

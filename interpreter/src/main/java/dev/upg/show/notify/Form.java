@@ -6,10 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * How a webhook wants to be told, as its service documents it for text messages. What looks like a mention or like markup arrives as it was typed: names
@@ -76,11 +74,6 @@ public enum Form {
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }
-  }
-
-  /** As people write them. */
-  public static String names() {
-    return Arrays.stream(values()).map(Form::word).collect(Collectors.joining(", "));
   }
 
   public String word() {

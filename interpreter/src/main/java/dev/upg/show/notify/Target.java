@@ -44,7 +44,8 @@ public record Target(Form form, URI address) {
   private static Form form(String word) {
     return Stream.of(Form.values()).filter(form -> form.word().equals(word.strip().toLowerCase(Locale.ROOT)))
         .findFirst().orElseThrow(() -> new IllegalArgumentException(
-            "unknown webhook type `" + word.strip() + "`; expected one of " + Form.names()));
+            "unknown webhook type `" + word.strip() + "`; expected one of "
+                + String.join(", ", Stream.of(Form.values()).map(Form::word).toList())));
   }
 
   /** The login in the URL, as curl sends it. */

@@ -59,9 +59,8 @@ public record RunReport(String run, String title, State state, String why, Optio
     var evidence = record.filter(known -> isRunning(known, read)).isPresent() ? read.running() : read;
     return new RunReport(run, record.map(known -> known.opened().facts().getOrDefault("title", "")).orElse(""),
         record.map(known -> State.valueOf(known.state().name())).orElse(State.DAMAGED),
-        record.map(RunRecord::why).orElse(damage), record, evidence, NodeRow.of(record, evidence), notKnown(record,
-            evidence),
-        made, upg);
+        record.map(RunRecord::why).orElse(damage), record, evidence, NodeRow.of(record, evidence),
+        notKnown(record, evidence), made, upg);
   }
 
   /** Whether the last process of the evidence is at work. A later one may have recorded no events. */

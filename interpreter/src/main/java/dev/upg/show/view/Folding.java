@@ -3,25 +3,15 @@ package dev.upg.show.view;
 import dev.upg.run.event.RunEvent;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 
 /** Decides what the default output omits of the library's work, so that each of its steps is one line. */
-final class Folding {
+record Folding(boolean isLive) {
   private static final Duration LONG_PAUSE = Duration.ofSeconds(30);
   /** After this long without a line, a log shows the next change. */
   private static final Duration SILENCE = Duration.ofMinutes(1);
 
-  private final boolean isLive;
-  /** The IDs of the library's guards that have begun. */
-  private final Set<Long> guards = new HashSet<>();
-
-  Folding(boolean isLive) {
-    this.isLive = isLive;
-  }
-
-  /** Call it once for each event, before {@code run} has it. A failure is hidden only if it is handled, or the run reports it anyway. */
+  /** Call it before {@code run} has the event. A failure is hidden only if it is handled, or the run reports it anyway. */
   boolean hides(RunEvent event, LiveRun run, Instant lastLine) {
     return switch (event) {
       // A log shows a step when it begins. On a terminal the live lines do that, so it is shown when it ends.
@@ -33,16 +23,11 @@ final class Folding {
           && e.code().equals(Optional.of(0))
           && (isLive || Duration.between(lastLine, e.at()).compareTo(SILENCE) < 0);
       case RunEvent.WaitEnded e -> run.startOf(e).filter(RunEvent.WaitStarted::detail).isPresent();
-      case RunEvent.GuardEntered e -> e.detail() && guards.add(e.id());
-      case RunEvent.GuardLeft e -> guards.remove(e.id());
+      case RunEvent.GuardEntered e -> e.detail();
       case RunEvent.Sleeping e -> e.detail() && e.duration().compareTo(LONG_PAUSE) < 0;
       case RunEvent.ScopeEntered e -> e.detail();
       case RunEvent.ScopeLeft e -> e.detail() && e.succeeded();
       default -> false;
     };
-  }
-
-  boolean hidesSource(RunEvent.GuardBroken broken) {
-    return guards.remove(broken.id());
   }
 }

@@ -19,11 +19,7 @@ final class LiveLoop {
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   /** In a process before this one; how long they take in this one says nothing of the others. */
   private final Set<String> begunBefore;
-  private final boolean isAuxiliary;
-  private final int finishedBefore;
-  private final String role;
-  /** Empty unless the loop has {@code parallel}. */
-  private final List<List<String>> waves;
+  private final RunEvent.LoopStarted loop;
   /** So many were at work at once. */
   private int widest = 1;
 
@@ -37,19 +33,15 @@ final class LiveLoop {
   record Node(String name, State state, String word, Optional<Instant> started, Optional<Duration> took,
       Optional<String> before, Optional<String> after) {}
 
-  LiveLoop(RunEvent.LoopStarted event, Set<String> begunBefore) {
+  LiveLoop(RunEvent.LoopStarted loop, Set<String> begunBefore) {
+    this.loop = loop;
     this.begunBefore = begunBefore;
-    this.isAuxiliary = event.auxiliary();
-    this.waves = event.waves();
-    this.role = event.role();
-    this.finishedBefore = event.finished();
-    event.nodes()
-        .forEach(name -> nodes.put(name, new Node(name, State.TO_DO, "pending", Optional.empty(), Optional.empty(),
-            Optional.empty(), Optional.empty())));
+    loop.nodes().forEach(name -> nodes.put(name, new Node(name, State.TO_DO, "pending", Optional.empty(),
+        Optional.empty(), Optional.empty(), Optional.empty())));
   }
 
   String label(Node node) {
-    return Cells.visible(Roles.label(node.name(), role));
+    return Cells.visible(Roles.label(node.name(), loop.role()));
   }
 
   void begin(RunEvent.NodeStarted event) {
@@ -72,8 +64,8 @@ final class LiveLoop {
 
   /** Such as {@code 2 of 4 done}. */
   String progress() {
-    return (finishedBefore + count(State.DONE)) + " of " + (finishedBefore + nodes.size())
-        + (isAuxiliary ? " visited" : " done");
+    return (loop.finished() + count(State.DONE)) + " of " + (loop.finished() + nodes.size())
+        + (loop.auxiliary() ? " visited" : " done");
   }
 
   List<Node> nodes() {
@@ -112,14 +104,15 @@ final class LiveLoop {
       var left = usual.minus(Duration.between(node.started.orElseThrow(), now));
       longest = left.compareTo(longest) > 0 ? left : longest;
     }
-    long rounds = waves.isEmpty()
+    long rounds = loop.waves().isEmpty()
         ? (count(State.TO_DO) + widest - 1) / widest
-        : waves.stream().filter(wave -> wave.stream().anyMatch(node -> has(node, State.TO_DO))).count();
+        : loop.waves().stream().filter(wave -> wave.stream().anyMatch(node -> has(node, State.TO_DO))).count();
     return Optional.of(longest.plus(usual.multipliedBy(rounds))).filter(Duration::isPositive);
   }
 
   /** Such as {@code wave 2 of 4}: the first wave that isn't over. */
   Optional<String> wave() {
+    var waves = loop.waves();
     return IntStream.range(0, waves.size())
         .filter(at -> waves.get(at).stream().anyMatch(node -> has(node, State.TO_DO) || has(node, State.AT_WORK)))
         .mapToObj(at -> "wave " + (at + 1) + " of " + waves.size()).findFirst();

@@ -33,7 +33,6 @@ import java.util.Optional;
 public record RunPage(RunRecord record, Optional<String> damage, Map<String, String> returned, ZoneId zone,
     Screen screen, List<String> lines) {
   private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
-  private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
   /** So many of a node's last changes are shown. */
   private static final int CHANGES = 3;
   private static final int LONGEST = 100;
@@ -121,8 +120,8 @@ public record RunPage(RunRecord record, Optional<String> damage, Map<String, Str
     record.cut().stream().filter(intent -> halfDone.stream().noneMatch(node -> last(node).stream().anyMatch(
         change -> change.intent().equals(intent)))).forEach(intent -> row(isRunning() ? "running" : "unknown",
             intent.node().map(node -> node + ": ").orElse("") + shown(intent.title())));
-    rows("answered", record.answers().stream().map(answer -> CLOCK.format(answer.at().atZone(zone)) + " " + shown(answer
-        .text())).toList());
+    rows("answered", record.answers().stream()
+        .map(answer -> Words.CLOCK.format(answer.at().atZone(zone)) + " " + shown(answer.text())).toList());
     record.skipped().forEach(skip -> row("skipped", skip.key().itemName().map(node -> node + ": ").orElse("")
         + skip.what().map(RunPage::shown).orElse("an interrupted change") + " (" + Reason.describe(skip.why()) + ")"));
   }
@@ -133,16 +132,16 @@ public record RunPage(RunRecord record, Optional<String> damage, Map<String, Str
 
   private void changes(NodeState node) {
     var changes = last(node);
-    changes.forEach(change -> row(change == changes.getFirst() ? "last changes" : "", CLOCK.format(change.at().atZone(
-        zone)) + " " + node.name() + ": " + where(node, change.intent()) + shown(change.intent().title())
-        + switch (change.outcome()) {
-          case COMPLETED -> ": done";
-          case FAILED, NEVER_RAN -> ": " + Reason.describe(change.why());
-          case SKIPPED -> ": skipped: " + Reason.describe(change.why());
-          case UNKNOWN -> isRunning()
-              ? ": running"
-              : ": result unknown" + (canGoOn() ? "; `upg resume` checks the node" : "");
-        }));
+    changes.forEach(change -> row(change == changes.getFirst() ? "last changes" : "",
+        Words.CLOCK.format(change.at().atZone(zone)) + " " + node.name() + ": " + where(node, change.intent())
+            + shown(change.intent().title()) + switch (change.outcome()) {
+              case COMPLETED -> ": done";
+              case FAILED, NEVER_RAN -> ": " + Reason.describe(change.why());
+              case SKIPPED -> ": skipped: " + Reason.describe(change.why());
+              case UNKNOWN -> isRunning()
+                  ? ": running"
+                  : ": result unknown" + (canGoOn() ? "; `upg resume` checks the node" : "");
+            }));
   }
 
   private static String where(NodeState node, Entry.Intent intent) {

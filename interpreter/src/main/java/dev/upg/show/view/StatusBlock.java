@@ -9,19 +9,16 @@ import dev.upg.run.event.RunEvent;
 import dev.upg.run.history.Caveats;
 import dev.upg.show.view.Screen.Style;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * How the cluster is, on a few lines: which nodes run which version, which may be down, what is still set, whether the health check passes, what can be
  * typed. The same at the end of a run and in {@code upg show}.
  */
 public final class StatusBlock {
-  private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
   private static final int TITLE = 13;
   /** So many nodes that may be down are named: somebody has to look after each. */
   private static final int MAY_BE_DOWN = 50;
@@ -36,10 +33,9 @@ public final class StatusBlock {
   /** For the log: with every saved value. */
   public static List<String> plain(ClusterStatus status, ZoneId zone) {
     var screen = Screen.plain(true);
-    return Stream
-        .concat(lines(status, "still set", status.settings(), screen, zone).stream(),
-            commands(status.commands(), screen).stream())
-        .toList();
+    var lines = lines(status, "still set", status.settings(), screen, zone);
+    lines.addAll(commands(status.commands(), screen));
+    return lines;
   }
 
   /**
@@ -70,7 +66,7 @@ public final class StatusBlock {
 
   private void health(ClusterStatus.Health health, ZoneId zone) {
     row("health check", health.passes().map(passes -> passes ? "passes: " : "FAILS: ").orElse("unknown: ")
-        + Cells.oneLine(health.text()) + " (" + CLOCK.format(health.at().atZone(zone)) + ")",
+        + Cells.oneLine(health.text()) + " (" + Words.CLOCK.format(health.at().atZone(zone)) + ")",
         health.passes().map(passes -> passes ? Style.GREEN : Style.RED).orElse(Style.YELLOW));
   }
 

@@ -149,7 +149,7 @@ final class Summary {
     var table = new Table("node", "result", hasVersions ? "version" : "", "time", "steps");
     rows.forEach((name, row) -> {
       var node = states.getOrDefault(name,
-          new ClusterStatus.Node(name, ClusterStatus.State.NOT_TOUCHED, Optional.empty(), false));
+          new ClusterStatus.Node(name, ClusterStatus.State.NOT_TOUCHED, Optional.empty(), false, false));
       boolean isExcluded = row.isExcluded && (node.unchanged() || node.state() == ClusterStatus.State.NOT_TOUCHED);
       table.row(Cell.of(Cells.visible(name)),
           isExcluded

@@ -329,7 +329,7 @@ public final class TextView implements EventListener {
   }
 
   private void broken(RunEvent.GuardBroken e) {
-    var source = folding.hidesSource(e) && verbosity == 0
+    var source = live.startOf(e).filter(RunEvent.GuardEntered::detail).isPresent() && verbosity == 0
         ? "failed"
         : Cells.oneLine(e.condition()) + ": " + ShownValues.of(e.condition(), false, e.values());
     lines.line(e.at(), e.node(), Mark.FAILED, Style.RED, "guard " + source + ": " + Cells.oneLine(e.why()));

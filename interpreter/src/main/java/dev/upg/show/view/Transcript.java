@@ -7,14 +7,12 @@ import dev.upg.show.view.Screen.Style;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Prints a run: the lines that stay on the screen, and below them the live lines, which are rewritten in place. */
 final class Transcript {
-  private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
   /** A longer name doesn't widen the column of the others. */
   static final int NODE_COLUMN = 24;
   private static final String ERASE_TO_END_OF_LINE = "\u001b[K";
@@ -53,7 +51,7 @@ final class Transcript {
   void line(Instant at, Optional<String> node, Mark mark, Style style, String text, String end) {
     lastLine = at;
     var name = node.map(n -> Cells.pad(Cells.visible(Roles.label(n, roles.of(n))), nodeColumn) + "  ").orElse("");
-    var lead = CLOCK.format(at.atZone(zone)) + "  ";
+    var lead = Words.CLOCK.format(at.atZone(zone)) + "  ";
     var sign = screen.mark(mark) + " ";
     var tail = end.isEmpty() ? "" : "  " + end;
     int room = screen.lineWidth() - Cells.width(lead + sign + name + tail);

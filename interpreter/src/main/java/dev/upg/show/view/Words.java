@@ -5,6 +5,7 @@ import dev.upg.language.source.Lines;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.event.RunEvent;
 import java.time.Duration;
+import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -13,6 +14,7 @@ public final class Words {
   /** In the description of a practice cluster that has its own clock. */
   public static final String SIMULATED = "; simulated; ";
 
+  public static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
   private static final int LONGEST_COMMAND = 120;
 
   private Words() {}

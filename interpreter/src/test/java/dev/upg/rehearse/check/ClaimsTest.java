@@ -74,7 +74,7 @@ final class ClaimsTest {
   }
 
   private static RunEvent.RunEnded summary(State state, boolean unchanged, String... stillSet) {
-    var nodes = List.of(new ClusterStatus.Node("kv-1", state, Optional.empty(), false));
+    var nodes = List.of(new ClusterStatus.Node("kv-1", state, Optional.empty(), false, false));
     return new RunEvent.RunEnded(Instant.EPOCH, RunEvent.Outcome.FAILED, Duration.ZERO,
         Optional.of(new ClusterStatus(nodes, List.of(stillSet), Optional.empty(), List.of(), List.of())), nodes,
         unchanged, Optional.empty());

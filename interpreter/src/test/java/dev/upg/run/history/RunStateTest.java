@@ -108,9 +108,9 @@ class RunStateTest {
     begin("web-1");
     entries.add(new Entry.VersionSeen(AT, "web-1", Optional.of("2.4.0"), Optional.empty()));
     change("1[web-1]/0#0", "web-1");
-    assertEquals(new Node("web-1", State.MAY_BE_DOWN, Optional.of("2.4.0"), true), status().nodes().getFirst());
+    assertEquals(new Node("web-1", State.MAY_BE_DOWN, Optional.of("2.4.0"), true, false), status().nodes().getFirst());
     entries.add(new Entry.VersionSeen(AT, "web-1", Optional.empty(), Optional.of("2.5.0")));
-    assertEquals(new Node("web-1", State.MAY_BE_DOWN, Optional.of("2.5.0"), false), status().nodes().getFirst());
+    assertEquals(new Node("web-1", State.MAY_BE_DOWN, Optional.of("2.5.0"), false, false), status().nodes().getFirst());
   }
 
   @Test

@@ -72,9 +72,10 @@ public final class Recorded {
   /** The first server is done, the second one may be down, and a setting is left. */
   private static ClusterStatus status() {
     var settings = List.of("cluster.meta_level(\"steady\") (before was lively): A command failed on meta-1");
-    return new ClusterStatus(List.of(new ClusterStatus.Node("replica-1", State.DONE, Optional.of("2.5.0"), false),
-        new ClusterStatus.Node("replica-10", State.MAY_BE_DOWN, Optional.of("2.4.0"), true),
-        new ClusterStatus.Node("replica-2", State.NOT_TOUCHED, Optional.of("2.5.0"), false)),
+    return new ClusterStatus(List.of(
+        new ClusterStatus.Node("replica-1", State.DONE, Optional.of("2.5.0"), false, false),
+        new ClusterStatus.Node("replica-10", State.MAY_BE_DOWN, Optional.of("2.4.0"), true, false),
+        new ClusterStatus.Node("replica-2", State.NOT_TOUCHED, Optional.of("2.5.0"), false, false)),
         settings,
         Optional.of(new ClusterStatus.Health(at(94), Optional.of(false),
             "replica.all(other -> cluster.alive(other)): false for replica-10")),
@@ -99,8 +100,8 @@ public final class Recorded {
     run.add(new RunEvent.StopAsked(at(91), "SIGTERM"));
     run.add(new RunEvent.NodeEnded(at(92), "副本-2", false, false, seconds(2), false, false, false));
     run.add(new RunEvent.RunEnded(at(92), Outcome.STOPPED, seconds(92), Optional.empty(), List.of(
-        new ClusterStatus.Node("副本-1", ClusterStatus.State.DONE, Optional.empty(), false),
-        new ClusterStatus.Node("副本-2", ClusterStatus.State.UNFINISHED, Optional.empty(), false)), false,
+        new ClusterStatus.Node("副本-1", ClusterStatus.State.DONE, Optional.empty(), false, false),
+        new ClusterStatus.Node("副本-2", ClusterStatus.State.UNFINISHED, Optional.empty(), false, false)), false,
         Optional.empty()));
     return run.events;
   }
