@@ -45,8 +45,6 @@ final class PlanCommand extends Subcommand {
   int execute() throws IOException, InterruptedException {
     var options = arguments.options(environment, RunPolicy.looking(format, verbose ? 1 : 0, colour));
     return stores.use(environment, options.practice().isPresent(),
-        store -> new PlanSession(environment, options, parts, out, store, parts.clock(options.practice()),
-            Optional.empty())
-            .execute());
+        store -> new PlanSession(environment, options, out, store, Optional.empty()).execute(parts));
   }
 }

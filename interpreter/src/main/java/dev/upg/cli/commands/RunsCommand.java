@@ -9,7 +9,6 @@ import dev.upg.run.history.RunRecord;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.journal.RunSummary;
-import dev.upg.run.journal.StoreException;
 import dev.upg.run.session.EarlierRuns;
 import dev.upg.show.view.RunJson;
 import java.io.IOException;
@@ -61,15 +60,8 @@ final class RunsCommand extends Subcommand {
     return stores.use(environment, this::execute);
   }
 
-  private int execute(RunStore store) throws IOException {
-    List<RunFiles> runs;
-    try {
-      runs = store.list("");
-    } catch (StoreException e) {
-      throw e;
-    } catch (IOException e) {
-      return environment.refuse(new EarlierRuns(store).unreadable(e));
-    }
+  private int execute(RunStore store) throws IOException, EarlierRuns.Unavailable {
+    var runs = new EarlierRuns(store).list("");
     var latestReadOnly = runs.stream().filter(RunFiles::isReadOnly).limit(1).toList();
     var rows = rows(
         runs.stream().filter(run -> prune.isPresent() || !run.isReadOnly() || latestReadOnly.contains(run)).toList())

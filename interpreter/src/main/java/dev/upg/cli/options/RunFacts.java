@@ -3,7 +3,6 @@ package dev.upg.cli.options;
 import dev.upg.cli.files.ReadyMade;
 import dev.upg.cli.terminal.Environment;
 import dev.upg.language.source.FileErrors;
-import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.bind.SecretVariables;
 import dev.upg.run.session.RunIdentity;
@@ -112,11 +111,8 @@ public final class RunFacts {
   /** By name; secrets are hidden by the types of the parameters. */
   public static Map<String, String> parameters(Bound bound) {
     var parameters = new TreeMap<String, String>();
-    bound.parameters().forEach((name, value) -> parameters.put(name, shown(name, value, bound)));
+    bound.parameters().forEach((name, value) -> parameters.put(name,
+        SecretVariables.isSecret(name, bound.program()) ? "<hidden>" : value.show()));
     return parameters;
-  }
-
-  private static String shown(String name, Value value, Bound bound) {
-    return SecretVariables.isSecret(name, bound.program()) ? "<hidden>" : value.show();
   }
 }

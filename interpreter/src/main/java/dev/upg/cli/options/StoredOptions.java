@@ -6,6 +6,7 @@ import dev.upg.inventory.Inventory;
 import dev.upg.language.value.Value;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.history.RunRecord;
+import dev.upg.run.journal.Entry.Opened;
 import dev.upg.run.journal.RunStore;
 import dev.upg.run.session.RunRequest;
 import java.io.File;
@@ -123,22 +124,13 @@ public final class StoredOptions {
 
   /** The options of the run that is gone on with. */
   public static RunOptions options(Map<String, String> facts, Map<String, String> window, RunOptions like) {
-    var given = new LinkedHashMap<String, String>();
-    var inventories = new ArrayList<Path>();
-    var groups = new LinkedHashMap<String, List<String>>();
-    var vaultIds = new ArrayList<>(like.access().vaultIds());
-    facts.forEach((name, text) -> {
-      if (name.startsWith("set ")) {
-        given.put(name.substring("set ".length()), text);
-      } else if (name.startsWith("inventory ")) {
-        inventories.add(Path.of(text));
-      } else if (name.startsWith(GROUP)) {
-        groups.put(name.substring(GROUP.length()), List.of(text.split(",")));
-      } else if (name.startsWith("vault-id ")) {
-        vaultIds.add(text);
-      }
-    });
+    var given = new LinkedHashMap<>(Opened.under("set ", facts));
     given.putAll(like.settings());
+    var inventories = Opened.under("inventory ", facts).values().stream().map(Path::of).toList();
+    var vaultIds = new ArrayList<>(like.access().vaultIds());
+    vaultIds.addAll(Opened.under("vault-id ", facts).values());
+    var groups = new LinkedHashMap<String, List<String>>();
+    Opened.under(GROUP, facts).forEach((name, text) -> groups.put(name, List.of(text.split(","))));
     groups.putAll(like.groups());
     var own = like.access();
     var access = new Access(own.sshConfig().or(() -> Optional.ofNullable(facts.get("ssh-config")).map(Path::of)),

@@ -18,11 +18,7 @@ final class Approvals {
     }
     var known = new TreeSet<String>();
     for (var module : compilation.program().orElseThrow().module().reachableModules()) {
-      Children.walk(module.unit(), node -> {
-        if (node instanceof Statement.Confirm confirm) {
-          known.add(confirm.id());
-        }
-      });
+      Children.all(module.unit(), Statement.Confirm.class).forEach(confirm -> known.add(confirm.id()));
     }
     var errors = approved.stream().filter(name -> !known.contains(name))
         .map(name -> Diagnostic.error(Code.UNANSWERED, "`--approve " + name + "` names no `confirm`")

@@ -16,7 +16,6 @@ import dev.upg.language.source.FileErrors;
 import dev.upg.run.bind.Acceptances;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.builtin.Natives;
-import dev.upg.run.clock.Clock;
 import dev.upg.run.clock.TimeText;
 import dev.upg.run.eval.Program;
 import dev.upg.run.event.JsonEvents;
@@ -45,38 +44,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One {@code upg plan}, from the text of the playbook to the exit status. */
-public final class PlanSession {
-  private final Environment environment;
-  private final RunOptions options;
-  private final Optional<Path> out;
-  private final RunStore store;
-  private final Optional<RunFiles> undone;
-  private final Clock clock;
-  private final Preparation preparation;
-
-  /**
-   * @param out the file that the plan is written to, too
-   * @param undone the run that this one would roll back
-   */
-  public PlanSession(Environment environment, RunOptions options, Parts parts, Optional<Path> out, RunStore store,
-      Clock clock,
-      Optional<RunFiles> undone) {
-    this.undone = undone;
-    this.environment = environment;
-    this.options = options;
-    this.out = out;
-    this.store = store;
-    this.clock = clock;
-    var display = RunDisplay.of(environment, options, clock);
-    var lint = new LintErrors(environment, options, display, clock);
-    this.preparation = new Preparation(environment, options, parts, clock, display, compilation -> {
-      lint.show(compilation);
-      return true;
-    }, 0);
-  }
-
-  public int execute() {
+/**
+ * One {@code upg plan}, from the text of the playbook to the exit status.
+ *
+ * @param out the file that the plan is written to, too
+ * @param undone the run that this one would roll back
+ */
+public record PlanSession(Environment environment, RunOptions options, Optional<Path> out, RunStore store,
+    Optional<RunFiles> undone) {
+  public int execute(Parts parts) {
     if (out.isPresent() && options.practice().isPresent()) {
       return environment
           .refuse("A plan for a practice cluster can't be saved: remove `--out`, or plan against a real cluster");
@@ -86,14 +62,21 @@ public final class PlanSession {
           .refuse("A plan's file name must end in `" + PlanFile.SUFFIX + "`: use `" + out.get() + PlanFile.SUFFIX
               + "`");
     }
+    var display = RunDisplay.of(environment, options, parts.clock(options.practice()));
+    var preparation = new Preparation(environment, options, parts, display.clock, display, compilation -> {
+      new LintErrors(environment, options, display, display.clock).show(compilation);
+      return true;
+    }, 0);
     if (!options.window().isEmpty()) {
-      preparation.display().hint("The plan shows the whole run. A maintenance window may spread it over several days.");
+      display.hint("The plan shows the whole run. A maintenance window may spread it over several days.");
     }
     return preparation.compile(Optional.empty(), Optional.empty(), Map.of())
-        .map(compilation -> preparation.execute(compilation, this::plan)).orElse(Exit.REFUSED);
+        .map(compilation -> preparation.execute(compilation,
+            (bound, target, signals) -> plan(preparation, bound, target, signals)))
+        .orElse(Exit.REFUSED);
   }
 
-  int plan(Bound bound, RunTarget target, StopSignals signals) {
+  int plan(Preparation preparation, Bound bound, RunTarget target, StopSignals signals) {
     try (var connector = preparation.connector(target)) {
       var sudo = SudoCheck.of(bound, connector, options.givenUp().keySet());
       if (sudo.isPresent()) {
@@ -101,14 +84,14 @@ public final class PlanSession {
         return Exit.REFUSED;
       }
       var line = new ProbeProgress(environment.err(), environment.errScreen(options.policy().colour()).live(),
-          clock.now());
+          preparation.clock().now());
       var findings = JsonNodeFactory.instance.objectNode();
       var stores = target.practice().isPresent()
           ? List.<RunStore>of()
           : List.of(store, new FolderStore(environment.directory()));
       var run = new Planning(
           new Program(bound, Natives.all()).after(new EarlierNotes(bound, stores, Optional.empty(), undone)),
-          connector, clock, event -> {
+          connector, preparation.clock(), event -> {
             line.on(event);
             if (event instanceof RunEvent.Finding || event instanceof RunEvent.Accepted) {
               findings.withArray(event instanceof RunEvent.Finding ? "findings" : "accepted")

@@ -205,9 +205,8 @@ public record Rollback(CommandLineRun original, RunStore store, Bound bound, Run
     // A program that reads events has no use for the plan, and the run has its own preflight.
     int planned = options.policy().format() == RunOptions.Format.json
         ? Exit.FINE
-        : new PlanSession(environment(), options, preparation.parts(), Optional.empty(), store, preparation.clock(),
-            Optional.of(run.folder()))
-            .plan(own.get(), target, signals);
+        : new PlanSession(environment(), options, Optional.empty(), store, Optional.of(run.folder())).plan(preparation,
+            own.get(), target, signals);
     preparation.display().progress("\n");
     if (planned != Exit.FINE) {
       environment().refuse(

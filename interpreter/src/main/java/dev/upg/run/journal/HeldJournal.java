@@ -5,25 +5,19 @@ import java.nio.file.Path;
 
 /** Another process works on the run. */
 public final class HeldJournal extends IOException {
-  private final String run;
   private final String advice;
 
   /** @param file the run's journal */
   public HeldJournal(Path file) {
     super("another process is using this run: " + file);
-    run = file.getParent().getFileName().toString();
+    var run = file.getParent().getFileName().toString();
     advice = "Another process is using run " + run + ". Run `upg show " + run
         + "` to see which one and how to stop it.";
   }
 
-  public HeldJournal(String run, String advice) {
+  public HeldJournal(String advice) {
     super(advice);
-    this.run = run;
     this.advice = advice;
-  }
-
-  public String run() {
-    return run;
   }
 
   /** For whoever wanted the run, too. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.CRC32C;
+import org.apache.commons.lang3.ArrayUtils;
 
 /** A journal in one file; the package says what is in it. */
 public final class JournalFile implements OpenJournal {
@@ -331,12 +332,7 @@ public final class JournalFile implements OpenJournal {
   }
 
   private static int next(byte[] bytes, int from) {
-    for (int i = from; i < bytes.length; i++) {
-      if (bytes[i] == '\n') {
-        return i;
-      }
-    }
-    return -1;
+    return ArrayUtils.indexOf(bytes, (byte) '\n', from);
   }
 
   private static String digits(String before, String json) {

@@ -35,7 +35,7 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
    * @return empty when nothing differs
    */
   static Optional<AcceptedChanges> of(Continuation going, Bound bound, Path playbook, Instant now,
-      AmbiguousEdits ambiguous) throws AmbiguousEdits.Unresolved, InterruptedException {
+      AmbiguousEdits ambiguous) throws Refused, InterruptedException {
     if (going.differences(bound).isEmpty()) {
       return Optional.empty();
     }

@@ -19,16 +19,8 @@ final class AmbiguousEdits {
     this.front = front;
   }
 
-  /** A completed command might be repeated, and nobody can be asked. */
-  static final class Unresolved extends Exception {
-    private Unresolved(Ambiguity edit) {
-      super("Can't tell whether an edit replaces a statement that has already run:\n  was: " + edit.before()
-          + "\n  now: " + String.join("\n  now: ", edit.candidates())
-          + "\nupg: Run `upg resume` in a terminal to choose. Or add `--edited rerun` to run the new statements on all nodes, finished ones too.");
-    }
-  }
-
-  void resolve(Revision revision, Continuation run) throws Unresolved, InterruptedException {
+  /** @throws Refused if a completed command might be repeated, and nobody can be asked */
+  void resolve(Revision revision, Continuation run) throws Refused, InterruptedException {
     var history = History.of(run.contents().entries());
     var asked = new HashSet<String>();
     while (!run.aborting()) {
@@ -46,7 +38,7 @@ final class AmbiguousEdits {
     }
   }
 
-  private void ask(Ambiguity edit) throws Unresolved, InterruptedException {
+  private void ask(Ambiguity edit) throws Refused, InterruptedException {
     var candidates = edit.candidates();
     try {
       for (int i = 0; i < candidates.size(); i++) {
@@ -58,7 +50,9 @@ final class AmbiguousEdits {
       }
     } catch (Confirmation.CannotAsk e) {
       if (edit.isPending()) {
-        throw new Unresolved(edit);
+        throw new Refused("Can't tell whether an edit replaces a statement that has already run:\n  was: "
+            + edit.before() + "\n  now: " + String.join("\n  now: ", edit.candidates())
+            + "\nupg: Run `upg resume` in a terminal to choose. Or add `--edited rerun` to run the new statements on all nodes, finished ones too.");
       }
     }
   }

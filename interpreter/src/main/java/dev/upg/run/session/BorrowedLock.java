@@ -7,7 +7,6 @@ import dev.upg.run.journal.RunStore;
 import dev.upg.run.lock.ClusterLock;
 import dev.upg.run.lock.Holder;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +66,7 @@ final class BorrowedLock {
       return;
     }
     lenders.values().stream().flatMap(lender -> LockHolderState.here(lender, store).stream())
-        .forEach(lender -> TakenOver.say(lender, me, Instant.parse(me.since())));
+        .forEach(lender -> TakenOver.say(lender, me));
     lenders.clear();
     try {
       run.remove(FILE);

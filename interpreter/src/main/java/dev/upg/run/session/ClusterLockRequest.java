@@ -20,20 +20,6 @@ import java.util.function.Supplier;
 /** Asks for the cluster, and tells whoever doesn't get it. */
 record ClusterLockRequest(FrontEnd front, BorrowedLock borrowed, LockNodes nodes, Holder me, RunStatus doing,
     RunStore store, Optional<StoreFencing> fencing) {
-  /** The cluster isn't to be had, which was told. */
-  static final class Refused extends Exception {
-    private final RunResult result;
-
-    private Refused(RunResult result) {
-      super("refused");
-      this.result = result;
-    }
-
-    RunResult result() {
-      return result;
-    }
-  }
-
   /** A read-only run takes no lock. Like any other, it doesn't start if the cluster can't be reached. */
   ClusterHold enterWithoutLock() throws Refused, InterruptedException {
     var unreachable = ClusterLock.noneReachable(nodes.ofCluster());

@@ -44,21 +44,6 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
     }
   }
 
-  /** The runs that got the cluster, and have neither succeeded nor been aborted. */
-  List<Found> unfinished() throws IOException {
-    return first(Integer.MAX_VALUE, store.unfinished());
-  }
-
-  private List<Found> first(int count, List<RunFiles> runs) throws StoreException {
-    var found = new ArrayList<Found>();
-    for (var rest = runs.iterator(); rest.hasNext() && found.size() < count;) {
-      var run = rest.next();
-      reading.accept(run);
-      listed(run).ifPresent(found::add);
-    }
-    return found;
-  }
-
   /** Empty for a run that never got the cluster. */
   public static Optional<Found> listed(RunFiles run) throws StoreException {
     return Optional.of(read(run)).filter(found -> found.record().filter(one -> one.processes().isEmpty()).isEmpty());
@@ -72,16 +57,14 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
     if (name.filter(text -> text.contains("://")).isPresent()) {
       throw new Unavailable("Expected a run name, found a URL; pass the store as `--store URL`");
     }
-    List<Found> runs;
-    try {
-      runs = first(name.isPresent() ? 2 : 1,
-          store.list(name.orElse("")).stream().sorted(Comparator.comparing(RunFiles::isReadOnly)).toList());
-    } catch (StoreException e) {
-      throw e;
-    } catch (IOException e) {
-      throw new Unavailable(unreadable(e));
+    var runs = new ArrayList<Found>();
+    var rest = list(name.orElse("")).stream().sorted(Comparator.comparing(RunFiles::isReadOnly)).iterator();
+    while (rest.hasNext() && runs.size() < (name.isPresent() ? 2 : 1)) {
+      var run = rest.next();
+      reading.accept(run);
+      listed(run).ifPresent(runs::add);
     }
-    if (runs.isEmpty() || name.isPresent() && runs.size() > 1) {
+    if (runs.size() != 1) {
       throw new Unavailable(runs.isEmpty()
           ? (name.isPresent() ? "Run `" + name.get() + "` not found" : "No runs found")
               + store.cluster().map(cluster -> " for cluster `" + cluster + "`").orElse("") + "; `upg runs"
@@ -92,9 +75,15 @@ public record EarlierRuns(RunStore store, Consumer<RunFiles> reading) {
     return runs.getFirst();
   }
 
-  /** Says that nobody knows which runs there are. */
-  public String unreadable(IOException e) {
-    return "Can't read the runs in `" + store.location() + "`: " + FileErrors.reason(e);
+  /** As {@link RunStore#list}, with a message for the user if a directory can't be read. */
+  public List<RunFiles> list(String prefix) throws Unavailable, StoreException {
+    try {
+      return store.list(prefix);
+    } catch (StoreException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new Unavailable("Can't read the runs in `" + store.location() + "`: " + FileErrors.reason(e));
+    }
   }
 
   public static Found read(RunFiles folder) throws StoreException {

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,8 +25,11 @@ record HalfDoneRuns(RunRequest request) {
   }
 
   private static Stream<RunRecord> in(RunStore store) throws IOException {
-    return new EarlierRuns(store).unfinished().stream().map(EarlierRuns.Found::record)
-        .flatMap(Optional::stream)
+    var records = new ArrayList<RunRecord>();
+    for (var run : store.unfinished()) {
+      EarlierRuns.listed(run).flatMap(EarlierRuns.Found::record).ifPresent(records::add);
+    }
+    return records.stream()
         .filter(record -> record.isHalfDone() && !record.opened().facts().containsKey("practice")
             && !TakenOver.isSaid(record.folder()));
   }

@@ -1,9 +1,10 @@
 package dev.upg.run.session;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.upg.run.bind.Bound;
 import dev.upg.run.journal.Sources;
 import dev.upg.run.plan.Plan;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A plan in a file, by which a run does what was planned or nothing.
+ * A plan in a file, by which a run does what was planned or nothing. The components' names are the file's keys.
  *
  * @param facts the command line; no secrets
  * @param identity of playbook, library, inventory and parameters
@@ -30,19 +31,18 @@ public record PlanFile(Map<String, String> facts, Map<String, String> identity, 
 
   private static final int FORMAT = 1;
   private static final int SHOWN = 6;
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectMapper MAPPER = new ObjectMapper()
+      .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
   public static PlanFile of(Map<String, String> facts, Bound bound, Plan plan) {
-    return new PlanFile(facts, RunIdentity.of(bound), RunIdentity.sources(bound)
-        .texts(), plan.outline());
+    var sources = RunIdentity.files(bound);
+    sources.keySet().removeIf(RunIdentity::isOfLibrary);
+    return new PlanFile(facts, RunIdentity.of(bound), sources, plan.outline());
   }
 
   public void write(Path file) throws IOException {
     var json = MAPPER.createObjectNode().put("format", FORMAT).put("upg", ThisProcess.upg());
-    json.set("facts", MAPPER.valueToTree(facts));
-    json.set("identity", MAPPER.valueToTree(identity));
-    json.set("sources", MAPPER.valueToTree(sources));
-    json.set("outline", MAPPER.valueToTree(outline));
+    json.setAll(MAPPER.<ObjectNode>valueToTree(this));
     Files.writeString(file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(json) + "\n");
   }
 
@@ -59,12 +59,7 @@ public record PlanFile(Map<String, String> facts, Map<String, String> identity, 
           ? "unsupported plan format " + json.path("format") + " (supported: " + FORMAT + ")"
           : "not a saved plan");
     }
-    return new PlanFile(texts(json.path("facts")), texts(json.path("identity")), texts(json.path("sources")),
-        MAPPER.convertValue(json.path("outline"), new TypeReference<List<String>>() {}));
-  }
-
-  private static Map<String, String> texts(JsonNode json) {
-    return MAPPER.convertValue(json, new TypeReference<Map<String, String>>() {});
+    return MAPPER.convertValue(json, PlanFile.class);
   }
 
   /** A line for each thing that isn't as it was planned; empty when all is. */

@@ -110,7 +110,7 @@ public record RolledBack(Continuation run, Bound bound, Path playbook) {
         ClusterLock.release(name(), nodes.of(journal.record().reached(), now.contents().opened().identity()));
       }
       return execution.failure();
-    } catch (AmbiguousEdits.Unresolved e) {
+    } catch (Refused e) {
       throw new IOException(e.getMessage(), e);
     }
   }

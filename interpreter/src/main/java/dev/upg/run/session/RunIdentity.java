@@ -48,13 +48,6 @@ public final class RunIdentity {
     return identity;
   }
 
-  /** The user's own files. */
-  static Sources sources(Bound bound) {
-    var files = files(bound);
-    files.keySet().removeIf(RunIdentity::isOfLibrary);
-    return new Sources(files);
-  }
-
   /** By name, the text of everything that is run: the user's files, and those of the library that they use. */
   public static Map<String, String> files(Bound bound) {
     return files(bound.program().module());

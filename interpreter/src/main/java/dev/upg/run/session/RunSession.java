@@ -69,26 +69,21 @@ public final class RunSession {
   }
 
   public RunResult execute() {
-    var mismatch = request.plan().flatMap(this::planAgain);
-    if (mismatch.isPresent()) {
-      front.error(mismatch.get());
-      return RunResult.REFUSED;
-    }
-    if (continuation.filter(run -> run.record().state() == RunRecord.State.SUCCEEDED).isPresent()) {
-      return alreadySucceeded(continuation.get());
-    }
-    var earlier = continuation.map(run -> run.contents().entries()).orElse(List.of());
-    var closed = schedule(earlier).refusal(clock.now(), earlier);
-    if (closed.isPresent()) {
-      front.error(closed.get());
-      return RunResult.REFUSED;
-    }
-    key.ifPresent(RunKey::prepare);
     try {
-      if (!isApproved("The playbook or its inputs changed since the run started", differences(),
-          "Undo the changes, or continue anyway with `--accept-changes`.")) {
-        return RunResult.REFUSED;
+      if (request.plan().isPresent()) {
+        requireSamePlan(request.plan().get());
       }
+      if (continuation.filter(run -> run.record().state() == RunRecord.State.SUCCEEDED).isPresent()) {
+        return alreadySucceeded(continuation.get());
+      }
+      var earlier = continuation.map(run -> run.contents().entries()).orElse(List.of());
+      var closed = schedule(earlier).refusal(clock.now(), earlier);
+      if (closed.isPresent()) {
+        throw new Refused(closed.get());
+      }
+      key.ifPresent(RunKey::prepare);
+      requireApproval("The playbook or its inputs changed since the run started", differences(),
+          "Undo the changes, or continue anyway with `--accept-changes`.");
       requireSameRun();
       // This comes before the journal is opened: reading that one would release its file lock.
       var halfDone = halfDone();
@@ -97,9 +92,9 @@ public final class RunSession {
       }
     } catch (InterruptedException e) {
       return RunResult.STOPPED;
-    } catch (AmbiguousEdits.Unresolved e) {
-      front.error(e.getMessage());
-      return RunResult.REFUSED;
+    } catch (Refused e) {
+      Optional.ofNullable(e.getMessage()).ifPresent(front::error);
+      return e.result;
     } catch (HeldJournal e) {
       front.error(e.advice());
       return RunResult.HELD;
@@ -130,18 +125,18 @@ public final class RunSession {
   }
 
   /** A job that is retried after its run succeeded has nothing to do, unless it asks for something else. */
-  private RunResult alreadySucceeded(Continuation run) {
+  private RunResult alreadySucceeded(Continuation run) throws Refused {
     var differences = run.differences(bound);
     if (differences.isEmpty()) {
       front.hint("Run " + run.folder().name() + " already succeeded. Nothing to do.");
       return RunResult.SUCCEEDED;
     }
-    front.error("Run " + run.folder().name() + " of this rollout already succeeded, but with other inputs:\n  "
+    throw new Refused("Run " + run.folder().name() + " of this rollout already succeeded, but with other inputs:\n  "
         + String.join("\n  ", differences) + "\nupg: To start a new run, pass another `--rollout`.");
-    return RunResult.REFUSED;
   }
 
-  private RunResult lockAndRun(RunJournal journal, Connector connector, List<RunRecord> halfDone) throws IOException {
+  private RunResult lockAndRun(RunJournal journal, Connector connector, List<RunRecord> halfDone)
+      throws IOException, InterruptedException, Refused {
     if (!front.canConfirm() && !journal.recording().aborting()) {
       // That is better known now than when the first nodes are done.
       OpenQuestions.warning(bound, natives, journal.earlier().answers(), front.approved()).ifPresent(front::hint);
@@ -162,11 +157,10 @@ public final class RunSession {
           : SudoCheck.of(bound, connector, request.givenUp());
       if (sudo.isPresent()) {
         front.show(List.of(sudo.get()));
-        journal.refused();
-        return RunResult.REFUSED;
+        throw new Refused(RunResult.REFUSED);
       }
-      if (resumesStored && !isSameCluster(fencing.get(), journal.earlier())) {
-        return RunResult.REFUSED;
+      if (resumesStored) {
+        requireSameCluster(fencing.get(), journal.earlier());
       }
       var lock = new ClusterLockRequest(front, new BorrowedLock(journal.folder(), me, request.store()), nodes, me,
           status, request.store(), fencing);
@@ -174,25 +168,15 @@ public final class RunSession {
           ? lock.enterWithoutLock()
           : lock.enter(request.takeOver(), halfDone, request.rollsBack().map(RolledBack::name), clock.now());
       if (resumesStored) {
-        var recovered = recover(journal, fencing.get(), hold);
-        if (recovered.isEmpty()) {
-          return RunResult.REFUSED;
-        }
-        journal = recovered.get();
+        journal = recover(journal, fencing.get(), hold);
         if (!journal.earlier().state().canGoOn()) {
           return endedDuringOutage(journal, hold);
         }
       }
-      if (!isStillWanted(hold, journal)) {
-        journal.refused();
-        return RunResult.REFUSED;
-      }
-    } catch (ClusterLockRequest.Refused e) {
+      requireStillWanted(hold, journal);
+    } catch (Refused | InterruptedException e) {
       journal.refused();
-      return e.result();
-    } catch (InterruptedException e) {
-      journal.refused();
-      return RunResult.STOPPED;
+      throw e;
     }
     try (var observer = front.observe(journal.folder())) {
       // A read-only run has just checked the cluster, and changed nothing since.
@@ -204,36 +188,27 @@ public final class RunSession {
   }
 
   /** On another machine, the same host names may lead to another cluster. An unfinished run has left its lock on the right one. */
-  private boolean isSameCluster(StoreFencing fencing, RunRecord record) throws InterruptedException {
-    return fencing.inspectLocks() || !record.isHalfDone() || TakenOver.isSaid(record.folder())
-        || isApproved("These nodes don't have the lock of run " + record.folder().name(),
-            List.of(
-                "they may belong to another cluster, the lock was removed, or the store has lost the end of the run"),
-            "Check the inventory, the SSH configuration and the nodes, then continue anyway with `--accept-changes`.");
+  private void requireSameCluster(StoreFencing fencing, RunRecord record) throws InterruptedException, Refused {
+    if (!fencing.inspectLocks() && record.isHalfDone() && !TakenOver.isSaid(record.folder())) {
+      requireApproval("These nodes don't have the lock of run " + record.folder().name(),
+          List.of("they may belong to another cluster, the lock was removed, or the store has lost the end of the run"),
+          "Check the inventory, the SSH configuration and the nodes, then continue anyway with `--accept-changes`.");
+    }
   }
 
-  /** Completes a stored journal from the nodes. Empty if it still lacks entries, and the operator doesn't accept that. */
-  private Optional<RunJournal> recover(RunJournal journal, StoreFencing fencing, ClusterHold hold)
-      throws IOException, InterruptedException {
-    var recovered = Optional.<RunJournal>empty();
+  /** Completes a stored journal from the nodes. If it still lacks entries, the operator has to accept that. */
+  private RunJournal recover(RunJournal journal, StoreFencing fencing, ClusterHold hold)
+      throws IOException, InterruptedException, Refused {
     try {
       var before = continuation.orElseThrow();
-      var now = fencing.recover()
-          ? before.readAgain()
-          : before;
-      if (isApproved("The journal in the store may be incomplete", fencing.missingEntries().stream().toList(),
+      var now = fencing.recover() ? before.readAgain() : before;
+      requireApproval("The journal in the store may be incomplete", fencing.missingEntries().stream().toList(),
           "A failover or a restored backup can cause this, and completed commands may run again.\n"
-              + "upg: Check the nodes, then continue anyway with `--accept-changes`.")) {
-        recovered = Optional.of(RunJournal.resume(now, journal.file(), accepted(now), writer));
-      }
-      return recovered;
-    } catch (AmbiguousEdits.Unresolved e) {
-      front.error(e.getMessage());
-      return recovered;
-    } finally {
-      if (recovered.isEmpty()) {
-        hold.endUnused(journal.earlier(), Set.of());
-      }
+              + "upg: Check the nodes, then continue anyway with `--accept-changes`.");
+      return RunJournal.resume(now, journal.file(), accepted(now), writer);
+    } catch (Throwable e) {
+      hold.endUnused(journal.earlier(), Set.of());
+      throw e;
     }
   }
 
@@ -273,6 +248,7 @@ public final class RunSession {
     if (!front.attach(run)) {
       return RunResult.STOPPED;
     }
+    request.store().secrets().forEach(run::mask);
     fencing.ifPresent(stored -> stored.attach(run));
     var outcome = observer.execute(run);
     try {
@@ -296,8 +272,8 @@ public final class RunSession {
     };
   }
 
-  /** @return why the run can't do now what was planned; empty when it can */
-  private Optional<String> planAgain(PlanFile plan) {
+  /** Plans again, to check that the run can do now what was planned. */
+  private void requireSamePlan(PlanFile plan) throws Refused {
     try (var connector = connect.get()) {
       var planning = new Planning(new Program(bound, natives).after(request.earlierNotes(Optional.empty())), connector,
           clock, event -> {});
@@ -305,18 +281,18 @@ public final class RunSession {
       front.credentials().forEach(planning::mask);
       request.store().secrets().forEach(planning::mask);
       if (!front.attach(planning)) {
-        return Optional.of("Stopped before the run started. Nothing was changed.");
+        throw new Refused("Stopped before the run started. Nothing was changed.");
       }
       var now = planning.execute();
       if (now.failure().isPresent()) {
         front.show(List.of(now.failure().get()));
-        return Optional.of("The run would fail, so it was not started. Nothing was changed.");
+        throw new Refused("The run would fail, so it was not started. Nothing was changed.");
       }
       var differences = plan.differences(bound, now.plan());
-      return differences.isEmpty()
-          ? Optional.empty()
-          : Optional.of("The cluster or the inputs changed since the plan was made:\n  "
-              + String.join("\n  ", differences) + "\nupg: Run `upg plan` again.");
+      if (!differences.isEmpty()) {
+        throw new Refused("The cluster or the inputs changed since the plan was made:\n  "
+            + String.join("\n  ", differences) + "\nupg: Run `upg plan` again.");
+      }
     }
   }
 
@@ -327,7 +303,7 @@ public final class RunSession {
         : new HalfDoneRuns(request).find();
   }
 
-  private RunJournal journal() throws IOException, AmbiguousEdits.Unresolved, InterruptedException {
+  private RunJournal journal() throws IOException, Refused, InterruptedException {
     if (continuation.isEmpty()) {
       return RunJournal.begin(request, writer, clock.now());
     }
@@ -336,7 +312,7 @@ public final class RunSession {
     return RunJournal.resume(run, run.folder().resume(run.contents()), accepted, writer);
   }
 
-  private Optional<AcceptedChanges> accepted(Continuation run) throws AmbiguousEdits.Unresolved, InterruptedException {
+  private Optional<AcceptedChanges> accepted(Continuation run) throws Refused, InterruptedException {
     return AcceptedChanges.of(run, bound, request.directory().resolve(request.playbook()), clock.now(), ambiguous);
   }
 
@@ -348,13 +324,13 @@ public final class RunSession {
   }
 
   /** What other runs did to the nodes of a run that is continued or rolled back; an abort that has nothing to restore can't undo it. */
-  private boolean isStillWanted(ClusterHold hold, RunJournal journal) throws IOException, InterruptedException {
+  private void requireStillWanted(ClusterHold hold, RunJournal journal) throws InterruptedException, Refused {
     var own = journal.earlier();
     var undone = request.rollsBack().filter(any -> continuation.isEmpty());
     if (continuation
         .map(run -> run.aborting() && own.scopes().isEmpty() && own.inherited().isEmpty() && own.cut().isEmpty())
         .orElse(undone.isEmpty())) {
-      return true;
+      return;
     }
     var record = undone.map(earlier -> earlier.run().record()).orElse(own);
     var later = LaterChanges.of(hold.nodes().lastChanges(), record,
@@ -362,44 +338,42 @@ public final class RunSession {
         clock.now());
     undone.ifPresent(
         earlier -> later.values().removeIf(change -> earlier.isRolledBackBy(change.holder(), request.store())));
-    boolean isWanted = false;
     try {
-      isWanted = isApproved("Other runs changed this cluster after run " + record.folder().name()
-          + " started", LaterChanges.told(later, request.store()),
+      requireApproval("Other runs changed this cluster after run " + record.folder().name() + " started",
+          LaterChanges.told(later, request.store()),
           "Continuing may undo their changes. "
               + "Review them with `upg show" + (request.store().isShared() ? " RUN" + request.store().option() : "")
               + "`, then continue anyway with `--accept-changes`.");
-    } finally {
-      if (!isWanted) {
-        hold.endUnused(own, later.keySet());
-      }
+    } catch (Throwable e) {
+      hold.endUnused(own, later.keySet());
+      throw e;
     }
-    return isWanted;
   }
 
   /**
-   * Whether to continue although something has changed: {@code --accept-changes} or the operator decides. The changes are shown either way.
+   * If something has changed, {@code --accept-changes} or the operator must approve. The changes are shown either way.
    *
    * @param title what kind of changes they are
    * @param remedy what to do about them; for those whom nobody can ask
    */
-  private boolean isApproved(String title, List<String> changes, String remedy) throws InterruptedException {
+  private void requireApproval(String title, List<String> changes, String remedy) throws InterruptedException, Refused {
     if (changes.isEmpty()) {
-      return true;
+      return;
     }
     var told = title + ":\n  " + String.join("\n  ", changes);
     if (continuation.or(() -> request.rollsBack().map(RolledBack::run)).filter(Continuation::acceptChanges)
         .isPresent()) {
       front.hint(told);
-      return true;
+      return;
     }
+    var stillSet = continuation.stream().flatMap(run -> run.record().openScopes(OpenScope::brief).stream())
+        .map(setting -> "\nStill set: " + setting).collect(Collectors.joining());
     try {
-      return front.person()
-          .confirm(told + continuation.stream().flatMap(run -> run.record().openScopes(OpenScope::brief).stream())
-              .map(setting -> "\nStill set: " + setting).collect(Collectors.joining()) + "\nContinue anyway?");
+      if (!front.person().confirm(told + stillSet + "\nContinue anyway?")) {
+        throw new Refused(RunResult.REFUSED);
+      }
     } catch (Confirmation.CannotAsk e) {
-      front.error(told + "\nupg: " + remedy);
-      return false;
+      throw new Refused(told + "\nupg: " + remedy);
     }
   }
 }

@@ -108,7 +108,6 @@ final class StoreFencing {
       nodesHaveEntries = true;
       return held.confirm() && unsent.save(journal.fence(), text);
     }));
-    journal.secrets().forEach(execution::mask);
     journal.listen(new StoreJournal.Listener() {
       @Override
       public void say(String text) {

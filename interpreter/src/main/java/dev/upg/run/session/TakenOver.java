@@ -39,13 +39,12 @@ public record TakenOver(String run, String user, String host, Instant at) {
     }
   }
 
-  static void say(RunFiles from, Holder by, Instant at) {
+  static void say(RunFiles from, Holder by) {
     try {
       from.write(FILE,
-          String.join("\n", by.run(), by.user(), by.host(), at.toString(), "").getBytes(StandardCharsets.UTF_8));
+          String.join("\n", by.run(), by.user(), by.host(), by.since(), "").getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       // Then the next run has to be told it, too.
-      return;
     }
   }
 

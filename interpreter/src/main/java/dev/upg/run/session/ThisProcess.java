@@ -1,13 +1,11 @@
 package dev.upg.run.session;
 
+import dev.upg.language.source.Resources;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Properties;
 
 /** Which upg this is, and where it runs: as journals, locks and plans record it. */
 public final class ThisProcess {
@@ -18,13 +16,7 @@ public final class ThisProcess {
   }
 
   public static String version() {
-    var properties = new Properties();
-    try (var file = ThisProcess.class.getResourceAsStream("/upg.properties")) {
-      properties.load(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return properties.getProperty("version");
+    return Resources.text("/upg.properties").strip().substring("version=".length());
   }
 
   public static String machine() {
@@ -41,7 +33,7 @@ public final class ThisProcess {
       return InetAddress.getLocalHost().getHostName();
     } catch (UnknownHostException e) {
       // A machine that can't look up its own name still has what is set for its shells.
-      return Map.copyOf(System.getenv()).getOrDefault("HOSTNAME", "this machine");
+      return System.getenv().getOrDefault("HOSTNAME", "this machine");
     }
   }
 }

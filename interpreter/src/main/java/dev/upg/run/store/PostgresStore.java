@@ -8,7 +8,6 @@ import dev.upg.run.journal.StoreException;
 import dev.upg.run.store.postgres.PostgresAddress;
 import dev.upg.transport.host.ShellQuote;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -148,7 +147,7 @@ public final class PostgresStore implements RunStore {
   @Override
   public RunStore ofCluster(RunFiles run) throws StoreException {
     return new PostgresStore(database, database.query("SELECT cluster FROM upg.runs WHERE name = ?",
-        row -> new String(row.getBytes(1), StandardCharsets.UTF_8), run.name()).stream().filter(name -> !name.isEmpty())
+        row -> Database.text(row.getBytes(1)), run.name()).stream().filter(name -> !name.isEmpty())
         .findFirst(), controller);
   }
 

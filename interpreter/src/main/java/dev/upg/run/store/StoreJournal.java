@@ -22,7 +22,6 @@ public final class StoreJournal implements OpenJournal {
   private static final int FALLBACK_LOG_BYTES = 4 * 1024 * 1024;
 
   private final StoredRun run;
-  private final Database database;
   private final Lease lease;
   private final Backlog backlog;
   private final Sender sender;
@@ -48,7 +47,6 @@ public final class StoreJournal implements OpenJournal {
       Instant leased) {
     this.known = known;
     this.run = run;
-    this.database = database;
     this.lease = lease;
     this.backlog = new Backlog(stored, lease::fence);
     this.sender = new Sender(database, run.name(), lease, backlog, leased);
@@ -167,11 +165,6 @@ public final class StoreJournal implements OpenJournal {
 
   public boolean predecessorMayBeAlive() {
     return lease.holderLost();
-  }
-
-  /** What to mask in output. */
-  public List<String> secrets() {
-    return database.address().toMask();
   }
 
   void put(String file, byte[] bytes) {

@@ -132,7 +132,7 @@ final class StoredRun implements RunFiles {
   @Override
   public HeldJournal held() throws IOException {
     var state = state();
-    return new HeldJournal(name, "Run " + name + " is held by " + state.holder() + ".\nupg: "
+    return new HeldJournal("Run " + name + " is held by " + state.holder() + ".\nupg: "
         + state.remaining().filter(Duration::isPositive).map(left -> "If that process is gone, its lease expires in "
             + TimeText.whole(Duration.ofSeconds(left.toSeconds() + 1)) + "; try again then.")
             .orElse("Try again in a moment.")

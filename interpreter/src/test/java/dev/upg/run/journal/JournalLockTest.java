@@ -52,7 +52,9 @@ final class JournalLockTest {
     var contents = JournalFile.read(file);
     try (var looker = LockingProcess.looks(file)) {
       var clock = new Waits(Integer.MAX_VALUE, looker);
-      assertEquals("run", assertThrows(HeldJournal.class, () -> JournalFile.append(file, contents, clock)).run());
+      var held = assertThrows(HeldJournal.class, () -> JournalFile.append(file, contents, clock));
+      assertEquals("Another process is using run run. Run `upg show run` to see which one and how to stop it.",
+          held.advice());
       assertEquals(Duration.ofSeconds(2), clock.waited);
     }
   }

@@ -113,7 +113,7 @@ record MemoryStore(String name, Map<String, ByteArrayOutputStream> files, Invoca
 
   @Override
   public HeldJournal held() {
-    return new HeldJournal(name, "Another process is using the run.");
+    return new HeldJournal("Another process is using the run.");
   }
 
   @Override
