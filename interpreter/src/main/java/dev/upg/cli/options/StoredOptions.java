@@ -44,7 +44,7 @@ public final class StoredOptions {
     }
     options.groups().forEach((name, groups) -> facts.put(GROUP + name, String.join(",", groups)));
     options.settings().forEach((name, text) -> {
-      if (isSecret(bound.parameters().get(name))) {
+      if (bound.parameters().getOrDefault(name, Value.NONE).parts().anyMatch(Value.Secret.class::isInstance)) {
         facts.put(RunRecord.SECRET + name, "given");
       } else {
         facts.put("set " + name, text);
@@ -115,11 +115,6 @@ public final class StoredOptions {
     var current = now.getOrDefault(ANSIBLE_CONFIG, "none");
     return Optional.ofNullable(before.get(ANSIBLE_CONFIG)).filter(taken -> !taken.equals(current))
         .map(taken -> "warning: Ansible's settings have changed. Before: " + taken + ". Now: " + current + ".");
-  }
-
-  private static boolean isSecret(Value value) {
-    return value instanceof Value.Secret || value instanceof Value.Items(var items) && items.stream()
-        .anyMatch(StoredOptions::isSecret);
   }
 
   /** The options of the run that is gone on with. */

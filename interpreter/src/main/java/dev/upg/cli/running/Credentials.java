@@ -50,6 +50,6 @@ final class Credentials {
 
   private static String plainInputs(Bound bound) {
     return RunIdentity.files(bound).values() + " " + RunFacts.parameters(bound)
-        + bound.groups().values().stream().flatMap(List::stream).map(Value.NodeRef::variables).toList();
+        + bound.nodes().map(Value.NodeRef::variables).toList();
   }
 }

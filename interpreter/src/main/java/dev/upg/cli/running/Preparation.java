@@ -139,8 +139,7 @@ public record Preparation(Environment environment, RunOptions options, Parts par
     }
     // A resume may have lost such a node from its inventory.
     var unknown = NodeArguments.refusal(missingNodes > 0 ? List.of() : options.givenUp().keySet(),
-        bound.get().groups().values().stream().flatMap(List::stream).map(Value.NodeRef::name).distinct().toList(),
-        "this playbook");
+        bound.get().nodes().map(Value.NodeRef::name).distinct().toList(), "this playbook");
     if (unknown.isPresent()) {
       return environment.refuse(unknown.get());
     }

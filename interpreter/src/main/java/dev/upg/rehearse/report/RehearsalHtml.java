@@ -30,6 +30,6 @@ public final class RehearsalHtml {
         .map(finding -> new HtmlReport.Violation(finding.violation().message(), report.details(finding))).toList();
     var page = new StringWriter();
     HtmlReport.write(run, violations, RehearsalText.summary(report), ZoneId.systemDefault(), new PrintWriter(page));
-    return Files.writeString(folder.report("rehearsal.html"), page.toString());
+    return Files.writeString(RunFolder.newPrivateFile(folder.path().resolve("rehearsal.html")), page.toString());
   }
 }

@@ -74,11 +74,6 @@ public final class JournalFile implements OpenJournal {
       return revisions.isEmpty() ? opened().identity() : revisions.getLast().identity();
     }
 
-    /** The entries after a person accepted changes. */
-    public List<Entry> revised(Entry.Revised revised) {
-      return Renumbering.revised(entries, revised);
-    }
-
     /** What a person accepted after the run began, the latest last. */
     public List<Entry.Revised> revisions() {
       return entries.stream().filter(Entry.Revised.class::isInstance).map(Entry.Revised.class::cast).toList();

@@ -117,15 +117,6 @@ public record RunFolder(Path path) implements RunFiles {
     return path.resolve(JOURNAL);
   }
 
-  /**
-   * A new file for a report, which only its owner can read; what was there before is gone.
-   *
-   * @param name without a folder
-   */
-  public Path report(String name) throws IOException {
-    return newPrivateFile(path.resolve(name));
-  }
-
   /** Creates or replaces a file that only its owner can read. */
   public static Path newPrivateFile(Path file) throws IOException {
     Files.deleteIfExists(file);
@@ -165,7 +156,7 @@ public record RunFolder(Path path) implements RunFiles {
 
   @Override
   public void write(String file, byte[] bytes) throws IOException {
-    Files.write(exists(file) ? path.resolve(file) : report(file), bytes);
+    Files.write(exists(file) ? path.resolve(file) : newPrivateFile(path.resolve(file)), bytes);
   }
 
   @Override

@@ -61,7 +61,7 @@ record AcceptedChanges(Entry.Revised entry, Sources sources, int number, List<St
         SecretMark.of(bound, going.contents().opened().facts()).map(SecretMark::text), renumbering.written(),
         List.copyOf(renumbering.again()), List.copyOf(renumbering.unsure()),
         List.copyOf(going.replacedFiles().values()));
-    var told = new ArrayList<>(removedScopes(going.contents().revised(entry)));
+    var told = new ArrayList<>(removedScopes(Renumbering.revised(going.contents().entries(), entry)));
     told.addAll(shortened(lines, going.instructions().edited() == Entry.Edited.Choice.RERUN));
     return Optional.of(new AcceptedChanges(entry, new Sources(RunIdentity.files(bound)), number, told));
   }

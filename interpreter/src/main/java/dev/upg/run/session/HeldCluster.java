@@ -100,12 +100,9 @@ final class HeldCluster {
   static List<Diagnostic> told(LockFailure.Unknown unknown) {
     var told = unreached(unknown.unreached());
     if (unknown.unreached().size() < unknown.nodes()) {
-      var lock = Diagnostic.error(Code.CLUSTER_HELD, "Can't check the cluster lock");
-      for (var reason : unknown.reasons().entrySet()) {
-        if (!unknown.unreached().containsKey(reason.getKey())) {
-          lock = lock.with(new Note(reason.getKey(), reason.getValue()));
-        }
-      }
+      var others = unknown.reasons().entrySet().stream().filter(why -> !unknown.unreached().containsKey(why.getKey()))
+          .map(why -> new Note(why.getKey(), why.getValue())).toList();
+      var lock = Diagnostic.error(Code.CLUSTER_HELD, "Can't check the cluster lock").withNotes(others);
       told.add(lock.with(new Note("lock", "available on " + (unknown.nodes() - unknown.reasons().size()) + " of "
           + unknown.nodes() + " nodes, " + (unknown.nodes() / 2 + 1) + " required"))
           .help("To resume or abort without a node that is dead for good, add `--give-up NODE --reason TEXT`.\n"

@@ -107,15 +107,14 @@ final class LockNodes {
   Set<LockNode> of(Set<String> names, Map<String, String> identity) {
     var addresses = names.stream().map(name -> RunIdentity.address(identity, name)).flatMap(Optional::stream)
         .collect(Collectors.toSet());
-    return bound.groups().values().stream().flatMap(List::stream).filter(node -> names.contains(node.name())
+    return bound.nodes().filter(node -> names.contains(node.name())
         || !counts(node) || addresses.contains(RunIdentity.address(bound.address(node)))).map(this::of)
         .collect(Collectors.toSet());
   }
 
   /** By the name of each node, which run changed it last; without those of which nobody knows. */
   Map<String, LockFailure.Held> lastChanges() {
-    var all = bound.groups().values().stream().flatMap(List::stream).filter(node -> bound.limit().map(
-        limit -> limit.contains(node.name())).orElse(true)).filter(this::counts).distinct().toList();
+    var all = bound.nodes().filter(bound::isInLimit).filter(this::counts).distinct().toList();
     var changes = ClusterLock.lastChanges(all.stream().map(this::of).collect(Collectors.toSet()));
     var byName = new LinkedHashMap<String, LockFailure.Held>();
     all.stream().filter(node -> changes.containsKey(of(node))).forEach(node -> byName.put(node.name(), changes.get(of(
@@ -126,8 +125,7 @@ final class LockNodes {
   /** Whether one of these nodes keeps the cluster's lock. */
   boolean keepsOneOf(Set<String> names) {
     var keepers = ofCluster();
-    return bound.groups().values().stream().flatMap(List::stream).anyMatch(node -> names.contains(node.name())
-        && keepers.contains(of(node)));
+    return bound.nodes().anyMatch(node -> names.contains(node.name()) && keepers.contains(of(node)));
   }
 
   LockNode of(Value.NodeRef node) {

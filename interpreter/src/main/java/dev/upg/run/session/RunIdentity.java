@@ -42,8 +42,8 @@ public final class RunIdentity {
       identity.put("group " + group, String.join(" ", nodes.stream().map(Value.NodeRef::name).toList()));
       nodes.forEach(node -> identity.put(NODE + node.name(), shown(node, bound.address(node))));
     });
-    identity.put(SUDO, String.join(", ", bound.groups().values().stream().flatMap(List::stream)
-        .map(node -> node.become().orElse("none")).distinct().sorted().toList()));
+    identity.put(SUDO,
+        String.join(", ", bound.nodes().map(node -> node.become().orElse("none")).distinct().sorted().toList()));
     identity.put("limit", bound.limit().map(limit -> String.join(" ", new TreeSet<>(limit))).orElse("none"));
     return identity;
   }

@@ -9,6 +9,7 @@ import dev.upg.run.journal.Entry;
 import dev.upg.run.journal.Journal;
 import dev.upg.run.journal.JournalFile;
 import dev.upg.run.journal.OpenJournal;
+import dev.upg.run.journal.Renumbering;
 import dev.upg.run.journal.RunFiles;
 import dev.upg.run.journal.RunFolder;
 import dev.upg.run.journal.Sources;
@@ -63,7 +64,7 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
 
   /** Stands in for the name of a cluster that has none. */
   private static String describeCluster(Bound bound) {
-    var hosts = bound.groups().values().stream().flatMap(List::stream)
+    var hosts = bound.nodes()
         .map(node -> bound.address(node).local() ? node.name() : RunIdentity.address(bound.address(node))).distinct()
         .toList();
     return "(" + (hosts.isEmpty() ? "no nodes" : hosts.getFirst()) + (hosts.size() > 1 ? " +" + (hosts.size() - 1) : "")
@@ -73,8 +74,8 @@ record RunJournal(RunFiles folder, OpenJournal file, Recording recording, String
   static RunJournal resume(Continuation continuation, OpenJournal file, Optional<AcceptedChanges> accepted,
       Function<Journal, Journal> writer) {
     var folder = continuation.folder();
-    var entries = accepted.map(changes -> continuation.contents().revised(changes.entry())).orElse(continuation
-        .contents().entries());
+    var recorded = continuation.contents().entries();
+    var entries = accepted.map(changes -> Renumbering.revised(recorded, changes.entry())).orElse(recorded);
     // A store may lose entries, and a job name must never be used twice.
     long process = file instanceof StoreJournal stored
         ? stored.fence()

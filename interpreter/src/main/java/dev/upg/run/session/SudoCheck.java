@@ -57,8 +57,7 @@ public final class SudoCheck {
   public static Optional<Diagnostic> of(Bound bound, Connector connector, Set<String> givenUp)
       throws InterruptedException {
     var nodes = new TreeMap<String, Value.NodeRef>();
-    bound.groups().values().stream().flatMap(List::stream)
-        .filter(node -> bound.sudo().isSet(node.name()) && !givenUp.contains(node.name()))
+    bound.nodes().filter(node -> bound.sudo().isSet(node.name()) && !givenUp.contains(node.name()))
         .forEach(node -> nodes.put(node.name(), node));
     return nodes.isEmpty() ? Optional.empty() : new SudoCheck(bound, connector).checkAll(List.copyOf(nodes.values()));
   }
