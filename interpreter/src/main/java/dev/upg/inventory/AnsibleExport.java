@@ -51,7 +51,7 @@ record AnsibleExport(InventoryUse use, Diagnostics diagnostics) {
       return;
     }
     try {
-      new YamlReader(new SourceFile(PROGRAM, run(program.get(), files), true), draft, diagnostics).read();
+      new YamlReader(new SourceFile(PROGRAM, run(program.get(), files), true), draft).read();
     } catch (IOException e) {
       diagnostics
           .add(Diagnostic.error(Code.INVENTORY_SYNTAX, "`" + PROGRAM + "` failed").note(String.valueOf(e.getMessage()))
@@ -128,9 +128,8 @@ record AnsibleExport(InventoryUse use, Diagnostics diagnostics) {
 
   /** An export lacks the spelling of numbers, and where each value is written. The plain files still have both. */
   private void restore(List<SourceFile> files, Draft exported) {
-    var incomplete = new Diagnostics();
-    var written = new Draft(use.keys(), incomplete);
-    files.forEach(file -> InventoryFile.read(file, written, incomplete));
+    var written = new Draft(use.keys(), new Diagnostics());
+    files.forEach(file -> InventoryFile.read(file, written));
     exported.groups.forEach((name, group) -> restore(group.settings, written.group(name).settings));
     exported.nodes.forEach((name, node) -> {
       var original = written.node(name, node.origin);

@@ -19,6 +19,7 @@ record Connection(HostAddress address, Optional<String> become) {
   private static final Set<String> SSH = Set.of("ssh", "smart", "paramiko", "paramiko_ssh", "openssh",
       "ansible.builtin.ssh", "ansible.builtin.paramiko_ssh");
   private static final Set<String> LOCAL = Set.of("local", "ansible.builtin.local");
+  private static final Set<String> SUDO = Set.of("sudo", "ansible.builtin.sudo");
 
   static Connection of(String node, Map<String, Variable> variables, Diagnostics diagnostics) {
     UnusedVariables.report(variables, diagnostics);
@@ -36,32 +37,21 @@ record Connection(HostAddress address, Optional<String> become) {
 
   private record Reader(String node, SshVariables variables) {
     Connection read() {
-      method();
+      variables.require(method -> SUDO.contains(method.toString()), "only `sudo` is supported",
+          "Give the user `sudo` on the node, and set `ansible_become_method=sudo`.", "ansible_become_method");
       var become = become();
-      if (local()) {
+      variables.require(kind -> LOCAL.contains(kind.toString()) || SSH.contains(kind.toString()),
+          "expected `ssh` or `local`", "Enable SSH on the node, or remove the node from this inventory.",
+          "ansible_connection");
+      if (isLocal(node, name -> variables.first(name).flatMap(Variable::value))) {
         return new Connection(HostAddress.ofLocalMachine(), become);
       }
       var host = text("ansible_ssh_host", "ansible_host").orElse(node);
       var port = variables.parsed(Values::wholeNumber, "a number from 1 to 65535", "ansible_ssh_port", "ansible_port");
-      port.filter(number -> number < 1 || number > 65535).ifPresent(number -> variables.refuse(
-          variables.first("ansible_ssh_port", "ansible_port").orElseThrow(), "expected a number from 1 to 65535",
-          "Correct the port."));
+      variables.require(any -> port.filter(number -> number < 1 || number > 65535).isEmpty(),
+          "expected a number from 1 to 65535", "Correct the port.", "ansible_ssh_port", "ansible_port");
       return new Connection(new HostAddress(host, port.map(Long::intValue), text("ansible_ssh_user", "ansible_user"),
           identity(), variables.arguments(), false), become);
-    }
-
-    private boolean local() {
-      variables.first("ansible_connection").filter(said -> !LOCAL.contains(value(said)) && !SSH.contains(value(said)))
-          .ifPresent(said -> variables.refuse(said, "expected `ssh` or `local`",
-              "Enable SSH on the node, or remove the node from this inventory."));
-      return isLocal(node, name -> variables.first(name).flatMap(Variable::value));
-    }
-
-    private void method() {
-      variables.first("ansible_become_method")
-          .filter(said -> !Set.of("sudo", "ansible.builtin.sudo").contains(value(said)))
-          .ifPresent(said -> variables.refuse(said, "only `sudo` is supported",
-              "Give the user `sudo` on the node, and set `ansible_become_method=sudo`."));
     }
 
     private Optional<String> become() {
@@ -87,10 +77,6 @@ record Connection(HostAddress address, Optional<String> become) {
       return variables.parsed(value -> value instanceof String || value instanceof Long || value instanceof Double
           ? Optional.of(value.toString()).filter(text -> !text.isBlank())
           : Optional.empty(), "a non-empty string", names);
-    }
-
-    private static String value(Variable variable) {
-      return variable.value().map(Object::toString).orElse("");
     }
   }
 }

@@ -25,7 +25,7 @@ final class Draft {
   /** The variables that a plugin's {@code compose} makes, each with the words of its expression. */
   final Map<String, List<String>> composed = new LinkedHashMap<>();
   final VaultKeys keys;
-  private final Diagnostics diagnostics;
+  final Diagnostics diagnostics;
 
   /** @param keys for what is encrypted */
   Draft(VaultKeys keys, Diagnostics diagnostics) {

@@ -1,13 +1,12 @@
 package dev.upg.inventory;
 
-import dev.upg.language.diagnostic.Code;
-import dev.upg.language.diagnostic.Diagnostic;
-import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.source.Span;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A host as written, with its ranges spread out: {@code db[01:03].example.com:2222} is three names and a port.
@@ -33,23 +32,15 @@ record HostPattern(List<String> names, Optional<Long> port) {
   }
 
   /** Empty after a report. */
-  static Optional<HostPattern> parse(String text, Span at, Diagnostics diagnostics) {
+  static Optional<HostPattern> parse(String text, Span at, Draft draft) {
     try {
-      var rest = text;
-      Optional<Long> port = Optional.empty();
-      for (var form : List.of(BRACKETED_PORT, PORT)) {
-        var match = form.matcher(text);
-        if (port.isEmpty() && match.matches()) {
-          rest = match.group(1);
-          port = Optional.of(Long.valueOf(match.group(2)));
-        }
-      }
-      var names = expand(rest);
+      var match = Stream.of(BRACKETED_PORT, PORT).map(form -> form.matcher(text)).filter(Matcher::matches).findFirst();
+      var port = match.map(found -> Long.valueOf(found.group(2)));
+      var names = expand(match.map(found -> found.group(1)).orElse(text));
       checkName(names.getFirst());
       return Optional.of(new HostPattern(List.copyOf(names), port));
     } catch (Wrong e) {
-      diagnostics
-          .add(Diagnostic.error(Code.INVENTORY_SYNTAX, "Invalid host `" + text + "`", at, e.getMessage()).help(e.help));
+      draft.report(at, "Invalid host `" + text + "`", e.getMessage(), e.help);
       return Optional.empty();
     }
   }

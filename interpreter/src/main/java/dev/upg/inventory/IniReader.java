@@ -2,7 +2,6 @@ package dev.upg.inventory;
 
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
-import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
@@ -26,17 +25,15 @@ final class IniReader {
 
   private final SourceFile file;
   private final Draft draft;
-  private final Diagnostics diagnostics;
   private final Map<String, Span> declared = new LinkedHashMap<>();
   private final Map<String, Span> onlyVars = new LinkedHashMap<>();
   private final List<Child> children = new ArrayList<>();
   private DraftGroup group;
   private Kind kind = Kind.HOSTS;
 
-  IniReader(SourceFile file, Draft draft, Diagnostics diagnostics) {
+  IniReader(SourceFile file, Draft draft) {
     this.file = file;
     this.draft = draft;
-    this.diagnostics = diagnostics;
     this.group = draft.group(Draft.UNGROUPED);
   }
 
@@ -140,7 +137,7 @@ final class IniReader {
               : "Write `\\\\` for a backslash, or put the value in single quotes.");
       return;
     }
-    split.cutAt().ifPresent(cut -> diagnostics.add(Diagnostic
+    split.cutAt().ifPresent(cut -> draft.diagnostics.add(Diagnostic
         .warning(Code.INVENTORY_SYNTAX, "`#` starts a comment in the middle of a word",
             new Span(file, at.start() + cut, at.end()), "ignored as a comment, as in Ansible")
         .help("Quote a value that contains `#`, or add a space before the comment.")));
@@ -155,7 +152,7 @@ final class IniReader {
           "Write variables after a host, or in a section `[" + group.name + ":vars]`.");
       return;
     }
-    var pattern = HostPattern.parse(first.text(), firstSpan, diagnostics);
+    var pattern = HostPattern.parse(first.text(), firstSpan, draft);
     var settings = new LinkedHashMap<String, Setting>();
     for (var word : words.subList(1, words.size())) {
       int equals = word.text().indexOf('=');
@@ -167,7 +164,8 @@ final class IniReader {
       }
       var name = word.text().substring(0, equals);
       int valueStart = word.valueStart() < 0 || word.valueStart() == word.end() ? word.start() : word.valueStart();
-      settings.put(name, setting(name, word.text().substring(equals + 1), span(at, valueStart, word.end())));
+      var value = PythonLiteral.valueOrText(word.text().substring(equals + 1));
+      settings.put(name, Setting.of(name, value, span(at, valueStart, word.end())));
     }
     pattern.ifPresent(hosts -> draft.hosts(group, hosts, settings, firstSpan));
   }
@@ -183,7 +181,8 @@ final class IniReader {
     }
     var value = line.substring(equals + 1).strip();
     int start = line.length() - value.length();
-    draft.set(group, setting(name, value, value.isEmpty() ? at : span(at, start, line.length())));
+    var origin = value.isEmpty() ? at : span(at, start, line.length());
+    draft.set(group, Setting.of(name, PythonLiteral.valueOrText(value), origin));
   }
 
   private void child(String line, Span at) {
@@ -198,11 +197,6 @@ final class IniReader {
       draft.nest(group, draft.group(child.name), child.at);
     }
     children.add(child);
-  }
-
-  private static Setting setting(String name, String text, Span at) {
-    var literal = PythonLiteral.parse(text);
-    return Setting.of(name, literal.isPresent() ? literal.get().value() : java.util.Optional.of(text), at);
   }
 
   private Span span(Span line, int start, int end) {

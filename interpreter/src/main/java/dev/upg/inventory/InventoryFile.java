@@ -6,6 +6,7 @@ import dev.upg.language.source.SourceFile;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.yaml.snakeyaml.nodes.MappingNode;
 
 /** Finds out which form an inventory file has, and reads it. */
@@ -16,13 +17,13 @@ final class InventoryFile {
 
   private InventoryFile() {}
 
-  static void read(SourceFile file, Draft draft, Diagnostics diagnostics) {
+  static void read(SourceFile file, Draft draft) {
     if (file.text().startsWith(VaultText.HEADER)) {
-      diagnostics.add(Unusable.secretHosts(file));
+      draft.diagnostics.add(Unusable.secretHosts(file));
     } else if (isYaml(file)) {
-      new YamlReader(file, draft, diagnostics).read();
+      new YamlReader(file, draft).read();
     } else {
-      new IniReader(file, draft, diagnostics).read();
+      new IniReader(file, draft).read();
     }
     draft.listedIn(Path.of(file.name()));
   }
@@ -34,13 +35,8 @@ final class InventoryFile {
 
   /** The first line that isn't blank or a comment, or an empty text. */
   static String firstLine(SourceFile file) {
-    for (int line = 1; line <= file.lineCount(); line++) {
-      var text = file.lineText(line).strip();
-      if (!text.isEmpty() && text.charAt(0) != '#' && text.charAt(0) != ';') {
-        return text;
-      }
-    }
-    return "";
+    return IntStream.rangeClosed(1, file.lineCount()).mapToObj(line -> file.lineText(line).strip())
+        .filter(text -> !text.isEmpty() && !text.startsWith("#") && !text.startsWith(";")).findFirst().orElse("");
   }
 
   /** A script, a plugin's configuration, or TOML: only Ansible reads these. */

@@ -51,14 +51,11 @@ public final class InventoryReader {
   }
 
   private Optional<Inventory> read(List<Path> paths) {
-    var files = new ArrayList<SourceFile>();
-    for (var path : paths) {
-      source(path).ifPresent(files::add);
-    }
+    var files = paths.stream().flatMap(path -> source(path).stream()).toList();
     if (sources.stream().anyMatch(InventoryFile::needsAnsible)) {
       new AnsibleExport(use, found).read(paths, sources, draft);
     } else {
-      sources.forEach(file -> InventoryFile.read(file, draft, found));
+      sources.forEach(file -> InventoryFile.read(file, draft));
     }
     if (use.purpose() == InventoryUse.Purpose.RUN) {
       project.check(paths, sources, draft, found);
@@ -67,19 +64,16 @@ public final class InventoryReader {
     if (files.size() < paths.size()) {
       return Optional.empty();
     }
-    var names = paths.stream().map(path -> "`" + path + "`").collect(Collectors.joining(" and "));
+    var subject = paths.stream().map(path -> "`" + path + "`").collect(Collectors.joining(" and "))
+        + (paths.size() == 1 ? " has" : " have");
     var at = new Span(files.getFirst(), 0, 0);
     if (!found.hasErrors() && draft.nodes.isEmpty()) {
-      found.add(Diagnostic
-          .error(Code.INVENTORY_SYNTAX, names + (paths.size() == 1 ? " has" : " have") + " no hosts", at,
-              "expected at least one host")
-          .help("Write a group and its hosts: `[replica]`, then one host per line."));
+      draft.report(at, subject + " no hosts", "expected at least one host",
+          "Write a group and its hosts: `[replica]`, then one host per line.");
       return Optional.empty();
     }
     if (draft.nodes.size() > Draft.MAX_NODES) {
-      found.add(Diagnostic.error(Code.INVENTORY_SYNTAX,
-          names + (paths.size() == 1 ? " has" : " have") + " more than " + Draft.MAX_NODES + " hosts", at, "")
-          .help("Check the host ranges."));
+      draft.report(at, subject + " more than " + Draft.MAX_NODES + " hosts", "", "Check the host ranges.");
       return Optional.empty();
     }
     sameNames();

@@ -1,10 +1,13 @@
 package dev.upg.inventory;
 
 import dev.upg.inventory.YamlText.Entry;
+import dev.upg.language.source.Span;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
@@ -41,9 +44,7 @@ record ListReader(YamlText text, YamlValues values, Draft draft) {
       hosts(group, hosts.value());
     }
     if (sections.get("children") instanceof Entry children) {
-      for (var child : names(children.value())) {
-        YamlText.scalar(child).ifPresent(name -> draft.nest(group, draft.group(name), text.span(child)));
-      }
+      names(children.value(), (name, at) -> draft.nest(group, draft.group(name), at));
     }
     if (sections.get("vars") instanceof Entry vars && vars.value() instanceof MappingNode mapping) {
       settings(mapping).forEach(setting -> draft.set(group, setting));
@@ -51,9 +52,7 @@ record ListReader(YamlText text, YamlValues values, Draft draft) {
   }
 
   private void hosts(DraftGroup group, Node hosts) {
-    for (var host : names(hosts)) {
-      YamlText.scalar(host).ifPresent(name -> group.add(draft.node(name, text.span(host))));
-    }
+    names(hosts, (name, at) -> group.add(draft.node(name, at)));
   }
 
   private void variables(Entry host) {
@@ -70,14 +69,14 @@ record ListReader(YamlText text, YamlValues values, Draft draft) {
         .map(one -> new Setting(one.name(), one.value().map(Numeral::unspelled), one.origin(), one.problem())).toList();
   }
 
-  private List<Node> names(Node node) {
+  private void names(Node node, BiConsumer<String, Span> each) {
     if (node instanceof SequenceNode list
-        && list.getValue().stream().map(YamlValues::withoutUnsafe)
-            .allMatch(item -> YamlText.scalar(item).isPresent())) {
-      return list.getValue().stream().map(YamlValues::withoutUnsafe).toList();
+        && list.getValue().stream().map(YamlValues::withoutUnsafe).allMatch(ScalarNode.class::isInstance)) {
+      list.getValue().stream().map(YamlValues::withoutUnsafe)
+          .forEach(name -> each.accept(((ScalarNode) name).getValue(), text.span(name)));
+    } else {
+      wrong(node, "Invalid `hosts` or `children` in an exported inventory", "a list of names");
     }
-    wrong(node, "Invalid `hosts` or `children` in an exported inventory", "a list of names");
-    return List.of();
   }
 
   private void wrong(Node node, String title, String wanted) {

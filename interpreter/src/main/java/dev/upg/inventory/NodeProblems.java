@@ -2,35 +2,39 @@ package dev.upg.inventory;
 
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Names;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** What is wrong with many nodes in the same way: told once, at the first of them. */
 public final class NodeProblems {
-  private NodeProblems() {}
+  private final Map<Object, Diagnostic> first = new LinkedHashMap<>();
+  private final Map<Object, Set<String>> others = new HashMap<>();
 
+  /** What is wrong with how to reach these nodes. */
   public static List<Diagnostic> of(Collection<InventoryNode> nodes) {
-    var first = new LinkedHashMap<Diagnostic, Diagnostic>();
-    var others = new LinkedHashMap<Diagnostic, Set<String>>();
-    for (var node : nodes) {
-      for (var problem : node.problems()) {
-        var kind = kind(problem);
-        // What stands in one place for many nodes is one problem.
-        if (!first.computeIfAbsent(kind, unknown -> problem).equals(problem)) {
-          others.computeIfAbsent(kind, unknown -> new LinkedHashSet<>()).add(node.name());
-        }
-      }
+    var problems = new NodeProblems();
+    nodes.forEach(node -> node.problems().forEach(problem -> problems.add(kind(problem), node, problem)));
+    return problems.all();
+  }
+
+  /** What stands in one place for many nodes is one problem. */
+  public void add(Object cause, InventoryNode node, Diagnostic problem) {
+    if (!first.computeIfAbsent(cause, any -> problem).equals(problem)) {
+      others.computeIfAbsent(cause, any -> new LinkedHashSet<>()).add(node.name());
     }
-    var told = new ArrayList<Diagnostic>();
-    first.forEach((kind, problem) -> told.add(others.containsKey(kind)
-        ? problem.note("Also affects " + Names.of(others.get(kind)))
-        : problem));
-    return told;
+  }
+
+  public List<Diagnostic> all() {
+    var all = new LinkedHashMap<>(first);
+    others.forEach((cause, nodes) -> all.computeIfPresent(cause,
+        (any, problem) -> problem.note("Also affects " + Names.of(nodes))));
+    return List.copyOf(all.values());
   }
 
   /** Without its place, which a title may name, too. */

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,9 +17,6 @@ import java.util.stream.Stream;
  * here: numbers beyond 64 bits, complex numbers and f-strings too.
  */
 final class PythonLiteral {
-  /** What was read; empty for {@code None}. Inside lists and maps {@code None} is null. */
-  record Literal(Optional<Object> value) {}
-
   /** The text isn't a literal. Carries nothing and is caught in this class. */
   private static final class NoLiteral extends Exception {
     NoLiteral() {
@@ -28,7 +27,7 @@ final class PythonLiteral {
   private static final Pattern NUMBER = Pattern.compile("0[xX](_?[0-9a-fA-F])+|0[oO](_?[0-7])+|0[bB](_?[01])+"
       + "|(?<float>([0-9](_?[0-9])*)?\\.([0-9](_?[0-9])*)([eE][-+]?[0-9](_?[0-9])*)?"
       + "|[0-9](_?[0-9])*\\.([eE][-+]?[0-9](_?[0-9])*)?|[0-9](_?[0-9])*[eE][-+]?[0-9](_?[0-9])*)|0(_?0)*|[1-9](_?[0-9])*");
-  private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_]*");
+  private static final Pattern WORD = Pattern.compile("True|False|None");
   private static final int MAX_DEPTH = 100;
   /** Stands for the end of the text. */
   private static final char END = '\0';
@@ -40,12 +39,12 @@ final class PythonLiteral {
     this.text = text;
   }
 
-  static Optional<Literal> parse(String text) {
+  /** The text itself if it is no literal, and empty for {@code None}. Inside lists and maps {@code None} is null. */
+  static Optional<Object> valueOrText(String text) {
     try {
-      var value = new PythonLiteral(text).tupleOrValue(END, 0);
-      return Optional.of(new Literal(Optional.ofNullable(value)));
+      return Optional.ofNullable(new PythonLiteral(text).tupleOrValue(END, 0));
     } catch (NoLiteral e) {
-      return Optional.empty();
+      return Optional.of(text);
     }
   }
 
@@ -59,6 +58,7 @@ final class PythonLiteral {
     return Stream.concat(Stream.of(first), items(close, depth).stream()).toList();
   }
 
+  /** What follows the value in {@code 10.0.0.1}, {@code 5m} or {@code 08} fails where a separator is expected. */
   private Object value(int depth) throws NoLiteral {
     if (depth > MAX_DEPTH) {
       throw new NoLiteral();
@@ -77,71 +77,42 @@ final class PythonLiteral {
       space();
       return number(String.valueOf(next));
     }
-    if (PythonString.startsAt(text, at)) {
-      return strings();
+    var string = PythonString.at(text, at);
+    if (string.isPresent()) {
+      return strings(string.get());
     }
     return next == '.' || Character.isDigit(next) ? number("") : word();
   }
 
   private Object word() throws NoLiteral {
-    var name = NAME.matcher(text).region(at, text.length());
-    if (!name.lookingAt()) {
-      throw new NoLiteral();
-    }
-    at = name.end();
-    return switch (name.group()) {
-      case "True" -> true;
-      case "False" -> false;
-      case "None" -> null;
-      default -> throw new NoLiteral();
-    };
+    var word = take(WORD).group();
+    return word.equals("None") ? null : word.equals("True");
   }
 
   private Object number(String sign) throws NoLiteral {
-    var number = NUMBER.matcher(text).region(at, text.length());
-    if (!number.lookingAt()) {
-      throw new NoLiteral();
-    }
-    at = number.end();
-    char after = peek();
-    // `10.0.0.1`, `5m` and `08` are no numbers.
-    if (after == '.' || after == '_' || Character.isLetterOrDigit(after)) {
-      throw new NoLiteral();
-    }
-    var digits = number.group().replace("_", "");
+    var number = take(NUMBER);
+    var digits = number.group().replace("_", "").toLowerCase(Locale.ROOT);
     try {
-      if (number.group("float") != null) {
-        return Numeral.of(Double.valueOf(sign + digits), sign + number.group());
-      }
-      return Numeral.of(digits.length() > 1 && Character.isLetter(digits.charAt(1))
-          ? Long.valueOf(sign + digits.substring(2), radix(digits.charAt(1)))
-          : Long.valueOf(sign + digits), sign + number.group());
+      return Numeral.of(switch (digits) {
+        case String decimal when number.group("float") != null -> Double.valueOf(sign + decimal);
+        case String binary when binary.startsWith("0b") -> Long.valueOf(sign + binary.substring(2), 2);
+        default -> Long.decode(sign + digits.replace("0o", "0"));
+      }, sign + number.group());
     } catch (NumberFormatException e) {
       throw new NoLiteral();
     }
   }
 
-  private static int radix(char letter) {
-    return switch (letter) {
-      case 'x', 'X' -> 16;
-      case 'o', 'O' -> 8;
-      default -> 2;
-    };
-  }
-
   /** Strings side by side are one, but bytes and text don't mix. */
-  private Object strings() throws NoLiteral {
+  private String strings(PythonString first) {
     var result = new StringBuilder();
-    var first = PythonString.at(text, at).orElseThrow(NoLiteral::new);
-    do {
-      var part = PythonString.at(text, at).orElseThrow(NoLiteral::new);
-      if (part.bytes() != first.bytes()) {
-        throw new NoLiteral();
-      }
-      result.append(part.value());
-      at = part.end();
+    var part = Optional.of(first);
+    while (part.isPresent()) {
+      result.append(part.get().value());
+      at = part.get().end();
       space();
-    } while (PythonString.startsAt(text, at));
+      part = PythonString.at(text, at).filter(next -> next.bytes() == first.bytes());
+    }
     return result.toString();
   }
 
@@ -179,6 +150,15 @@ final class PythonLiteral {
 
   private char peek() {
     return at < text.length() ? text.charAt(at) : END;
+  }
+
+  private Matcher take(Pattern wanted) throws NoLiteral {
+    var found = wanted.matcher(text).region(at, text.length());
+    if (!found.lookingAt()) {
+      throw new NoLiteral();
+    }
+    at = found.end();
+    return found;
   }
 
   private boolean take(char wanted) {

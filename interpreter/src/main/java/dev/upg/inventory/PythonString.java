@@ -13,13 +13,9 @@ record PythonString(String value, boolean bytes, int end) {
   private static final Pattern ESCAPE = Pattern
       .compile("(?s)\\\\(x\\p{XDigit}{2}|u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4}|[0-7]{1,3}|.)");
 
-  static boolean startsAt(String text, int at) {
-    return start(text, at).lookingAt();
-  }
-
   /** Empty when no string starts here, when it isn't closed, or when an escape is wrong. */
   static Optional<PythonString> at(String text, int at) {
-    var start = start(text, at);
+    var start = START.matcher(text).region(at, text.length());
     if (!start.lookingAt()) {
       return Optional.empty();
     }
@@ -36,10 +32,6 @@ record PythonString(String value, boolean bytes, int end) {
     int after = end + quote.length();
     return (prefix.contains("r") ? Optional.of(body) : unescaped(body))
         .map(value -> new PythonString(value, prefix.contains("b"), after));
-  }
-
-  private static Matcher start(String text, int at) {
-    return START.matcher(text).region(at, text.length());
   }
 
   /** Empty for a malformed code, and for a character that is given by its name. */

@@ -39,7 +39,7 @@ final class Resolver {
     measureDepths(all);
     placeUngrouped(all);
     draft.groups.keySet().forEach(name -> groupFiles.put(name,
-        files.stream().map(folder -> folder.ofGroup(name)).toList()));
+        files.stream().map(folder -> folder.read("group_vars", name)).toList()));
     draft.groups.forEach((name, group) -> members.put(name,
         group.withDescendants().stream().flatMap(part -> part.nodes.stream()).map(node -> node.name).distinct()
             .toList()));
@@ -104,7 +104,7 @@ final class Resolver {
       }
     }
     effective.settings().addAll(node.settings);
-    files.forEach(folder -> effective.add(folder.ofHost(node.name)));
+    files.forEach(folder -> effective.add(folder.read("host_vars", node.name)));
     return effective;
   }
 

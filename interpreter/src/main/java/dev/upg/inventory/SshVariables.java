@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -116,6 +117,12 @@ record SshVariables(Map<String, Variable> variables, Diagnostics diagnostics) {
 
   private static Object value(Variable variable) {
     return variable.value().orElseThrow();
+  }
+
+  /** Refuses the first of the names that has a value, unless that is valid. */
+  void require(Predicate<Object> isValid, String reason, String help, String... names) {
+    first(names).filter(variable -> !isValid.test(value(variable)))
+        .ifPresent(variable -> refuse(variable, reason, help));
   }
 
   void refuse(Variable variable, String reason, String help) {

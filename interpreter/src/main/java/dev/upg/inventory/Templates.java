@@ -141,30 +141,22 @@ final class Templates {
       }
       var value = rendered.get(use);
       if (value == null) {
-        var variables = variables(use.node);
-        value = inside(use, () -> use.template.reference().map(variables::get)
+        var variables = new Jinja.Variables(name -> lookUp(use.node, name), name -> {
+          sources.add(name);
+          return environment.apply(name);
+        });
+        value = inside(use, () -> use.template.reference().map(variables.values())
             .orElseGet(() -> Undefined.ifMissing(() -> jinja().render(use.template.text(), variables))));
         rendered.put(use, value);
       }
       return value;
     }
 
-    private Jinja.Variables variables(String node) {
-      return new Jinja.Variables() {
-        @Override
-        public Object get(String name) {
-          return name.equals("hostvars")
-              ? new LazyMap(nodes.keySet(), other -> Optional.ofNullable(nodes.get(other))
-                  .map(all -> new LazyMap(all.keySet(), key -> variable(other, key))))
-              : variable(node, name).or(() -> ofConnection(node, name)).orElse(new Undefined(name));
-        }
-
-        @Override
-        public Optional<String> environment(String name) {
-          sources.add(name);
-          return environment.apply(name);
-        }
-      };
+    private Object lookUp(String node, String name) {
+      return name.equals("hostvars")
+          ? new LazyMap(nodes.keySet(), other -> Optional.ofNullable(nodes.get(other))
+              .map(all -> new LazyMap(all.keySet(), key -> variable(other, key))))
+          : variable(node, name).or(() -> ofConnection(node, name)).orElse(new Undefined(name));
     }
 
     /** A task has its own connection's values under both their names, wherever they come from. {@code hostvars} doesn't. */

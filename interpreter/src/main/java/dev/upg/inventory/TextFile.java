@@ -25,25 +25,21 @@ final class TextFile {
   private TextFile() {}
 
   static Optional<SourceFile> read(Path path, Diagnostics diagnostics) {
-    byte[] bytes;
     try (var in = Files.newInputStream(path)) {
-      bytes = in.readNBytes(MAX_BYTES + 1);
-      if (bytes.length > MAX_BYTES) {
-        diagnostics.add(unreadable("`" + path + "` is larger than 16 MiB")
-            .help("That is too large for an inventory. Check the path."));
-        return Optional.empty();
+      var bytes = in.readNBytes(MAX_BYTES + 1);
+      if (bytes.length <= MAX_BYTES) {
+        return decode(path.toString(), bytes, diagnostics);
       }
+      diagnostics.add(unreadable("`" + path + "` is larger than 16 MiB")
+          .help("That is too large for an inventory. Check the path."));
     } catch (AccessDeniedException e) {
-      diagnostics.add(
-          unreadable("Can't read `" + path + "`: permission denied")
-              .help("Check its permissions: `chmod u+r " + path + "`."));
-      return Optional.empty();
+      diagnostics.add(unreadable("Can't read `" + path + "`: permission denied")
+          .help("Check its permissions: `chmod u+r " + path + "`."));
     } catch (IOException e) {
       diagnostics.add(unreadable("Can't read `" + path + "`: " + e.getMessage())
           .help("Check the file and its disk, then try again."));
-      return Optional.empty();
     }
-    return decode(path.toString(), bytes, diagnostics);
+    return Optional.empty();
   }
 
   /** ELF or Mach-O. */

@@ -15,35 +15,24 @@ final class Unusable {
   static Optional<Diagnostic> in(String name, Optional<Object> value, Span at) {
     return value
         .filter(all -> Values.hasLeaf(all, leaf -> leaf instanceof String text && text.startsWith(VaultText.HEADER)))
-        .map(any -> vault(name, at));
+        .map(any -> Diagnostic
+            .error(Code.BAD_NODE_VARIABLE, "`" + name + "` is encrypted but has no `!vault` tag", at,
+                "expected `!vault` before this")
+            .help("In YAML, write `" + name
+                + ": !vault |` and indent the text below it. INI doesn't support encrypted values."));
   }
 
   /** Why a variable can't say how a node is reached. */
   static Optional<Diagnostic> forAddress(Variable variable) {
     return variable.value().map(value -> switch (value) {
-      case Vaulted secret -> secretAddress(variable.name(), variable.origin());
+      case Vaulted secret -> Diagnostic.error(Code.BAD_NODE_VARIABLE,
+          "`" + variable.name() + "` can't be encrypted with Ansible Vault: upg prints and logs connection settings",
+          variable.origin(), "encrypted value")
+          .help("Store this value in plain text. Passwords can stay in the vault.");
       case Unevaluated template -> Diagnostic.error(Code.BAD_NODE_VARIABLE, "Can't evaluate `" + variable.name() + "`",
           variable.origin(), template.why()).help(Unevaluated.REMEDY);
       default -> null;
     });
-  }
-
-  private static Diagnostic vault(String name, Span at) {
-    return Diagnostic
-        .error(Code.BAD_NODE_VARIABLE, "`" + name + "` is encrypted but has no `!vault` tag", at,
-            "expected `!vault` before this")
-        .help(
-            "In YAML, write `" + name
-                + ": !vault |` and indent the text below it. INI doesn't support encrypted values.");
-  }
-
-  /** Whom a node is reached as, and where, is told in messages and logs. */
-  static Diagnostic secretAddress(String name, Span at) {
-    return Diagnostic
-        .error(Code.BAD_NODE_VARIABLE,
-            "`" + name + "` can't be encrypted with Ansible Vault: upg prints and logs connection settings",
-            at, "encrypted value")
-        .help("Store this value in plain text. Passwords can stay in the vault.");
   }
 
   static Diagnostic secretHosts(SourceFile file) {

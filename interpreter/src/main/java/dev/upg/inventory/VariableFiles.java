@@ -22,28 +22,17 @@ import java.util.List;
 record VariableFiles(Path folder, VaultKeys keys, Diagnostics diagnostics) {
   private static final List<String> ENDINGS = List.of("", ".yml", ".yaml", ".json");
 
-  FileVariables ofGroup(String name) {
-    return read("group_vars", name);
-  }
-
-  FileVariables ofHost(String name) {
-    return read("host_vars", name);
-  }
-
-  private FileVariables read(String kind, String name) {
+  /** @param kind {@code group_vars} or {@code host_vars} */
+  FileVariables read(String kind, String name) {
     var variables = new FileVariables();
     // A name from the inventory must not lead out of the folder.
     if (name.contains("/") || name.contains("\\") || name.equals("..") || name.equals(".")) {
       return variables;
     }
-    var found = new ArrayList<Path>();
+    List<Path> found;
     try {
-      for (var ending : ENDINGS) {
-        var path = folder.resolve(kind).resolve(name + ending);
-        if (Files.exists(path)) {
-          found.add(path);
-        }
-      }
+      found = ENDINGS.stream().map(ending -> folder.resolve(kind).resolve(name + ending)).filter(Files::exists)
+          .toList();
     } catch (InvalidPathException e) {
       // No file can have this name, so there is none.
       return variables;

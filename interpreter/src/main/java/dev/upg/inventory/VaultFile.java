@@ -96,11 +96,8 @@ public final class VaultFile {
   }
 
   private Setting hidden(Setting setting) {
-    return new Setting(setting.name(), setting.value().map(Vaulted::all), origin(), setting.problem().map(this::here));
-  }
-
-  private Diagnostic here(Diagnostic problem) {
-    return new Diagnostic(problem.severity(), problem.code(), problem.title(), Optional.of(new Label(origin(),
-        "in this file")), List.of(), problem.notes());
+    var problem = setting.problem().map(found -> new Diagnostic(found.severity(), found.code(), found.title(),
+        Optional.of(new Label(origin(), "in this file")), List.of(), found.notes()));
+    return new Setting(setting.name(), setting.value().map(Vaulted::all), origin(), problem);
   }
 }

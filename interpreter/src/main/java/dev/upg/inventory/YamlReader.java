@@ -1,7 +1,6 @@
 package dev.upg.inventory;
 
 import dev.upg.inventory.YamlText.Entry;
-import dev.upg.language.diagnostic.Diagnostics;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.source.SourceFile;
 import dev.upg.language.source.Span;
@@ -26,18 +25,16 @@ final class YamlReader {
   private static final List<String> SECTIONS = List.of("hosts", "children", "vars");
 
   private final Draft draft;
-  private final Diagnostics diagnostics;
   private final YamlText text;
   private final YamlValues values;
   private final SourceFile file;
   private final Deque<Node> open = new ArrayDeque<>();
   private int bodies;
 
-  YamlReader(SourceFile file, Draft draft, Diagnostics diagnostics) {
+  YamlReader(SourceFile file, Draft draft) {
     this.file = file;
     this.draft = draft;
-    this.diagnostics = diagnostics;
-    this.text = new YamlText(file, diagnostics);
+    this.text = new YamlText(file, draft.diagnostics);
     this.values = new YamlValues(text, draft.keys);
   }
 
@@ -94,18 +91,16 @@ final class YamlReader {
   }
 
   private void section(DraftGroup group, Entry section) {
-    if (!SECTIONS.contains(section.name())) {
-      text.report(text.span(section.key()), "Unknown key `" + section.name() + "` in the group `" + group.name + "`",
-          Spelling.label(section.name(), SECTIONS, "expected `hosts`, `children` or `vars`"),
-          "Put hosts below `hosts:`, groups below `children:`, variables below `vars:`.");
-      return;
-    }
     switch (section.name()) {
       case "hosts" -> entries(group, section).forEach(entry -> host(group, entry));
       case "children" -> entries(group, section).forEach(entry -> group(entry, Optional.of(group)));
-      default -> text
+      case "vars" -> text
           .mapping(section.value(), "`vars` of `" + group.name + "`", "Write each variable as `name: value`.")
           .ifPresent(mapping -> values.settings(mapping).values().forEach(setting -> draft.set(group, setting)));
+      default -> text.report(text.span(section.key()),
+          "Unknown key `" + section.name() + "` in the group `" + group.name + "`",
+          Spelling.label(section.name(), SECTIONS, "expected `hosts`, `children` or `vars`"),
+          "Put hosts below `hosts:`, groups below `children:`, variables below `vars:`.");
     }
   }
 
@@ -123,7 +118,7 @@ final class YamlReader {
 
   private void host(DraftGroup group, Entry entry) {
     var at = text.span(entry.key());
-    var pattern = HostPattern.parse(entry.name(), at, diagnostics);
+    var pattern = HostPattern.parse(entry.name(), at, draft);
     var settings = text.mapping(entry.value(), "The variables of `" + entry.name() + "`",
         "Write each variable on its own line as `name: value`.").map(values::settings).orElse(Map.of());
     pattern.ifPresent(hosts -> draft.hosts(group, hosts, settings, at));

@@ -65,22 +65,21 @@ final class YamlValues {
 
   /** Null for YAML's null. */
   private Object value(Node node, Reading reading) {
+    if (Vaulted.TAGS.contains(node.getTag().getValue()) && node instanceof ScalarNode scalar) {
+      return new Vaulted(scalar.getValue(), keys);
+    }
     if (!open.add(node)) {
       text.report(reading.at, "`" + reading.name + "` contains itself", "an alias inside its own anchor",
           "Replace the alias with its content.");
       return null;
     }
     var tag = node.getTag();
-    if (Vaulted.TAGS.contains(tag.getValue()) && node instanceof ScalarNode scalar) {
-      open.remove(node);
-      return new Vaulted(scalar.getValue(), keys);
-    }
     if (tag.getValue().startsWith("!") && !PLAIN_TAGS.contains(tag.getValue())) {
       reading.unknownTags.add(tag.getValue());
     }
     var value = switch (withoutUnsafe(node)) {
       case ScalarNode scalar -> scalar(scalar);
-      case SequenceNode list -> list(list, reading);
+      case SequenceNode list -> list.getValue().stream().map(item -> value(item, reading)).toList();
       case MappingNode mapping -> map(mapping, reading);
       default -> null;
     };
@@ -93,12 +92,6 @@ final class YamlValues {
     return value instanceof String string && open.stream().noneMatch(YamlValues::isUnsafe)
         ? Template.orText(string)
         : Numeral.of(value, scalar.getValue());
-  }
-
-  private Object list(SequenceNode list, Reading reading) {
-    var items = new ArrayList<Object>();
-    list.getValue().forEach(item -> items.add(value(item, reading)));
-    return Collections.unmodifiableList(items);
   }
 
   private Object map(MappingNode mapping, Reading reading) {

@@ -35,12 +35,12 @@ class AnyTextTest {
 
   @Property
   void literalsNeverThrow(@ForAll("literals") String text) {
-    PythonLiteral.parse(text);
+    PythonLiteral.valueOrText(text);
   }
 
   @Property
   void wholeNumbersReadBack(@ForAll long number) {
-    assertEquals(number, PythonLiteral.parse(String.valueOf(number)).orElseThrow().value().orElseThrow());
+    assertEquals(number, PythonLiteral.valueOrText(String.valueOf(number)).orElseThrow());
   }
 
   @Property
@@ -54,7 +54,7 @@ class AnyTextTest {
   private static void read(SourceFile file) {
     var diagnostics = new Diagnostics();
     var draft = new Draft(VaultKeys.NONE, diagnostics);
-    InventoryFile.read(file, draft, diagnostics);
+    InventoryFile.read(file, draft);
     new Resolver(draft, List.of(new VariableFiles(Path.of("no/such/folder"), VaultKeys.NONE, diagnostics)),
         InventoryUse.ALONE, new ProjectSettings(AnsibleConfig.NONE))
         .resolve(new Span(file, 0, 0));

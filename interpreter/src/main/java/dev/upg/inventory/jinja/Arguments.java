@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import org.apache.commons.lang3.function.TriFunction;
 
 /** The arguments of one call, taken in the order of its parameters. An argument that nothing takes is refused. */
 final class Arguments {
@@ -60,14 +61,11 @@ final class Arguments {
   }
 
   /** The filter or test of that name with the remaining arguments, as {@code map} and {@code select} apply it to each item. */
-  UnaryOperator<Object> forward(Object name, Callee function) {
+  UnaryOperator<Object> forward(Object name, TriFunction<String, Object, Arguments, Object> function) {
     var rest = rest();
     var keywords = Map.copyOf(named);
     named.clear();
     return item -> call(Python.string(name), rest, keywords,
         (plain, arguments) -> function.apply(plain, item, arguments));
   }
-
-  @FunctionalInterface
-  interface Callee { Object apply(String name, Object value, Arguments arguments); }
 }

@@ -104,7 +104,7 @@ record Expressions(Jinja.Variables variables, Map<String, Object> locals, Atomic
       case "true", "True" -> true;
       case "false", "False" -> false;
       case "none", "None" -> Python.NONE;
-      default -> Objects.requireNonNullElseGet(locals.get(name), () -> variables.get(name));
+      default -> Objects.requireNonNullElseGet(locals.get(name), () -> variables.values().apply(name));
     };
   }
 
@@ -160,7 +160,7 @@ record Expressions(Jinja.Variables variables, Map<String, Object> locals, Atomic
     }
     var path = Python.string(value);
     return path.startsWith("~")
-        ? variables.environment("HOME").orElse(System.getProperty("user.home")) + path.substring(1)
+        ? variables.environment().apply("HOME").orElse(System.getProperty("user.home")) + path.substring(1)
         : path;
   }
 
@@ -177,7 +177,7 @@ record Expressions(Jinja.Variables variables, Map<String, Object> locals, Atomic
         if (!plugin.matches("(ansible\\.builtin\\.)?env")) {
           throw TemplateFailure.unsupported("the lookup `" + plugin + "`");
         }
-        var found = variables.environment(arguments.string("")).<Object>map(text -> text)
+        var found = variables.environment().apply(arguments.string("")).<Object>map(text -> text)
             .orElse(arguments.named("default").orElse(""));
         yield name.equals("lookup") ? found : List.of(found);
       }

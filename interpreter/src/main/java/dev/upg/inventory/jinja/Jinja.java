@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Renders templates. */
 public final class Jinja {
-  /** What a template can read. */
-  public interface Variables {
-    /** A value as {@link Python} has them, or {@link Undefined}. */
-    Object get(String name);
-
-    Optional<String> environment(String name);
-  }
+  /**
+   * What a template can read, by name.
+   *
+   * @param values as {@link Python} has them, or {@link Undefined}
+   */
+  public record Variables(Function<String, Object> values, Function<String, Optional<String>> environment) {}
 
   private final Map<String, BlockContext> templates = new HashMap<>();
 

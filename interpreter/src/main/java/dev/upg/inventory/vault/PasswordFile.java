@@ -42,7 +42,7 @@ final class PasswordFile {
 
   private byte[] written() throws VaultFailure {
     try (var in = Files.newInputStream(file)) {
-      return notEmpty(stripped(in.readNBytes(MAX_BYTES), " \t\n\r\f\u000b"));
+      return stripped(in.readNBytes(MAX_BYTES), " \t\n\r\f\u000b");
     } catch (IOException e) {
       throw new VaultFailure("the password file `" + file + "` "
           + (Files.exists(file) ? "can't be read" : "doesn't exist"));
@@ -63,7 +63,7 @@ final class PasswordFile {
       if (status != 0) {
         throw new VaultFailure("the password script `" + file + "` exited with status " + status);
       }
-      return notEmpty(stripped(output, "\r\n"));
+      return stripped(output, "\r\n");
     } catch (IOException e) {
       throw new VaultFailure(
           "`" + file + "` is executable but can't be run; if it is a plain password file, run `chmod a-x " + file
@@ -74,16 +74,12 @@ final class PasswordFile {
     }
   }
 
-  private byte[] notEmpty(byte[] found) throws VaultFailure {
-    if (found.length == 0) {
+  private byte[] stripped(byte[] bytes, String characters) throws VaultFailure {
+    // One character for each byte, and back.
+    var text = StringUtils.strip(new String(bytes, StandardCharsets.ISO_8859_1), characters);
+    if (text.isEmpty()) {
       throw new VaultFailure("the password from `" + file + "` is empty");
     }
-    return found;
-  }
-
-  private static byte[] stripped(byte[] bytes, String characters) {
-    // One character for each byte, and back.
-    var text = new String(bytes, StandardCharsets.ISO_8859_1);
-    return StringUtils.strip(text, characters).getBytes(StandardCharsets.ISO_8859_1);
+    return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 }

@@ -1,6 +1,5 @@
 package dev.upg.inventory.vault;
 
-import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -92,7 +91,8 @@ public final class VaultKeys {
       if (answer.isEmpty() || answer.get().length == 0) {
         break;
       }
-      var password = bytes(answer.get());
+      var encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(answer.get()));
+      var password = Arrays.copyOf(encoded.array(), encoded.limit());
       var opened = text.open(password);
       if (opened.isPresent()) {
         typed.add(password);
@@ -101,10 +101,5 @@ public final class VaultKeys {
     }
     unknown.add(name);
     throw new VaultFailure("no vault password" + name + " was entered");
-  }
-
-  private static byte[] bytes(char[] typed) {
-    ByteBuffer encoded = StandardCharsets.UTF_8.encode(CharBuffer.wrap(typed));
-    return Arrays.copyOf(encoded.array(), encoded.limit());
   }
 }

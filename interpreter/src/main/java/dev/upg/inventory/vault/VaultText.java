@@ -8,7 +8,6 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.IvParameterSpec;
@@ -69,7 +68,7 @@ public record VaultText(Optional<String> id, byte[] salt, byte[] hmac, byte[] en
   }
 
   /** Without the padding, whose bytes each say how long it is. */
-  private static String text(byte[] padded) throws VaultFailure, BadPaddingException {
+  private static String text(byte[] padded) throws VaultFailure {
     int padding = padded.length == 0 ? 0 : padded[padded.length - 1];
     if (padding < 1 || padding > BLOCK_BYTES || padding > padded.length) {
       throw new VaultFailure("the encrypted data is truncated");

@@ -11,7 +11,6 @@ import dev.upg.language.check.CheckedProgram;
 import dev.upg.language.diagnostic.Code;
 import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Diagnostics;
-import dev.upg.language.diagnostic.Names;
 import dev.upg.language.diagnostic.Spelling;
 import dev.upg.language.value.Value;
 import dev.upg.transport.host.HostAddress;
@@ -20,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,8 +31,7 @@ final class GroupBinder {
   private boolean reportedVault;
   /** A node in two groups that both want the same variable is told once. */
   private final Set<String> told = new HashSet<>();
-  /** By its cause: the error for the first node, and all the nodes that have it. */
-  private final Map<List<Object>, Map.Entry<Diagnostic, Set<String>>> problems = new LinkedHashMap<>();
+  private final NodeProblems problems = new NodeProblems();
   private final Map<String, InventoryNode> used = new LinkedHashMap<>();
 
   private GroupBinder(boolean opensVaults, Diagnostics diagnostics) {
@@ -57,9 +54,7 @@ final class GroupBinder {
       // The password was typed for one secret, but the file's other variables count as well.
       return bind(program, inventory.reread().get(), mapped, opensVaults, missing, diagnostics);
     }
-    binder.problems.values().forEach(problem -> problems.add(problem.getValue().size() == 1
-        ? problem.getKey()
-        : problem.getKey().note("Also affects " + Names.of(problem.getValue().stream().skip(1).toList()))));
+    binder.problems.all().forEach(problems::add);
     problems.sorted().forEach(diagnostics::add);
     if (opensVaults && !binder.reportedVault) {
       closed.forEach(file -> diagnostics.add(Diagnostic.warning(Code.BAD_NODE_VARIABLE,
@@ -157,7 +152,7 @@ final class GroupBinder {
 
   private void report(List<Object> cause, String variable, InventoryNode node, Diagnostic error) {
     if (told.add(node.name() + "/" + variable)) {
-      problems.computeIfAbsent(cause, any -> Map.entry(error, new LinkedHashSet<>())).getValue().add(node.name());
+      problems.add(cause, node, error);
     }
   }
 

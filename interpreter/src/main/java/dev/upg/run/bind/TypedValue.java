@@ -56,7 +56,7 @@ final class TypedValue {
         || type instanceof Type.Literals(var words) && !words.contains(numeral.text()))) {
       return of(numeral.value(), type);
     }
-    if (given instanceof Vaulted vaulted) {
+    if (given instanceof Vaulted vaulted && !(type instanceof Type.OptionalOf)) {
       return secret(vaulted, type);
     }
     return switch (type) {
@@ -76,9 +76,6 @@ final class TypedValue {
 
   /** What was encrypted stays secret, so nothing else can be made of it. */
   private static Value secret(Vaulted vaulted, Type type) throws NotOfType {
-    if (type instanceof Type.OptionalOf(var item)) {
-      return secret(vaulted, item);
-    }
     if (type != Type.Simple.SECRET) {
       throw new NotOfType("it is encrypted with Ansible Vault: declare it as `secret`, or store it in plain text");
     }
