@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
@@ -81,18 +81,14 @@ record Archive(Optional<String> damage, Optional<List<String>> contents, List<St
   private static Optional<String> zip(Path file) throws IOException {
     try (var zip = new ZipFile(file.toFile())) {
       for (var entry : zip.stream().toList()) {
-        if (!isWhole(zip, entry)) {
-          return Optional.of("the checksum of " + entry.getName() + " is wrong");
+        try (var in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
+          in.transferTo(OutputStream.nullOutputStream());
+          if (in.getChecksum().getValue() != entry.getCrc()) {
+            return Optional.of("the checksum of " + entry.getName() + " is wrong");
+          }
         }
       }
       return Optional.empty();
-    }
-  }
-
-  private static boolean isWhole(ZipFile zip, ZipEntry entry) throws IOException {
-    try (var in = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
-      in.transferTo(OutputStream.nullOutputStream());
-      return in.getChecksum().getValue() == entry.getCrc();
     }
   }
 
@@ -158,11 +154,7 @@ record Archive(Optional<String> damage, Optional<List<String>> contents, List<St
   /** Octal digits; or, with the highest bit set, as GNU tar writes what is too large for these, binary. */
   private static long number(byte[] header, int from, int length) {
     if ((header[from] & 0x80) != 0) {
-      long value = header[from] & 0x7f;
-      for (int i = from + 1; i < from + length; i++) {
-        value = value << 8 | header[i] & 0xff;
-      }
-      return value;
+      return new BigInteger(1, header, from, length).clearBit(8 * length - 1).longValue();
     }
     var digits = new String(header, from, length, StandardCharsets.US_ASCII).replace('\0', ' ').strip();
     return OCTAL.matcher(digits).matches() ? Long.parseLong(digits, 8) : 0;

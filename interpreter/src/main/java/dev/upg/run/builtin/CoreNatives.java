@@ -116,10 +116,7 @@ final class CoreNatives {
   }
 
   private static Value reportVersion(NativeCall call) {
-    var node = call.node(0).name();
-    var before = call.optional(1).map(Value::show);
-    var after = call.optional(2).map(Value::show);
-    call.versionSeen(node, before, after);
+    call.versionSeen(call.node(0).name(), call.optional(1).map(Value::show), call.optional(2).map(Value::show));
     return Value.NOTHING;
   }
 }

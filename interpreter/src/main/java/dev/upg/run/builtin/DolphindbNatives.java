@@ -40,7 +40,9 @@ final class DolphindbNatives {
       }
       boolean isTunnel = call.field(3, "way").show().equals("tunnel");
       var way = network.way(isTunnel, call.text(1), Math.toIntExact(call.integer(2)));
-      var value = DolphindbConnection.evaluate(way, login(call), call.text(4), limit);
+      var login = new Login(call.field(3, "user").show(), ((Value.Secret) call.field(3, "password")).value(),
+          ((Value.Bool) call.field(3, "tls")).value());
+      var value = DolphindbConnection.evaluate(way, login, call.text(4), limit);
       return new Value.Json(Optional.ofNullable(value), "$");
     } catch (HostFailure.Unreachable e) {
       throw NativeFailure.transport(site + " can't be reached: " + e.getMessage(), e.remedy());
@@ -62,10 +64,5 @@ final class DolphindbNatives {
           .map(key -> new NativeFailure(message, "The vendor's error reference explains " + key + "."))
           .orElseGet(() -> new NativeFailure(message));
     };
-  }
-
-  private static Login login(NativeCall call) {
-    return new Login(call.field(3, "user").show(), ((Value.Secret) call.field(3, "password")).value(),
-        ((Value.Bool) call.field(3, "tls")).value());
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.upg.language.diagnostic.Names;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.NativeFailure;
 import dev.upg.run.eval.NativeCall;
@@ -19,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Module {@code json}. */
 final class JsonNatives {
@@ -124,19 +124,14 @@ final class JsonNatives {
 
   private static Value get(NativeCall call) throws NativeFailure {
     var json = json(call);
-    var fields = narrow(json, Map.class, "an object");
+    Map<?, ?> fields = narrow(json, Map.class, "an object");
     var field = call.text(1);
     if (!fields.containsKey(field)) {
+      var names = fields.keySet().stream().limit(12).map(String::valueOf).toList();
       throw new NativeFailure("The JSON object at `" + json.path() + "` has no field `" + field + "`",
-          "Available fields: " + names(fields) + ".");
+          "Available fields: " + (names.isEmpty() ? "none" : Names.quoted(names)) + ".");
     }
     return field(json, field, fields.get(field));
-  }
-
-  private static String names(Map<?, ?> fields) {
-    return fields.isEmpty()
-        ? "none"
-        : fields.keySet().stream().limit(12).map(name -> "`" + name + "`").collect(Collectors.joining(", "));
   }
 
   private static Value integer(NativeCall call) throws NativeFailure {

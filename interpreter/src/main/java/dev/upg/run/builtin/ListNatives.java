@@ -61,15 +61,12 @@ final class ListNatives {
   }
 
   private static Value sum(NativeCall call) throws NativeFailure {
-    long sum = 0;
     try {
-      for (var item : call.list(0)) {
-        sum = Math.addExact(sum, ((Value.Int) item).value());
-      }
+      return new Value.Int(
+          call.list(0).stream().mapToLong(item -> ((Value.Int) item).value()).reduce(0, Math::addExact));
     } catch (ArithmeticException e) {
       throw new NativeFailure("The sum is too large");
     }
-    return new Value.Int(sum);
   }
 
   private static Value sortBy(NativeCall call) {
@@ -79,10 +76,7 @@ final class ListNatives {
   }
 
   private static Value groupBy(NativeCall call) {
-    var groups = new LinkedHashMap<Value, List<Value>>();
-    call.list(0).forEach(item -> groups.computeIfAbsent(apply(call, item), key -> new ArrayList<>()).add(item));
-    var entries = new LinkedHashMap<Value, Value>();
-    groups.forEach((key, items) -> entries.put(key, new Value.Items(items)));
-    return new Value.Entries(entries);
+    return new Value.Entries(call.list(0).stream().collect(Collectors.groupingBy(item -> apply(call, item),
+        LinkedHashMap<Value, Value>::new, Collectors.collectingAndThen(Collectors.toList(), Value.Items::new))));
   }
 }

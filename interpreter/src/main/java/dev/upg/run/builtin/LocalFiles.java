@@ -12,6 +12,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import org.apache.commons.lang3.function.FailableFunction;
 
 /**
  * Gets all that a run asks about a file of this machine from one reading, and reads it again only if it has changed. A package of gigabytes is
@@ -25,15 +26,13 @@ public final class LocalFiles {
   /** The attributes that change when a file is written to or replaced. */
   private static final String STATE = "unix:fileKey,size,lastModifiedTime,ctime";
 
-  interface Opener { InputStream open(Path file) throws IOException; }
-
   record Reading(Map<String, Object> state, String sha256, Archive archive) {}
 
   private final Map<Path, Reading> readings = new HashMap<>();
-  private final Opener opener;
+  private final FailableFunction<Path, InputStream, IOException> opener;
   private final String program;
 
-  LocalFiles(Opener opener, String program) {
+  LocalFiles(FailableFunction<Path, InputStream, IOException> opener, String program) {
     this.program = program;
     this.opener = opener;
   }
@@ -70,7 +69,7 @@ public final class LocalFiles {
   }
 
   private Reading read(Path file, Map<String, Object> state, MessageDigest digest) throws IOException {
-    try (var raw = opener.open(file)) {
+    try (var raw = opener.apply(file)) {
       var in = new BufferedInputStream(new DigestInputStream(raw, digest), Archive.BUFFER) {
         @Override
         public void close() {

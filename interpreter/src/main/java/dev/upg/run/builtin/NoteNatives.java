@@ -14,17 +14,14 @@ final class NoteNatives {
   static void addTo(Map<String, NativeFunction> natives) {
     for (var module : List.of("service", "machine", "openmldb")) {
       natives.put(module + "._note", NoteNatives::note);
-      natives.put(module + "._noted", NoteNatives::noted);
+      natives.put(module + "._noted",
+          call -> call.noted(call.text(0)).map(note -> Value.text(note.value())).orElse(Value.NONE));
     }
     natives.put("service._is_inherited",
         call -> Value.bool(call.noted(call.text(0)).filter(Notes.Note::isInherited).isPresent()));
     natives.put("service._is_first", call -> Value.bool(call.first(call.text(0), call.text(1)).equals(call.text(1))));
     natives.put("service.is_given_up", call -> Value.bool(call.isGivenUp(call.node(0))));
     natives.put("service.is_selected", call -> Value.bool(call.isSelected(call.node(0))));
-  }
-
-  private static Value noted(NativeCall call) {
-    return call.noted(call.text(0)).<Value>map(note -> Value.text(note.value())).orElse(Value.NONE);
   }
 
   static Value note(NativeCall call) {

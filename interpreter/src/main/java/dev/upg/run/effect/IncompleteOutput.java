@@ -55,10 +55,9 @@ public final class IncompleteOutput {
 
   /** A recorded result is used that the journal has only in masked form. */
   public static Failure masked(Span at) {
-    var told = Diagnostic
+    return Failure.of(Diagnostic
         .failed(Code.UNSETTLED, "A recorded value contains a secret and can't be decrypted", at,
             "it was recorded with other secrets, or was not saved")
-        .help("Pass the secrets that the run started with. Otherwise, run `upg abort`.");
-    return Failure.of(told);
+        .help("Pass the secrets that the run started with. Otherwise, run `upg abort`."));
   }
 }

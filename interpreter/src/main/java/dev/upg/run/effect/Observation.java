@@ -65,12 +65,8 @@ public final class Observation implements AutoCloseable {
     around.ifPresent(outer -> outer.use(key));
   }
 
-  boolean uses(SharedAnswers some) {
-    return answers == some;
-  }
-
-  void addAll(SharedAnswers newer) {
-    answers.addAll(newer);
+  SharedAnswers answers() {
+    return answers;
   }
 
   public void discard() {

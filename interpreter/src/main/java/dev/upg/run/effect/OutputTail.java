@@ -4,10 +4,8 @@ import dev.upg.language.diagnostic.Diagnostic;
 import dev.upg.language.diagnostic.Note;
 import dev.upg.transport.host.OutputListener.Stream;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 
 /** The last lines of a command's output, for the failure that it may end in: also when there is no result to look into. Thread-safe. */
@@ -36,14 +34,12 @@ final class OutputTail {
   }
 
   private Diagnostic fact(Diagnostic diagnostic, String name, Stream stream) {
-    List<String> lines = new ArrayList<>(last.getOrDefault(stream, new ArrayDeque<>()));
-    while (!lines.isEmpty() && lines.getLast().isBlank()) {
-      lines.removeLast();
-    }
+    var kept = last.getOrDefault(stream, new ArrayDeque<>());
+    var lines = kept.reversed().stream().dropWhile(String::isBlank).toList().reversed();
     if (lines.isEmpty()) {
       return diagnostic;
     }
-    long before = count.get(stream) - last.get(stream).size();
+    long before = count.get(stream) - kept.size();
     var cut = before == 0 ? "" : "… " + before + " earlier lines omitted\n";
     return diagnostic.with(new Note(name, cut + String.join("\n", lines)));
   }

@@ -36,8 +36,8 @@ public final class RecentAnswers {
     if (epoch == start) {
       answers.addAll(own);
     }
-    if (around.isOpen() && (epoch == start || !around.uses(answers))) {
-      around.addAll(own);
+    if (around.isOpen() && (epoch == start || around.answers() != answers)) {
+      around.answers().addAll(own);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.upg.run.effect;
 
 import dev.upg.run.clock.Clock;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -15,7 +16,7 @@ public final class Stopping {
   private final Clock clock;
   private final boolean isAhead;
   /** Those that a stop interrupts; its own lock, so that none is interrupted that has just left. */
-  private final Set<Thread> threads = new HashSet<>();
+  private final Set<Thread> threads = Collections.synchronizedSet(new HashSet<>());
   /** Those of them that wait for a person's answer: the first request to stop is one. */
   private final Set<Thread> asking = new HashSet<>();
   private final AtomicBoolean interrupted = new AtomicBoolean();
@@ -88,65 +89,47 @@ public final class Stopping {
   /** Runs what puts things back: nobody's second Ctrl-C is to cut that short. */
   public <T> T undisturbed(Supplier<T> work) {
     var thread = Thread.currentThread();
-    boolean known = shielded(thread);
+    boolean known = threads.remove(thread);
     // An interrupt that was meant for what came before is spent.
     Thread.interrupted();
     try {
       return work.get();
     } finally {
       if (known) {
-        exposed(thread);
+        threads.add(thread);
       }
-    }
-  }
-
-  /** @return whether a stop could have interrupted it until now */
-  private boolean shielded(Thread thread) {
-    synchronized (threads) {
-      return threads.remove(thread);
-    }
-  }
-
-  private void exposed(Thread thread) {
-    synchronized (threads) {
-      threads.add(thread);
     }
   }
 
   /** Whether this thread puts things back. */
   public boolean isUndisturbed() {
-    if (isAhead) {
-      // Then it was known before, see AskedAhead.
-      return false;
-    }
-    synchronized (threads) {
-      return !threads.contains(Thread.currentThread());
-    }
+    // For a thread that probes ahead, it was known before: see AskedAhead.
+    return !isAhead && !threads.contains(Thread.currentThread());
   }
 
   /** @param shielded whether the thread puts things back from its start: then nothing interrupts it */
   public void entered(Thread thread, boolean shielded) {
     clock.atWork(1);
     if (!shielded) {
-      exposed(thread);
+      threads.add(thread);
     }
   }
 
   public void left(Thread thread) {
     clock.atWork(-1);
-    shielded(thread);
+    threads.remove(thread);
   }
 
   /** For a thread that is at work already: a stop interrupts this work, unless it puts things back. */
   public void interruptibly(Site site, Runnable work) {
     var thread = Thread.currentThread();
     if (!site.shielded()) {
-      exposed(thread);
+      threads.add(thread);
     }
     try {
       work.run();
     } finally {
-      shielded(thread);
+      threads.remove(thread);
     }
   }
 

@@ -11,11 +11,16 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** Operators on values; the checker has seen that the types fit. */
 public final class Arithmetic {
+  private static final List<Value> ZEROS = List.of(new Value.Int(0), new Value.Float(0), new Value.Time(Duration.ZERO),
+      new Value.Size(0));
+
   private Arithmetic() {}
 
   public static Value apply(Binary binary, Value left, Value right) {
@@ -29,7 +34,7 @@ public final class Arithmetic {
       case IN -> Value.bool(contains(right, left));
       case NOT_IN -> Value.bool(!contains(right, left));
       case MATCHES -> Value.bool(matches(binary, ((Value.Str) left).value(), ((Value.Str) right).value()));
-      case ADD, SUBTRACT, MULTIPLY, DIVIDE -> checked(binary, left, right);
+      case ADD, SUBTRACT, MULTIPLY, DIVIDE -> checked(binary, () -> compute(binary, left, right));
       case AND, OR, OR_ELSE -> throw new IllegalStateException("evaluated by the evaluator");
     };
   }
@@ -91,40 +96,18 @@ public final class Arithmetic {
     }
   }
 
-  private static Value checked(Binary binary, Value left, Value right) {
+  /** Turns an overflow into a failure of the expression. */
+  static Value checked(Expression computed, Supplier<Value> result) {
     try {
-      return compute(binary, left, right);
+      return result.get();
     } catch (ArithmeticException e) {
-      throw tooLarge(binary);
+      throw Failure.of(Code.BAD_VALUE, "The result is too large", computed.span(), "doesn't fit in 64 bits");
     }
-  }
-
-  private static Failure tooLarge(Expression computed) {
-    return Failure.of(Code.BAD_VALUE, "The result is too large", computed.span(), "doesn't fit in 64 bits");
-  }
-
-  /** {@code -number}. */
-  static long negated(long number, Expression.Unary unary) {
-    try {
-      return Math.negateExact(number);
-    } catch (ArithmeticException e) {
-      throw tooLarge(unary);
-    }
-  }
-
-  private static boolean isZero(Value value) {
-    return switch (value) {
-      case Value.Int(var number) -> number == 0;
-      case Value.Float(var number) -> number == 0;
-      case Value.Time(var duration) -> duration.isZero();
-      case Value.Size(var bytes) -> bytes == 0;
-      case Value other -> false;
-    };
   }
 
   private static Value compute(Binary binary, Value left, Value right) {
     var operator = binary.operator();
-    if (operator == BinaryOperator.DIVIDE && isZero(right)) {
+    if (operator == BinaryOperator.DIVIDE && ZEROS.contains(right)) {
       throw Failure.of(Code.BAD_VALUE, "Division by zero", binary.span(),
           "the right side is " + right.show());
     }
@@ -143,19 +126,13 @@ public final class Arithmetic {
       case Value.Percent(var a) when right instanceof Value.Percent(var b) ->
         new Value.Percent(operator == BinaryOperator.ADD ? a.add(b) : a.subtract(b));
       case Value.Percent share -> compute(binary, right, left);
-      case Value other when right instanceof Value.Time || right instanceof Value.Size
-          || right instanceof Value.Percent ->
-        swapped(binary, left, right);
+      case Value other when right instanceof Value.Percent(var share) -> {
+        var amount = left instanceof Value.Int ? exact(left) : BigDecimal.valueOf(number(left));
+        yield new Value.Float(finite(share.multiply(amount).movePointLeft(2).doubleValue()));
+      }
+      case Value other when right instanceof Value.Time || right instanceof Value.Size -> compute(binary, right, left);
       case Value other -> new Value.Float(fraction(operator, number(left), number(right)));
     };
-  }
-
-  private static Value swapped(Binary binary, Value left, Value right) {
-    return right instanceof Value.Percent(var share)
-        ? new Value.Float(finite(share.multiply(left instanceof Value.Int(var count)
-            ? BigDecimal.valueOf(count)
-            : BigDecimal.valueOf(number(left))).movePointLeft(2).doubleValue()))
-        : compute(binary, right, left);
   }
 
   private static long whole(BinaryOperator operator, long a, long b) {

@@ -167,7 +167,7 @@ public final class Evaluator {
     return switch (unary.operator()) {
       case NOT -> Value.bool(!truth(unary.operand(), frame));
       case NEGATE -> switch (evaluate(unary.operand(), frame)) {
-        case Value.Int(var number) -> new Value.Int(Arithmetic.negated(number, unary));
+        case Value.Int(var number) -> Arithmetic.checked(unary, () -> new Value.Int(Math.negateExact(number)));
         case Value.Float(var number) -> new Value.Float(-number);
         case Value other -> throw new IllegalStateException("- of " + other);
       };

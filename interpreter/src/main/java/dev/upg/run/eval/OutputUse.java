@@ -5,7 +5,6 @@ import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Node;
 import dev.upg.language.tree.Statement;
 import dev.upg.language.tree.SourceUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,11 +19,9 @@ final class OutputUse {
       return true;
     }
     for (var owner : Stream.<Node>concat(unit.declarations().stream(), Stream.of(unit)).toList()) {
-      var nodes = new ArrayList<Node>();
-      Children.walk(owner, nodes::add);
-      for (var node : nodes) {
-        if (node instanceof Statement.Let let && let.value().equals(command)) {
-          return isOnlyCodeRead(let.name().text(), nodes);
+      for (var let : Children.all(owner, Statement.Let.class)) {
+        if (let.value().equals(command)) {
+          return isOnlyCodeRead(let.name().text(), Children.all(owner, Node.class));
         }
       }
     }

@@ -150,7 +150,10 @@ public final class Polling {
         observation.close();
       }
       lastFailure = Optional.empty();
-      values = times == 1 || !held ? watch.shown() : inARow(watch.shown());
+      values = watch.shown();
+      if (held && times != 1) {
+        values.put(RunEvent.WaitPolled.IN_A_ROW, (inARow + 1) + " of " + times);
+      }
       return held;
     } catch (Failure failure) {
       if (!failure.isTransport()) {
@@ -161,12 +164,6 @@ public final class Polling {
       values = new LinkedHashMap<>(Map.of(RunEvent.WaitPolled.NOT_KNOWN, failure.getMessage()));
       return false;
     }
-  }
-
-  private Map<String, String> inARow(Map<String, String> shown) {
-    var longer = new LinkedHashMap<>(shown);
-    longer.put(RunEvent.WaitPolled.IN_A_ROW, (inARow + 1) + " of " + times);
-    return longer;
   }
 
   public Failure timedOut() {

@@ -9,7 +9,6 @@ import dev.upg.language.tree.Foreach;
 import dev.upg.language.value.Value;
 import dev.upg.run.effect.Failure;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -202,8 +201,9 @@ public final class Slots {
   /** By name, why each waiting item can't start while these nodes are down. Call it when nothing runs and nothing can start. */
   public Map<String, String> heldBack(List<Value> down) {
     var reasons = new LinkedHashMap<String, String>();
+    var names = Names.of(down.stream().map(Value::show).toList());
     waiting.forEach(index -> reasons.put(items.get(index).show(),
-        obstacle(index, down).orElse("has no slot while " + names(down) + " may be down")));
+        obstacle(index, down).orElse("has no slot while " + names + " may be down")));
     return reasons;
   }
 
@@ -221,10 +221,6 @@ public final class Slots {
               + (reason.getValue().size() == 1 ? " " : ": each ") + reason.getKey()));
     }
     return diagnostic;
-  }
-
-  private static String names(Collection<Value> nodes) {
-    return Names.of(nodes.stream().map(Value::show).toList());
   }
 
   /** A copy that has not started, to play through with {@link #waves}. */

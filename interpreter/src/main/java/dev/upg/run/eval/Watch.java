@@ -83,11 +83,8 @@ public record Watch(List<Part> parts, Watched watched, Frame frame) {
   }
 
   public Diagnostic facts(Diagnostic diagnostic) {
-    var told = diagnostic;
-    for (var value : shown().entrySet()) {
-      told = told.with(new Note("value", "`" + value.getKey() + "` is " + value.getValue()));
-    }
-    return told;
+    return diagnostic.withNotes(shown().entrySet().stream()
+        .map(value -> new Note("value", "`" + value.getKey() + "` is " + value.getValue())).toList());
   }
 
   private String shorten(String text) {
@@ -123,15 +120,10 @@ public record Watch(List<Part> parts, Watched watched, Frame frame) {
         }
       }
       case Expression.Unary unary -> collect(unary.operand(), module, parts);
-      case Expression.Binary binary -> {
-        collect(binary.left(), module, parts);
-        collect(binary.right(), module, parts);
-      }
-      case Expression.Conditional conditional -> {
-        collect(conditional.condition(), module, parts);
-        collect(conditional.then(), module, parts);
-        collect(conditional.otherwise(), module, parts);
-      }
+      case Expression.Binary binary ->
+        List.of(binary.left(), binary.right()).forEach(side -> collect(side, module, parts));
+      case Expression.Conditional choice ->
+        List.of(choice.condition(), choice.then(), choice.otherwise()).forEach(one -> collect(one, module, parts));
       case Expression.Index index -> collect(index.target(), module, parts);
       case Expression.RemoteCommand command -> parts.add(new Part(command, true));
       // The body of a lambda is evaluated many times; its list is shown instead.

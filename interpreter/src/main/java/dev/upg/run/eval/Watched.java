@@ -1,5 +1,7 @@
 package dev.upg.run.eval;
 
+import static org.apache.commons.lang3.StringUtils.defaultIfEmpty;
+
 import dev.upg.language.tree.Expression;
 import dev.upg.language.tree.Expression.UnaryOperator;
 import dev.upg.language.value.Value;
@@ -101,19 +103,17 @@ final class Watched {
 
   /** Asks a function: what its result says of elements is said of the call. */
   Value function(Expression call, Supplier<Value> function) {
+    var caller = asked.peek();
     var inside = new Inside(Optional.ofNullable(needed.get(call)));
     asked.push(inside);
-    Reason reason;
-    Value value;
     try {
-      value = function.get();
-      reason = inside.result.map(result -> new Reason(why(result, true), why(result, false)))
-          .orElse(Reason.NONE);
+      var value = function.get();
+      caller.reasons.put(call,
+          inside.result.map(result -> new Reason(why(result, true), why(result, false))).orElse(Reason.NONE));
+      return value;
     } finally {
       asked.pop();
     }
-    tell(call, reason);
-    return value;
   }
 
   /**
@@ -161,10 +161,10 @@ final class Watched {
   private String why(Expression expression, boolean wanted) {
     return switch (expression) {
       case Expression.Unary unary -> why(unary.operand(), wanted != (unary.operator() == UnaryOperator.NOT));
-      case Expression.Binary binary -> first(why(binary.left(), wantsMany(binary, true) == wanted), why(binary.right(),
-          wantsMany(binary, false) == wanted));
+      case Expression.Binary binary -> defaultIfEmpty(why(binary.left(), wantsMany(binary, true) == wanted),
+          why(binary.right(), wantsMany(binary, false) == wanted));
       case Expression.Conditional conditional ->
-        first(why(conditional.then(), wanted), why(conditional.otherwise(), wanted));
+        defaultIfEmpty(why(conditional.then(), wanted), why(conditional.otherwise(), wanted));
       case Expression.Call call when asked.peek().reasons.containsKey(call) ->
         asked.peek().reasons.get(call).of(wanted);
       case Expression.Call(var span, Expression.Member(var at, var target, var name, var optional), var arguments) ->
@@ -192,10 +192,6 @@ final class Watched {
   private static boolean isNothing(Expression expression) {
     return expression instanceof Expression.IntLiteral(var span, var number) && number == 0
         || expression instanceof Expression.BoolLiteral(var at, var truth) && !truth;
-  }
-
-  private static String first(String one, String other) {
-    return one.isEmpty() ? other : one;
   }
 
   /**
