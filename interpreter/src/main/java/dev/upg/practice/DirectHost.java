@@ -6,8 +6,7 @@ import dev.upg.transport.host.HostAddress;
 import dev.upg.transport.host.HostFailure;
 import dev.upg.transport.host.OutputListener;
 import dev.upg.transport.local.ChildProcess;
-import dev.upg.transport.shell.CommandRunner;
-import dev.upg.transport.shell.Machine;
+import dev.upg.transport.local.LocalHost;
 import dev.upg.transport.shell.ShellProfile;
 import dev.upg.transport.shell.StartedCommand;
 import java.io.IOException;
@@ -18,8 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,8 +27,6 @@ import java.util.stream.Stream;
 public final class DirectHost implements AutoCloseable {
   /** Like sshd, it doesn't pass on the caller's environment, which may hold credentials for real systems. */
   private static final Pattern INHERITED = Pattern.compile("PATH|USER|LOGNAME|TZ|LANG|LC_\\w+|JAVA_HOME");
-  private static final ExecutorService THREADS = Executors
-      .newCachedThreadPool(Thread.ofPlatform().daemon().name("practice-channel-", 0).factory());
 
   private final SshHost host;
   private final Map<String, String> variables;
@@ -92,26 +87,13 @@ public final class DirectHost implements AutoCloseable {
     powerOff();
   }
 
-  public final class Connection implements Machine {
+  public final class Connection extends LocalHost {
     private final Set<Channel> channels = ConcurrentHashMap.newKeySet();
-    private final ReentrantLock connecting = new ReentrantLock();
     private volatile boolean cut;
-    private CommandRunner runner;
     private ProbeShell probes;
 
-    public CommandRunner runner() throws HostFailure, InterruptedException {
-      connecting.lockInterruptibly();
-      try {
-        if (runner == null) {
-          runner = CommandRunner.on(this, THREADS);
-        }
-        return runner;
-      } finally {
-        connecting.unlock();
-      }
-    }
-
     /** Runs a change or one of upg's own commands. */
+    @Override
     public CommandResult execute(Command command, OutputListener output) throws HostFailure, InterruptedException {
       return probeFiles.isPresent() && ModelLock.canRun(command)
           ? lock.run(command)
@@ -173,7 +155,7 @@ public final class DirectHost implements AutoCloseable {
       environment.putAll(host.environment());
       environment.putAll(variables);
       try {
-        var channel = new Channel(builder.start());
+        var channel = new Channel(builder.start(), THREADS);
         channels.removeIf(other -> !other.process().isAlive());
         channels.add(channel);
         return channel;
@@ -185,8 +167,8 @@ public final class DirectHost implements AutoCloseable {
   }
 
   private static final class Channel extends ChildProcess {
-    Channel(Process process) {
-      super(process, THREADS);
+    Channel(Process process, ExecutorService threads) {
+      super(process, threads);
     }
 
     @Override

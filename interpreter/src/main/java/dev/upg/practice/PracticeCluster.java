@@ -12,8 +12,10 @@ public interface PracticeCluster extends AutoCloseable {
   /** One line for people: {@code practice Pegasus 2.4.0: 3 meta servers, 5 replica servers, 1 collector}. */
   String description();
 
-  /** An Ansible inventory of the cluster. */
-  Path inventory();
+  /** An Ansible inventory of the cluster, next to its {@link #sshConfig}. */
+  default Path inventory() {
+    return sshConfig().resolveSibling("inventory.ini");
+  }
 
   /** An OpenSSH configuration: user, key and known_hosts of the practice hosts. */
   Path sshConfig();

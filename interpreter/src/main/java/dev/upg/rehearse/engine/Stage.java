@@ -97,10 +97,6 @@ final class Stage implements AutoCloseable {
 
   @Override
   public void close() {
-    boolean interrupted = Thread.interrupted();
     cluster.close();
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

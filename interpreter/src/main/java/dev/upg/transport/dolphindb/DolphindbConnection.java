@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import org.apache.commons.lang3.Strings;
 
 /** One user's session on one node. Not thread-safe. */
 public final class DolphindbConnection implements AutoCloseable {
@@ -115,12 +116,8 @@ public final class DolphindbConnection implements AutoCloseable {
       return new ServerFailure(isSent ? Kind.END_UNKNOWN : Kind.NOT_NOW,
           "connection lost: " + text.replaceAll("\\s+", " ").strip());
     }
-    var said = text.substring(answer + ANSWER.length());
-    return ServerFailure.said(withoutEnd(withoutEnd(said, " script: " + script), " function: login").strip());
-  }
-
-  private static String withoutEnd(String text, String end) {
-    return text.endsWith(end) ? text.substring(0, text.length() - end.length()) : text;
+    var said = Strings.CS.removeEnd(text.substring(answer + ANSWER.length()), " script: " + script);
+    return ServerFailure.said(Strings.CS.removeEnd(said, " function: login").strip());
   }
 
   @Override

@@ -1,8 +1,6 @@
 package dev.upg.transport.host;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.upg.language.source.Resources;
 import java.util.List;
 import java.util.Locale;
 
@@ -26,14 +24,8 @@ public enum NodeScript {
   /** One line that ends with a semicolon. */
   public synchronized String text() {
     if (text == null) {
-      try (var source = NodeScript.class.getResourceAsStream(resource())) {
-        if (source == null) {
-          throw new IllegalStateException(resource() + " is missing; build upg with Maven");
-        }
-        text = new String(source.readAllBytes(), StandardCharsets.UTF_8);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      text = Resources.find(resource())
+          .orElseThrow(() -> new IllegalStateException(resource() + " is missing; build upg with Maven"));
     }
     return text;
   }

@@ -14,13 +14,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** This machine. Thread-safe. */
-public final class LocalHost extends RunnerHost {
+/** This machine. A subclass may start its processes differently. Thread-safe. */
+public class LocalHost extends RunnerHost implements Machine {
   /** As OpenSSH waits for a connection at most where nobody says otherwise. */
   private static final int CONNECT_MILLIS = 15_000;
-
-  private final ExecutorService threads = Executors
+  protected static final ExecutorService THREADS = Executors
       .newCachedThreadPool(Thread.ofPlatform().daemon().name("upg-local-", 0).factory());
+
   private final ReentrantLock lock = new ReentrantLock();
   private CommandRunner runner;
 
@@ -43,21 +43,11 @@ public final class LocalHost extends RunnerHost {
   public void close() {}
 
   @Override
-  protected String hostKey() {
-    return "";
-  }
-
-  @Override
-  protected boolean hasBroken() {
-    return false;
-  }
-
-  @Override
-  protected CommandRunner runner() throws HostFailure, InterruptedException {
+  public CommandRunner runner() throws HostFailure, InterruptedException {
     lock.lockInterruptibly();
     try {
       if (runner == null) {
-        runner = CommandRunner.on(new LocalMachine(), threads);
+        runner = CommandRunner.on(this, THREADS);
       }
       return runner;
     } finally {
@@ -65,25 +55,23 @@ public final class LocalHost extends RunnerHost {
     }
   }
 
-  private final class LocalMachine implements Machine {
-    @Override
-    public String name() {
-      return "localhost";
-    }
+  @Override
+  public String name() {
+    return "localhost";
+  }
 
-    @Override
-    public boolean isFar() {
-      return false;
-    }
+  @Override
+  public boolean isFar() {
+    return false;
+  }
 
-    @Override
-    public StartedCommand start(String commandLine, Purpose purpose) throws HostFailure {
-      try {
-        return new ChildProcess(new ProcessBuilder("/bin/sh", "-c", commandLine).start(), threads);
-      } catch (IOException e) {
-        throw new HostFailure.CannotRun(name(), "Can't start a process on this machine: " + e.getMessage(),
-            "Check the process limit and free memory (`ulimit -a`, `free`).");
-      }
+  @Override
+  public StartedCommand start(String commandLine, Purpose purpose) throws HostFailure {
+    try {
+      return new ChildProcess(new ProcessBuilder("/bin/sh", "-c", commandLine).start(), THREADS);
+    } catch (IOException e) {
+      throw new HostFailure.CannotRun(name(), "Can't start a process on this machine: " + e.getMessage(),
+          "Check the process limit and free memory (`ulimit -a`, `free`).");
     }
   }
 }

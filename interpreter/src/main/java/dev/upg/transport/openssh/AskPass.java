@@ -57,25 +57,19 @@ final class AskPass implements AutoCloseable {
   /** @return whether there was anything to ask or to tell */
   boolean serve() throws IOException {
     boolean served = false;
-    for (var file : waiting()) {
-      var text = Files.readString(file);
-      Files.delete(file);
-      if (file.toString().endsWith(".note")) {
-        questions.tell(text);
-      } else {
-        answer(text, file);
+    try (var waiting = Files.newDirectoryStream(files.getParent(), files.getFileName() + ".*.{note,question}")) {
+      for (var file : waiting) {
+        var text = Files.readString(file);
+        Files.delete(file);
+        if (file.toString().endsWith(".note")) {
+          questions.tell(text);
+        } else {
+          answer(text, file);
+        }
+        served = true;
       }
-      served = true;
     }
     return served;
-  }
-
-  private List<Path> waiting() throws IOException {
-    try (var all = Files.newDirectoryStream(files.getParent(), files.getFileName() + ".*.{note,question}")) {
-      var found = new ArrayList<Path>();
-      all.forEach(found::add);
-      return found;
-    }
   }
 
   /** Opened for both directions a pipe doesn't wait for its reader; it stays open until the login is over. */

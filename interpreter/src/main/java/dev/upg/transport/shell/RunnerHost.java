@@ -23,10 +23,14 @@ public abstract class RunnerHost implements Host {
   protected abstract CommandRunner runner() throws HostFailure, InterruptedException;
 
   /** The fingerprint of the key that the server presented; may be empty. */
-  protected abstract String hostKey() throws HostFailure, InterruptedException;
+  protected String hostKey() throws HostFailure, InterruptedException {
+    return "";
+  }
 
   /** Whether a kept connection has broken since it was made. */
-  protected abstract boolean hasBroken() throws HostFailure;
+  protected boolean hasBroken() throws HostFailure {
+    return false;
+  }
 
   @Override
   public CommandResult execute(Command command, OutputListener output) throws HostFailure, InterruptedException {

@@ -7,7 +7,7 @@ import dev.upg.Thorough;
 import dev.upg.cases.CaseFile;
 import dev.upg.cases.CaseRun;
 import dev.upg.clusters.dolphindb.wire.Node;
-import dev.upg.clusters.dolphindb.wire.NodePort;
+import dev.upg.clusters.dolphindb.wire.Session;
 import dev.upg.practice.FreePorts;
 import dev.upg.tests.library.OnThisMachine;
 import java.io.IOException;
@@ -162,7 +162,7 @@ class ProcessesTest {
     nodes.add(node.start());
     assertEquals('u', nodes.getLast().getInputStream().read());
     Files.writeString(home.resolve("dolphindb.cfg"), "localSite=127.0.0.1:" + port + ":local\n");
-    var server = new NodePort(port, new OldServer());
+    var server = Session.listen(port, new OldServer());
     try (server) {
       assertEquals(List.of("[zip 2.00.7]"), said("""
           say "${dolphindb.single_plugins(host, dolphindb.Access("admin", password, "direct"))}"

@@ -5,7 +5,7 @@ import dev.upg.clusters.dolphindb.model.Member;
 import dev.upg.clusters.dolphindb.model.Mode;
 import dev.upg.clusters.dolphindb.script.Functions;
 import dev.upg.clusters.dolphindb.script.Site;
-import dev.upg.clusters.dolphindb.wire.NodePort;
+import dev.upg.clusters.dolphindb.wire.Session;
 import dev.upg.clusters.script.Request;
 import dev.upg.clusters.script.ScriptServer;
 import dev.upg.clusters.script.Spool;
@@ -54,7 +54,7 @@ final class ProcessController extends ScriptServer {
         return;
       }
       try {
-        var port = new NodePort(member.get().port(), new ServedNode(model, member.get(), functions, clock));
+        var port = Session.listen(member.get().port(), new ServedNode(model, member.get(), functions, clock));
         serving.add(alias, request);
         serving.listens(alias, port::close);
       } catch (IOException e) {
@@ -114,19 +114,14 @@ final class ProcessController extends ScriptServer {
   }
 
   @Override
-  protected void look() {
-    noticeChanges();
-    restartDataNodes();
-  }
-
-  @Override
   protected void cleanUp(String alias, Request process) {
     stopping.remove(alias);
     ready.remove(alias);
     process.discard();
   }
 
-  private void noticeChanges() {
+  @Override
+  protected void look() {
     for (var alias : serving.names()) {
       var member = model.server(alias);
       if (serving.get(alias).has("stopping") && stopping.add(alias)) {
@@ -140,5 +135,6 @@ final class ProcessController extends ScriptServer {
         tell(alias, "log Job scheduler initialization completed.");
       }
     }
+    restartDataNodes();
   }
 }

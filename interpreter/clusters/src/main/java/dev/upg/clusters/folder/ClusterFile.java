@@ -92,7 +92,7 @@ record ClusterFile(String name, Map<String, List<String>> groups, List<String> p
     var packages = new EnumMap<Registry, List<String>>(Registry.class);
     for (var registry : Registry.values()) {
       if (fields.containsKey(registry.key())) {
-        packages.put(registry, fields.get(registry.key()).list(registry.pattern(), registry.syntax()));
+        packages.put(registry, fields.get(registry.key()).list(registry.pattern, registry.syntax));
       }
     }
     return new Release.Packages(name, packages, text(fields, "debian", "[a-z-]+", "a code name such as trixie"));

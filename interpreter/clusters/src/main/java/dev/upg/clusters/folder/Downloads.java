@@ -69,12 +69,12 @@ record Downloads(Workspace workspace, PracticeFolders.Context context, String da
     Files.createDirectories(entry);
     for (var source : release.packages().entrySet()) {
       var registry = source.getKey();
-      context.progress().accept(what + " with " + registry.client() + " (cached for later runs)…");
+      context.progress().accept(what + " with " + registry.client + " (cached for later runs)…");
       workspace
           .run(Workspace.resource(registry.key(), source.getValue()),
               Files.createTempDirectory(workspace.path(), "download"),
               Map.of("TARGET", entry.resolve(registry.key()).toString(), "SUITE", release.debian().orElse("")), TIMEOUT)
-          .require(what, "Check that `" + registry.client() + "` can reach its repositories.\n" + Release.ARCHIVE_HELP);
+          .require(what, "Check that `" + registry.client + "` can reach its repositories.\n" + Release.ARCHIVE_HELP);
     }
     Files.writeString(list(entry), sums(entry));
   }

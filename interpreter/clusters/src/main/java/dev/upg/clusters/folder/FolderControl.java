@@ -35,21 +35,20 @@ final class FolderControl implements ClusterControl {
   private final ScriptedCluster cluster;
   private final FolderDatabase folder;
   private final Workspace workspace;
-  private final Map<String, ScriptHost> hosts = new LinkedHashMap<>();
+  private final List<String> names;
   private final List<DirectHost> direct;
   private final Duration startup;
   private final Optional<FileSnapshot> initial;
 
   /** @param startup how long the cluster took to become healthy */
-  FolderControl(ScriptedCluster cluster, FolderDatabase folder, List<ScriptHost> hosts, List<DirectHost> direct,
-      Duration startup)
-      throws IOException {
+  FolderControl(ScriptedCluster cluster, FolderDatabase folder, Workspace workspace, List<DirectHost> direct,
+      Duration startup) throws IOException {
     this.cluster = cluster;
     this.folder = folder;
-    this.workspace = hosts.getFirst().workspace();
+    this.workspace = workspace;
+    this.names = folder.file().hosts();
     this.direct = direct;
     this.startup = MIN_STARTUP.plus(startup.multipliedBy(2));
-    hosts.forEach(host -> this.hosts.put(host.name(), host));
     if (folder.isModel()) {
       for (var host : direct) {
         host.shareProbeShell(workspace.path());
@@ -93,13 +92,13 @@ final class FolderControl implements ClusterControl {
 
   @Override
   public DirectHost host(String server) {
-    return direct.get(folder.file().hosts().indexOf(server));
+    return direct.get(names.indexOf(server));
   }
 
   @Override
   public Map<String, String> nodes() {
     var nodes = new LinkedHashMap<String, String>();
-    hosts.keySet().forEach(name -> nodes.put(name, name));
+    names.forEach(name -> nodes.put(name, name));
     return nodes;
   }
 
@@ -115,7 +114,7 @@ final class FolderControl implements ClusterControl {
 
   private Workspace.Result shell(String host, String text) throws IOException {
     if (!folder.isModel()) {
-      return hosts.get(host).shell(text);
+      return cluster.host(host).shell(text);
     }
     try {
       var result = host(host).console().probe(Command.of(text, folder.file().timeout()), OutputListener.NONE);
@@ -143,8 +142,8 @@ final class FolderControl implements ClusterControl {
   public PracticeState state() throws IOException {
     var servers = new ArrayList<PracticeState.Server>();
     var settings = new HashMap<String, String>();
-    for (var host : hosts.values()) {
-      servers.add(folder.has("settings") ? withSettings(host.name(), settings) : await(host.name(), GRACE));
+    for (var name : names) {
+      servers.add(folder.has("settings") ? withSettings(name, settings) : await(name, GRACE));
     }
     return new PracticeState(servers, settings, true, 0);
   }
@@ -186,11 +185,11 @@ final class FolderControl implements ClusterControl {
   private Map<String, String> broken(Map<String, String> conditions) throws IOException {
     var broken = new LinkedHashMap<String, String>();
     for (var condition : conditions.entrySet()) {
-      for (var host : hosts.values()) {
-        var result = shell(host.name(), "sh -c " + ShellQuote.word(condition.getValue()));
+      for (var name : names) {
+        var result = shell(name, "sh -c " + ShellQuote.word(condition.getValue()));
         if (!result.succeeded()) {
           var output = Workspace.tail(result.out() + result.err());
-          broken.put(condition.getKey(), "\"" + condition.getKey() + "\" doesn't hold on " + host.name()
+          broken.put(condition.getKey(), "\"" + condition.getKey() + "\" doesn't hold on " + name
               + (output.isEmpty() ? "" : ": " + output));
           break;
         }
@@ -211,19 +210,18 @@ final class FolderControl implements ClusterControl {
 
   @Override
   public void inject(String fault, String server) throws IOException {
-    hosts.get(server).require("faults/" + fault);
+    cluster.host(server).require("faults/" + fault);
   }
 
   @Override
   public void heal(String fault, String server) throws IOException {
-    hosts.get(server).require("faults/" + fault, "undo");
+    cluster.host(server).require("faults/" + fault, "undo");
   }
 
   @Override
   public void crash(String server) throws IOException {
-    var host = hosts.get(server);
     if (!folder.isModel()) {
-      HostProcesses.killDetached(host.home());
+      HostProcesses.killDetached(cluster.host(server).home());
     }
     if (folder.has("stop")) {
       script(server, "stop");
@@ -249,7 +247,7 @@ final class FolderControl implements ClusterControl {
 
   @Override
   public boolean moveLeader() throws IOException {
-    for (var name : hosts.keySet()) {
+    for (var name : names) {
       if (script(name, "move-leader").succeeded()) {
         await(name, startup);
         return true;

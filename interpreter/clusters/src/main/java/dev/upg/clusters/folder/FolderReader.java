@@ -8,7 +8,6 @@ import dev.upg.practice.PracticeException;
 import dev.upg.practice.PracticeFault;
 import dev.upg.practice.PracticeFolders;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,7 +49,7 @@ public final class FolderReader implements PracticeFolders {
     if (Files.isDirectory(directory)) {
       try (var scripts = Files.list(directory)) {
         for (var script : scripts.filter(Files::isRegularFile).sorted().toList()) {
-          var comment = new String(Files.readAllBytes(script), StandardCharsets.UTF_8).lines()
+          var comment = Workspace.text(script).lines()
               .filter(line -> line.startsWith("# ")).map(line -> Cells.visible(line.substring(2))).findFirst();
           faults.add(new PracticeFault(script.getFileName().toString(), "HOST", comment.orElse("")));
         }

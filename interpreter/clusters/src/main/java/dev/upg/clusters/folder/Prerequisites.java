@@ -20,11 +20,11 @@ record Prerequisites(Workspace workspace, ClusterFile file) {
     var clients = new ArrayList<String>();
     var help = new ArrayList<String>();
     for (var registry : registries) {
-      if (!succeeds("command -v " + registry.client())) {
+      if (!succeeds("command -v " + registry.client)) {
         if (registry == Registry.MAVEN) {
           packages.add("maven");
         } else {
-          clients.add(registry.client());
+          clients.add(registry.client);
           help.add(registry == Registry.CONDA
               ? "Install micromamba: `conda install -c conda-forge micromamba`, `brew install micromamba`, or put the binary from the Mamba project on PATH."
               : "This cluster uses Debian's packages: run it on Debian.");

@@ -7,9 +7,9 @@ enum Registry {
   MAVEN("mvn", "[\\w.-]+(:[\\w.-]+){2,3}", "GROUP:ARTIFACT:VERSION"), CONDA("micromamba", "\\w[\\w.=*+-]*",
       "NAME or NAME=VERSION"), APT("apt-get", "\\w[\\w.=*+:~-]*", "NAME or NAME=VERSION");
 
-  private final String client;
-  private final String pattern;
-  private final String syntax;
+  final String client;
+  final String pattern;
+  final String syntax;
 
   Registry(String client, String pattern, String syntax) {
     this.client = client;
@@ -19,17 +19,5 @@ enum Registry {
 
   String key() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  String client() {
-    return client;
-  }
-
-  String pattern() {
-    return pattern;
-  }
-
-  String syntax() {
-    return syntax;
   }
 }

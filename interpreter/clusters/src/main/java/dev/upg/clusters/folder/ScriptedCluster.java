@@ -125,7 +125,7 @@ public final class ScriptedCluster implements PracticeCluster {
     }
   }
 
-  private ScriptHost host(String name) {
+  ScriptHost host(String name) {
     return hosts.get(folder.file().hosts().indexOf(name));
   }
 
@@ -137,18 +137,13 @@ public final class ScriptedCluster implements PracticeCluster {
 
   @Override
   public ClusterControl control() throws IOException {
-    return new FolderControl(this, folder, hosts, ssh.direct(), startup);
+    return new FolderControl(this, folder, workspace, ssh.direct(), startup);
   }
 
   @Override
   public String description() {
     return "practice " + folder.name() + (releases.isEmpty() ? "" : " " + releases.getFirst().name()) + ": "
         + Names.of(folder.file().hosts());
-  }
-
-  @Override
-  public Path inventory() {
-    return workspace.path().resolve("inventory.ini");
   }
 
   @Override
@@ -186,11 +181,7 @@ public final class ScriptedCluster implements PracticeCluster {
 
   @Override
   public void close() {
-    boolean interrupted = Thread.interrupted();
     parts.close();
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   /** In parallel, because a server may wait for a quorum. The first failure cancels the others. */

@@ -10,17 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Lays out the old and the new version in the workspace, as the vendor's archives have them. */
-final class Software {
-  private final Workspace workspace;
-  private final FolderDatabase folder;
-  private final Downloads downloads;
-
-  Software(Workspace workspace, FolderDatabase folder) {
-    this.workspace = workspace;
-    this.folder = folder;
-    this.downloads = new Downloads(workspace, folder.context(), folder.name());
-  }
-
+record Software(Workspace workspace, FolderDatabase folder) {
   /**
    * @param releases the old and the new one, or none
    * @return the values of {@link Variables#OF_SOFTWARE}
@@ -28,7 +18,7 @@ final class Software {
   Map<String, String> prepare(List<Release> releases) throws IOException {
     var registries = EnumSet.noneOf(Registry.class);
     for (var release : releases) {
-      if (release instanceof Release.Packages packages && !downloads.has(packages)) {
+      if (release instanceof Release.Packages packages && !downloads().has(packages)) {
         registries.addAll(packages.packages().keySet());
       }
     }
@@ -44,6 +34,10 @@ final class Software {
         folder.file().mentions("TO_ARCHIVE") ? pack(releases.getLast(), to).toString() : "");
   }
 
+  private Downloads downloads() {
+    return new Downloads(workspace, folder.context(), folder.name());
+  }
+
   private Path layOut(Release release, String role) throws IOException {
     var name = (folder.name() + "-" + release.version()).toLowerCase(Locale.ROOT).replaceAll("[^\\w.]+", "-");
     var directory = workspace.directory("software/" + role + "/" + name);
@@ -54,7 +48,7 @@ final class Software {
   }
 
   private Path assemble(Release.Packages release, Path directory) throws IOException {
-    var download = downloads.fetch(release);
+    var download = downloads().fetch(release);
     if (!folder.has("assemble")) {
       return download;
     }

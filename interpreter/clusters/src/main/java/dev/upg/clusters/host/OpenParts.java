@@ -13,8 +13,10 @@ public final class OpenParts implements AutoCloseable {
     return part;
   }
 
+  /** A pending interrupt doesn't cut this short, and stays pending. */
   @Override
   public void close() {
+    boolean interrupted = Thread.interrupted();
     var failures = new ArrayList<Exception>();
     while (!parts.isEmpty()) {
       try {
@@ -22,6 +24,9 @@ public final class OpenParts implements AutoCloseable {
       } catch (Exception e) {
         failures.add(e);
       }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
     }
     if (!failures.isEmpty()) {
       var failure = new IllegalStateException("the practice cluster couldn't be closed", failures.getFirst());

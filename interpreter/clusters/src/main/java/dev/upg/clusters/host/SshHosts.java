@@ -130,18 +130,18 @@ public final class SshHosts implements AutoCloseable {
         Optional.ofNullable(hanging.get(spec.name())).ifPresent(CompletableFuture::join);
       }
     });
-    var folders = new SshHost(spec.name(), folder, spec.address(), 0);
+    var host = new SshHost(spec.name(), folder, spec.address(), port);
     server.setCommandFactory(
-        (channel, text) -> new HostCommand(folders, spec.environment(), List.of("sh", "-c", text), watcher,
+        (channel, text) -> new HostCommand(host, spec.environment(), List.of("sh", "-c", text), watcher,
             threads, leftBehind::addAll));
     server.setShellFactory(
-        channel -> new HostCommand(folders, spec.environment(), List.of("sh", "-s"), CommandWatcher.NONE, threads,
+        channel -> new HostCommand(host, spec.environment(), List.of("sh", "-s"), CommandWatcher.NONE, threads,
             leftBehind::addAll));
     FreePorts.open(port, address -> {
       server.start();
       return server;
     });
-    return new SshHost(spec.name(), folder, spec.address(), port);
+    return host;
   }
 
   /** Makes a host stop responding at its next command or tunnel, without closing a connection. Returns what ends that. */

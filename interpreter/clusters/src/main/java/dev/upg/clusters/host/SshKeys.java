@@ -1,6 +1,5 @@
 package dev.upg.clusters.host;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,13 +26,11 @@ final class SshKeys {
 
   /** In OpenSSH's own form, readable by the owner only: {@code ssh} refuses others. */
   static void writePrivate(KeyPair key, Path file) throws IOException {
-    var bytes = new ByteArrayOutputStream();
-    try {
-      OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(key, "upg practice cluster", null, bytes);
+    Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    try (var out = Files.newOutputStream(file)) {
+      OpenSSHKeyPairResourceWriter.INSTANCE.writePrivateKey(key, "upg practice cluster", null, out);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("a new key can't be written", e);
     }
-    Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.write(file, bytes.toByteArray());
   }
 }

@@ -102,7 +102,11 @@ public abstract class HostedCluster implements PracticeCluster {
 
   /** Lets the tools on a host find the model. {@code words} tell them who they are, on one line. */
   protected final void identify(String host, String words) throws IOException {
-    ScriptFiles.writeIdentity(hosts.host(host).folder(), words, spool.folder());
+    var practice = Files.createDirectories(hosts.host(host).folder().resolve(".practice"));
+    Files.writeString(practice.resolve("ask.sh"), ScriptFiles.resource("script/ask.sh"));
+    Files.writeString(practice.resolve("name"), words + "\n");
+    Files.writeString(practice.resolve("spool"), spool.folder() + "\n");
+    Files.writeString(practice.resolve("model"), ProcessHandle.current().pid() + "\n");
   }
 
   /**
@@ -168,11 +172,6 @@ public abstract class HostedCluster implements PracticeCluster {
   @Override
   public final String description() {
     return layout.description();
-  }
-
-  @Override
-  public final Path inventory() {
-    return work.resolve("inventory.ini");
   }
 
   @Override

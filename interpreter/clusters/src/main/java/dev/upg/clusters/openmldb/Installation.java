@@ -150,7 +150,7 @@ record Installation(SshHosts hosts, String zookeeper, ActiveFaults faults) {
 
   /** Leaves pid files as the faults want them. */
   void mislead() throws IOException {
-    for (var place : OpenmldbLayout.places()) {
+    for (var place : OpenmldbLayout.PLACES) {
       var pids = home(place).resolve("bin/" + place.role().word() + ".pid");
       if (faults.concerns(Fault.STALE_PID, place.name())) {
         Files.writeString(pids, LONG_GONE + "\n");

@@ -30,10 +30,6 @@ final class OpenmldbFaults {
     this.model = model;
     this.old = old;
     this.faults = faults;
-    begin();
-  }
-
-  private void begin() {
     faults.argument(Fault.OP_FAILS).flatMap(OpType::of).ifPresent(model.queue()::failNext);
     faults.argument(Fault.OPS_FAIL).flatMap(OpType::of)
         .ifPresent(type -> List.of(type, type, type).forEach(model.queue()::failNext));

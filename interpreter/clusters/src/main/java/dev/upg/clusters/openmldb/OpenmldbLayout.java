@@ -34,7 +34,7 @@ public record OpenmldbLayout(Build from, Build to) implements Layout {
   /** A component's place. */
   record Place(String name, Role role, String host) {}
 
-  private static final List<Place> PLACES = List.of(new Place("nameserver-1", Role.NAMESERVER, "host-1"),
+  static final List<Place> PLACES = List.of(new Place("nameserver-1", Role.NAMESERVER, "host-1"),
       new Place("nameserver-2", Role.NAMESERVER, "host-2"), new Place("tablet-1", Role.TABLET, "host-1"),
       new Place("tablet-2", Role.TABLET, "host-2"), new Place("tablet-3", Role.TABLET, "host-3"),
       new Place("apiserver-1", Role.APISERVER, "host-2"), new Place("taskmanager-1", Role.TASKMANAGER, "host-2"));
@@ -56,10 +56,6 @@ public record OpenmldbLayout(Build from, Build to) implements Layout {
     }
     var step = RELEASES.asked(shape, USUAL);
     return new OpenmldbLayout(step.from(), step.to());
-  }
-
-  static List<Place> places() {
-    return PLACES;
   }
 
   static Place place(String name) {

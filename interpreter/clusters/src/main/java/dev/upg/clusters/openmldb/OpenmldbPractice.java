@@ -9,7 +9,7 @@ import dev.upg.clusters.openmldb.model.OpenmldbModel;
 import dev.upg.clusters.openmldb.model.PartitionId;
 import dev.upg.clusters.openmldb.model.Role;
 import dev.upg.clusters.openmldb.model.Tablet;
-import dev.upg.clusters.port.ZookeeperPort;
+import dev.upg.clusters.port.TcpPort;
 import dev.upg.clusters.script.ScriptFiles;
 import dev.upg.practice.CommandWatcher;
 import dev.upg.practice.Measurement;
@@ -50,7 +50,7 @@ public final class OpenmldbPractice extends HostedCluster {
     try {
       model = layout.model(layout.components(), active, clock.now());
       faults = new OpenmldbFaults(active, layout.from(), model);
-      var zookeeper = keep(new ZookeeperPort()).hosts();
+      var zookeeper = keep(TcpPort.zookeeper()).address();
       var hosts = bringUpHosts(CommandWatcher.NONE, options.rehearsal());
       var site = new Site(zookeeper, OpenmldbLayout.ROOT, ZoneId.systemDefault());
       installation = new Installation(hosts, zookeeper, active);
@@ -129,7 +129,7 @@ public final class OpenmldbPractice extends HostedCluster {
       var settings = new TreeMap<>(Map.of("auto_failover", String.valueOf(model.autoFailover())));
       tablets().filter(Tablet::refusesWrites)
           .forEach(one -> settings.put(one.component().name() + " mode", "follower"));
-      return state(settings, model.isWhole());
+      return state(settings, model.health().isWhole());
     });
   }
 

@@ -85,7 +85,7 @@ final class ProcessController extends ScriptServer {
   }
 
   private Optional<String> componentAt(Path home, String role) {
-    return OpenmldbLayout.places().stream().filter(place -> place.role().word().equals(role))
+    return OpenmldbLayout.PLACES.stream().filter(place -> place.role().word().equals(role))
         .filter(place -> installation.home(place).equals(home))
         .map(OpenmldbLayout.Place::name).findFirst();
   }
@@ -158,10 +158,5 @@ final class ProcessController extends ScriptServer {
   private void endByFault(Component component) {
     serving.kill(component.name());
     faults.comesBack(component).ifPresent(at -> startLater(component.name(), at));
-  }
-
-  @Override
-  protected void cleanUp(String server, Request process) {
-    process.discard();
   }
 }

@@ -6,7 +6,7 @@ import dev.upg.clusters.pegasus.model.Gpid;
 import dev.upg.clusters.pegasus.model.PegasusModel;
 import dev.upg.clusters.pegasus.model.PegasusSnapshot;
 import dev.upg.clusters.pegasus.model.Placement;
-import dev.upg.clusters.port.ZookeeperPort;
+import dev.upg.clusters.port.TcpPort;
 import dev.upg.practice.Measurement;
 import dev.upg.practice.PracticeOptions;
 import dev.upg.practice.PracticeState;
@@ -36,10 +36,10 @@ public final class PegasusPractice extends HostedCluster {
     super(layout, options.clock(), Fault.ALL.parse(options.faults(), layout));
     this.layout = layout;
     try {
-      var zookeeper = keep(new ZookeeperPort());
-      model = layout.model(zookeeper.hosts(), active, clock.now());
+      var zookeeper = keep(TcpPort.zookeeper()).address();
+      model = layout.model(zookeeper, active, clock.now());
       var faults = new PegasusFaults(model, layout.from(), active);
-      var installation = new Installation(layout.metaServers(), zookeeper.hosts());
+      var installation = new Installation(layout.metaServers(), zookeeper);
       var hosts = bringUpHosts(faults, options.rehearsal());
       place(layout.nodes().stream().map(node -> placement(node, hosts.host(node.name()))).toList());
       processes = serveWith(new ProcessController(model, clock, faults, spool(), this::launch));

@@ -1,8 +1,7 @@
 package dev.upg.clusters.script;
 
+import dev.upg.language.source.Resources;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,22 +10,7 @@ import java.util.Arrays;
 
 /** The files of practice hosts: written from resources, run as commands of this machine. */
 public final class ScriptFiles {
-  private static final String RESOURCES = "/practice/";
-
   private ScriptFiles() {}
-
-  /**
-   * Makes {@code host} a host: the folder {@code .practice} tells the tools below it who they are and where the model is.
-   *
-   * @param names what identifies the host to its tools, on one line
-   */
-  public static void writeIdentity(Path host, String names, Path spool) throws IOException {
-    var practice = Files.createDirectories(host.resolve(".practice"));
-    Files.writeString(practice.resolve("ask.sh"), resource("script/ask.sh"));
-    Files.writeString(practice.resolve("name"), names + "\n");
-    Files.writeString(practice.resolve("spool"), spool + "\n");
-    Files.writeString(practice.resolve("model"), ProcessHandle.current().pid() + "\n");
-  }
 
   /** Ends the servers and removes the folder when the stream it gives back is closed, by whatever end of this process. */
   public static AutoCloseable reaper(Path work) throws IOException {
@@ -52,11 +36,7 @@ public final class ScriptFiles {
 
   /** @param name below {@code practice/} of the class path */
   public static String resource(String name) {
-    try (InputStream stream = ScriptFiles.class.getResourceAsStream(RESOURCES + name)) {
-      return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.text("/practice/" + name);
   }
 
   /** Packs a directory, with its name at the top of the archive. */

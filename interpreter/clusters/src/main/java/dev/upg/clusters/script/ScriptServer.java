@@ -57,7 +57,9 @@ public abstract class ScriptServer implements AutoCloseable {
   protected abstract void look();
 
   /** Removes what a server's process has left behind. */
-  protected abstract void cleanUp(String server, Request process);
+  protected void cleanUp(String server, Request process) {
+    process.discard();
+  }
 
   /** Brings the model to the present: its time, and the processes that have ended. The caller holds its monitor. */
   protected final void catchUp() {

@@ -71,7 +71,7 @@ class OpenmldbModelTest {
     assertEquals(C, leader(TRANS_1));
     assertTrue(types().containsAll(List.of(OpType.RECOVER_TABLE, OpType.READD_NO_SEND, OpType.RELOAD_TABLE)));
     assertFalse(partition(TRANS_1).replica(B).orElseThrow().isLeader());
-    assertTrue(model.isWhole());
+    assertTrue(model.health().isWhole());
     assertEquals(Map.of(), model.lostRows());
   }
 
@@ -86,7 +86,7 @@ class OpenmldbModelTest {
     cluster.pass(100);
     assertEquals(List.of(), types());
     assertTrue(model.tablet(B).orElseThrow().copies().isEmpty());
-    assertFalse(model.isWhole());
+    assertFalse(model.health().isWhole());
     model.loadTable(B, TRANS_1, true);
     assertFalse(model.tablet(B).orElseThrow().copies().get(TRANS_1).isLoaded(model.now()));
     cluster.pass(2);
@@ -100,7 +100,7 @@ class OpenmldbModelTest {
     cluster.start("tablet-2");
     cluster.pass(3).settle();
     assertEquals(C, leader(TRANS_1));
-    assertTrue(model.isWhole());
+    assertTrue(model.health().isWhole());
   }
 
   /** The order and the durations were seen on a real 0.8.5. */
@@ -177,7 +177,7 @@ class OpenmldbModelTest {
       model.calls().recoverTable("demo_db", "trans", 1, old);
       cluster.pass(13);
     }
-    assertTrue(model.isWhole());
+    assertTrue(model.health().isWhole());
     assertTrue(model.lostRows().get(TRANS_1) >= 10);
     assertTrue(types().contains(OpType.READD_WITH_DROP));
     assertTrue(model.acknowledgedRows() > 0);

@@ -75,11 +75,7 @@ final class TermParser {
   }
 
   private boolean looksAt(char mark) {
-    int position = at;
-    while (position < text.length() && Character.isWhitespace(text.charAt(position))) {
-      position++;
-    }
-    return position < text.length() && text.charAt(position) == mark;
+    return text.substring(at).stripLeading().startsWith(String.valueOf(mark));
   }
 
   private void next() throws Refused {

@@ -1,36 +1,43 @@
 package dev.upg.clusters.dolphindb.wire;
 
 import dev.upg.clusters.dolphindb.wire.Node.Refused;
+import dev.upg.clusters.port.TcpPort;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** One client's connection: frames in, answers out, until the client goes. */
-final class Session {
+public final class Session {
   private static final String ID = "1094852619";
   private static final int MOST = 1 << 20;
+  /** Generated before the first port opens. On a busy machine that can take seconds, which must not count against a login's timeout. */
+  private static final LoginKey KEY = new LoginKey();
 
   private final DataInputStream in;
   private final OutputStream out;
   private final Node node;
-  private final LoginKey key;
   private Optional<String> user = Optional.empty();
 
-  Session(InputStream in, OutputStream out, Node node, LoginKey key) {
-    this.in = new DataInputStream(new BufferedInputStream(in));
-    this.out = out;
+  private Session(Socket connection, Node node) throws IOException {
+    this.in = new DataInputStream(new BufferedInputStream(connection.getInputStream()));
+    this.out = connection.getOutputStream();
     this.node = node;
-    this.key = key;
   }
 
-  void serve() throws IOException, InterruptedException {
+  /** Opens the port of a node, with a session for each connection. */
+  public static TcpPort listen(int port, Node node) throws IOException {
+    return new TcpPort(port, connection -> new Session(connection, node).serve());
+  }
+
+  private void serve() throws IOException, InterruptedException {
     for (var header = line(); !header.isEmpty(); header = line()) {
       // API SID LENGTH / FLAGS
       var words = header.split(" ");
@@ -72,7 +79,7 @@ final class Session {
       arguments.add(scalar());
     }
     switch (words[1]) {
-      case "getDynamicPublicKey" -> value(Optional.of(key.publicPem()));
+      case "getDynamicPublicKey" -> value(Optional.of(KEY.publicPem()));
       case "login" -> login(arguments);
       case "isNodeInitialized", "version" -> value(node.run(words[1] + "()", user));
       default -> throw new Refused("Can't recognize function name " + words[1]);
@@ -82,8 +89,8 @@ final class Session {
   /** {@code login(user, password[, encrypted])}. */
   private void login(List<Object> arguments) throws IOException, Refused {
     boolean encrypted = arguments.size() > 2 && (Boolean) arguments.get(2);
-    var name = encrypted ? key.decrypted(arguments.get(0).toString()) : arguments.get(0).toString();
-    var password = encrypted ? key.decrypted(arguments.get(1).toString()) : arguments.get(1).toString();
+    var name = encrypted ? KEY.decrypted(arguments.get(0).toString()) : arguments.get(0).toString();
+    var password = encrypted ? KEY.decrypted(arguments.get(1).toString()) : arguments.get(1).toString();
     if (!node.knows(name, password)) {
       throw new Refused("The user name or password is incorrect.");
     }
@@ -121,7 +128,7 @@ final class Session {
   }
 
   private String until(int end) throws IOException {
-    var bytes = new java.io.ByteArrayOutputStream();
+    var bytes = new ByteArrayOutputStream();
     for (int one = in.readByte(); one != end; one = in.readByte()) {
       bytes.write(one);
     }

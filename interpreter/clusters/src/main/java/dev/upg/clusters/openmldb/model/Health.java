@@ -53,7 +53,7 @@ public record Health(OpenmldbModel model) {
   }
 
   /** Whether all data has all its copies, and nothing is under way. */
-  boolean isWhole() {
+  public boolean isWhole() {
     return model.ops().stream().noneMatch(op -> op.status().isOpen()) && model.tables().stream().allMatch(
         table -> warnings(table).isEmpty() && unalive(table) == 0 && table.partitions().stream().allMatch(
             partition -> partition.replicas().size() == table.replicaNum() && areLoaded(partition)));

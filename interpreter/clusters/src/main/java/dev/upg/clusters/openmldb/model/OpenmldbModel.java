@@ -295,10 +295,6 @@ public final class OpenmldbModel extends Model<Role, Component> {
     return new Health(this);
   }
 
-  public boolean isWhole() {
-    return health().isWhole();
-  }
-
   public synchronized void pauseWrites() {
     application.pause();
   }

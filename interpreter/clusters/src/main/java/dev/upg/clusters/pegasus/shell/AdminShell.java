@@ -33,15 +33,12 @@ public record AdminShell(PegasusModel model, Clock clock, ShellListener listener
           "[-t all|meta-server|replica-server]", "[-l ip:port,ip:port...][-r|--resolve_ip]"));
 
   /**
-   * Runs all lines. Takes as long on the clock as the real shell would: requests without a leader wait for one.
+   * Runs the lines. Takes as long on the clock as the real shell would: requests without a leader wait for one.
    *
+   * @param starts whether these are its first lines: a shell that stays open gets them in several requests
+   * @param exits whether they are its last
    * @throws InterruptedException when the caller's thread is interrupted because nobody waits for the answer any more
    */
-  public ShellAnswer run(ShellRequest request) throws InterruptedException {
-    return run(request, true, true);
-  }
-
-  /** The same for some of the lines of a shell that stays open: it starts before the first, and exits after the last. */
   public ShellAnswer run(ShellRequest request, boolean starts, boolean exits) throws InterruptedException {
     var metas = new MetaLink(model, clock, request.version(), request.metas());
     var console = new Console(request.directory());

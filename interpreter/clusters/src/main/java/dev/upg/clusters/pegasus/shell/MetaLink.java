@@ -7,13 +7,13 @@ import dev.upg.clusters.pegasus.model.Role;
 import dev.upg.clusters.pegasus.model.ServerVersion;
 import dev.upg.run.clock.Clock;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** How a shell reaches the meta servers of its list: patiently, for they may be electing a leader. Holds the model's monitor while it reads. */
-final class MetaLink {
+record MetaLink(PegasusModel model, Clock clock, ServerVersion shell, List<String> list) {
   private static final Duration RETRY = Duration.ofMillis(200);
 
   /** A command got no answer. The shell prints the message to stdout. */
@@ -23,21 +23,9 @@ final class MetaLink {
     }
   }
 
-  private final PegasusModel model;
-  private final Clock clock;
-  private final List<String> list;
-  private final ServerVersion shell;
-
+  /** @param shell the version of the shell itself, which forms what it prints */
   MetaLink(PegasusModel model, Clock clock, ServerVersion shell, String metas) {
-    this.shell = shell;
-    this.model = model;
-    this.clock = clock;
-    this.list = Arrays.stream(metas.split(",")).map(String::strip).filter(text -> !text.isEmpty()).toList();
-  }
-
-  /** The version of the shell itself, which forms what it prints. */
-  ServerVersion shell() {
-    return shell;
+    this(model, clock, shell, Stream.of(metas.split(",")).map(String::strip).filter(text -> !text.isEmpty()).toList());
   }
 
   /**
@@ -49,10 +37,6 @@ final class MetaLink {
       return address.toString();
     }
     return (address.host().equals("127.0.0.1") ? "localhost" : "UNRESOLVABLE") + ":" + address.port();
-  }
-
-  PegasusModel model() {
-    return model;
   }
 
   /** The meta servers as they were given, in that order. */

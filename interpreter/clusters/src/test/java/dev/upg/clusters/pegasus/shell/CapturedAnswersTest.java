@@ -51,7 +51,7 @@ class CapturedAnswersTest {
   }
 
   private void compare(AdminShell shell, String sample, String metas, List<String> lines) throws Exception {
-    var answer = shell.run(new ShellRequest(VERSION, CONFIG_FILE, directory, 1, metas, lines));
+    var answer = shell.run(new ShellRequest(VERSION, CONFIG_FILE, directory, 1, metas, lines), true, true);
     assertEquals(masked(SampleCluster.read(sample + ".stdout")), masked(answer.stdout()));
     assertEquals(masked(SampleCluster.read(sample + ".stderr")), masked(answer.stderr()));
     assertEquals(0, answer.code());
@@ -83,7 +83,7 @@ class CapturedAnswersTest {
     var shell = new AdminShell(killed(clock), clock, ShellListener.NONE);
     var request = new ShellRequest(VERSION, CONFIG_FILE, directory, 17903, METAS, List.of());
     var sample = SampleCluster.read("min-5/nodes-s-alive.stdout").lines().limit(2).toList();
-    var warnings = shell.run(request).stdout().lines().limit(2).toList();
+    var warnings = shell.run(request, true, true).stdout().lines().limit(2).toList();
     assertEquals(sample.getFirst().replaceAll("\\(\\d+ ", "("), warnings.getFirst().replaceAll("\\(\\d+ ", "("));
     assertEquals(sample.getLast().replaceAll("\\(\\d+ ", "("), warnings.getLast().replaceAll("\\(\\d+ ", "("));
   }
@@ -92,7 +92,7 @@ class CapturedAnswersTest {
   void shellOf25WarnsOfNothing() throws Exception {
     var clock = new HandClock(SampleCluster.local("2026-11-20 23:06:44"));
     var request = new ShellRequest(new ServerVersion("2.5.0", "0"), CONFIG_FILE, directory, 1, METAS, List.of());
-    var stdout = new AdminShell(killed(clock), clock, ShellListener.NONE).run(request).stdout();
+    var stdout = new AdminShell(killed(clock), clock, ShellListener.NONE).run(request, true, true).stdout();
     assertEquals("Pegasus Shell 2.5.0", stdout.lines().findFirst().orElseThrow());
   }
 
@@ -101,7 +101,7 @@ class CapturedAnswersTest {
   void unknownCommandShowsTheHelp() throws Exception {
     var clock = new HandClock(SampleCluster.local("2026-11-20 23:06:44"));
     var request = new ShellRequest(VERSION, CONFIG_FILE, directory, 1, METAS, List.of("bogus_command"));
-    var lines = new AdminShell(killed(clock), clock, ShellListener.NONE).run(request).stdout().lines().skip(9).toList();
+    var lines = new AdminShell(killed(clock), clock, ShellListener.NONE).run(request, true, true).stdout().lines().skip(9).toList();
     assertEquals("ERROR: invalid subcommand 'bogus_command'", lines.get(0));
     assertEquals("Usage:", lines.get(1));
     assertEquals("\thelp                    ", lines.get(2));
@@ -114,7 +114,7 @@ class CapturedAnswersTest {
     var clock = new HandClock(SampleCluster.local("2026-11-21 00:00:00"));
     var shell = new AdminShell(killed(clock), clock, ShellListener.NONE);
     var answer = shell.run(new ShellRequest(VERSION, CONFIG_FILE, directory, 1, METAS, List.of("use temp",
-        "get_app_envs -j", "set_app_envs manual_compact.once.trigger_time 1797618161")));
+        "get_app_envs -j", "set_app_envs manual_compact.once.trigger_time 1797618161")), true, true);
     assertEquals(List.of("{}", "set app envs succeed", "dsn exit with code 0"),
         answer.stdout().lines().skip(9).toList());
     clock.sleep(Duration.ofMinutes(10));
@@ -167,7 +167,7 @@ class CapturedAnswersTest {
     var shell = new AdminShell(model, clock, ShellListener.NONE);
     var counters = "remote_command -l " + node + " perf-counters '.*replica(Count)'";
     shell.run(new ShellRequest(VERSION, CONFIG_FILE, directory, 1, "127.0.1.11:34601",
-        List.of("remote_command -l " + node + " replica.kill_partition")));
+        List.of("remote_command -l " + node + " replica.kill_partition")), true, true);
     clock.sleep(Duration.ofSeconds(9));
     assertEquals(epochMasked(SampleCluster.read("prod-3/ha-09-replica-count-0.stderr")),
         epochMasked(errors(shell, "127.0.1.11:34601", counters)));
@@ -181,7 +181,7 @@ class CapturedAnswersTest {
   }
 
   private String errors(AdminShell shell, String metas, String line) throws Exception {
-    var text = shell.run(new ShellRequest(VERSION, CONFIG_FILE, directory, 1, metas, List.of(line))).stderr();
+    var text = shell.run(new ShellRequest(VERSION, CONFIG_FILE, directory, 1, metas, List.of(line)), true, true).stderr();
     assertNotEquals("", text);
     return text;
   }

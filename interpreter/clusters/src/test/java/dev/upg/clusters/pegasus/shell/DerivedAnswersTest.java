@@ -47,7 +47,7 @@ class DerivedAnswersTest {
 
   private ShellAnswer run(String... lines) throws InterruptedException {
     return shell.run(new ShellRequest(VERSION, "/opt/pegasus-tools/config-shell.ini.12345", directory, 12345, METAS,
-        List.of(lines)));
+        List.of(lines)), true, true);
   }
 
   /** Without the warnings of 2.4, which the derived samples don't have. */

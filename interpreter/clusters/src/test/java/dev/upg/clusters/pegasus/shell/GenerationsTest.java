@@ -66,7 +66,7 @@ class GenerationsTest {
   private ShellAnswer run(PegasusModel model, ServerVersion shell, String line) throws InterruptedException {
     var metas = model.cluster().metas().stream().map(meta -> meta.address().toString()).reduce((a, b) -> a + "," + b);
     return new AdminShell(model, clock, ShellListener.NONE).run(new ShellRequest(shell, "/opt/config-shell.ini.1",
-        directory, 1, metas.orElseThrow(), List.of(line)));
+        directory, 1, metas.orElseThrow(), List.of(line)), true, true);
   }
 
   private String answer(PegasusModel model, ServerVersion shell, String line) throws InterruptedException {

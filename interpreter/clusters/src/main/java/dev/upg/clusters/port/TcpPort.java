@@ -1,4 +1,4 @@
-package dev.upg.clusters.dolphindb.wire;
+package dev.upg.clusters.port;
 
 import dev.upg.practice.FreePorts;
 import java.io.IOException;
@@ -8,20 +8,30 @@ import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The port of a node: a session for each connection. Closing it cuts them. */
-public final class NodePort implements AutoCloseable {
-  /** Generated before the first port opens. On a busy machine that can take seconds, which must not count against a login's timeout. */
-  private static final LoginKey KEY = new LoginKey();
+/** A port on loopback that serves each connection on a thread of its own. Closing it cuts them. */
+public final class TcpPort implements AutoCloseable {
+  /** Serves one connection, which is closed afterwards. */
+  public interface Service { void serve(Socket connection) throws IOException, InterruptedException; }
 
   private final ServerSocket socket;
-  private final Node node;
+  private final Service service;
   private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
 
-  /** @throws IOException when the port is in use */
-  public NodePort(int port, Node node) throws IOException {
+  /** Throws if the port is in use. With 0, the system picks one. */
+  public TcpPort(int port, Service service) throws IOException {
     this.socket = FreePorts.open(port, address -> new ServerSocket(port, 50, address.getAddress()));
-    this.node = node;
-    Thread.ofPlatform().daemon().name("practice-port-" + port).start(this::listen);
+    this.service = service;
+    Thread.ofPlatform().daemon().name("practice-port-" + socket.getLocalPort()).start(this::listen);
+  }
+
+  /** Accepts connections and says nothing: playbooks only check that ZooKeeper can be reached. */
+  public static TcpPort zookeeper() throws IOException {
+    return new TcpPort(0, connection -> {});
+  }
+
+  /** The address as {@code HOST:PORT}. */
+  public String address() {
+    return "127.0.0.1:" + socket.getLocalPort();
   }
 
   private void listen() {
@@ -31,8 +41,7 @@ public final class NodePort implements AutoCloseable {
         connections.add(connection);
         Thread.ofPlatform().daemon().name("practice-session").start(() -> serve(connection));
       } catch (IOException e) {
-        // It was closed, or the other side has gone already; the next one is waited for.
-        continue;
+        // It was closed, or the client has gone already.
       }
     }
   }
@@ -40,9 +49,9 @@ public final class NodePort implements AutoCloseable {
   private void serve(Socket connection) {
     try (connection) {
       connection.setTcpNoDelay(true);
-      new Session(connection.getInputStream(), connection.getOutputStream(), node, KEY).serve();
+      service.serve(connection);
     } catch (IOException e) {
-      // The client has gone, or the node; nobody is left to be told.
+      // The client has gone, or the server; nobody is left to report it to.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
