@@ -16,13 +16,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * A probe that is marked {@code @status}, with its arguments.
- *
- * @param versions by server, once {@link #ask} has returned; empty for one that doesn't respond
- */
-record StatusProbe(CheckedFunction function, Map<String, Value> arguments, Frame frame,
-    Map<String, String> versions) implements HealthCheck {
+/** A probe that is marked {@code @status}, with its arguments. */
+final class StatusProbe implements HealthCheck {
+  private final CheckedFunction function;
+  private final Map<String, Value> arguments;
+  private final Frame frame;
+  private volatile Map<String, String> versions = Map.of();
+
+  private StatusProbe(CheckedFunction function, Map<String, Value> arguments, Frame frame) {
+    this.function = function;
+    this.arguments = arguments;
+    this.frame = frame;
+  }
 
   /** The playbook's own, which takes no arguments. */
   static Optional<StatusProbe> ofPlaybook(Frame top) {
@@ -42,9 +47,14 @@ record StatusProbe(CheckedFunction function, Map<String, Value> arguments, Frame
               arguments.put(given.name(), values.get(i));
             }
           }
-          return Optional.of(new StatusProbe(function, arguments, frame, new LinkedHashMap<>()))
+          return Optional.of(new StatusProbe(function, arguments, frame))
               .filter(any -> arguments.size() == wanted.size());
         });
+  }
+
+  @Override
+  public Frame frame() {
+    return frame;
   }
 
   @Override
@@ -56,15 +66,22 @@ record StatusProbe(CheckedFunction function, Map<String, Value> arguments, Frame
   public Finding ask(Frame readOnly) {
     var status = ((Value.Fields) Calls.insideScope(function, arguments, readOnly).looking()
         .run(((Declaration.Function) function.declaration()).body().orElseThrow()).orElseThrow()).values();
+    var found = new LinkedHashMap<String, String>();
     for (var item : ((Value.Items) field(status, "servers")).values()) {
       var server = ((Value.Fields) item).values();
-      versions.put(field(server, "name").show(),
+      found.put(field(server, "name").show(),
           field(server, "version") instanceof Value.None ? "" : field(server, "version").show());
     }
+    versions = found;
     return new Finding(Gate.problem(field(status, "problems")), Set.of());
   }
 
   private static Value field(Map<String, Value> record, String name) {
     return Objects.requireNonNull(record.get(name));
+  }
+
+  /** By server, once it has been asked; empty for one that doesn't respond. */
+  Map<String, String> versions() {
+    return versions;
   }
 }
